@@ -291,7 +291,8 @@ class RecordsAccountedForTest {
     for (String suffix : List.of(".log", ".index", ".timeindex")) {
       Files.delete(file(logDir.resolve(FOO), 0, suffix));
     }
-    epochsFrom(logDir, 686);
+    Files.writeString(
+        logDir.resolve(FOO).resolve("leader-epoch-checkpoint"), "0\n2\n0 686\n3 690\n");
     String other = sample.broker("kafka2").toString();
     says(
         run(3, logDir.toString(), other, sample.broker("kafka3").toString(), "-p", FOO),

@@ -64,10 +64,17 @@ class ReplicatedRescueTest {
   }
 
   @Test
-  void aCopyThatRepairsNothingIsNotToBeInstalled() throws IOException {
+  void aSegmentThatNoCleanerHasRemovedIsFilled() throws IOException {
     Sample sample = copy("healthy");
     remove(sample.broker("kafka3"), "%020d".formatted(508));
     salvage(sample.broker("kafka3"), sample.broker("kafka1"), sample.broker("kafka2"));
+    assertTrue(test.out().contains("Filled offsets 528, 530"), test.out());
+  }
+
+  @Test
+  void aCopyThatRepairsNothingIsNotToBeInstalled() throws IOException {
+    Sample sample = copy("lost-tombstone");
+    salvage(sample.broker("kafka2"), sample.broker("kafka1"), sample.broker("kafka3"));
     assertTrue(test.out().contains("Do not put the new directory in place"), test.out());
   }
 
@@ -90,12 +97,9 @@ class ReplicatedRescueTest {
       }
     }
     assertEquals(List.of(), segment(logDir, FIRST));
-    String known = "--known=" + folder.resolve("moved-segments.known");
     assertEquals(
         "safe",
-        JsonRun.of("start", logDir, known, settings.get(0), settings.get(1))
-            .path("answer")
-            .asText());
+        JsonRun.of("start", logDir, settings.get(0), settings.get(1)).path("answer").asText());
   }
 
   @Test

@@ -42,9 +42,17 @@ class StartCommandTest {
   @ParameterizedTest
   @MethodSource("org.logdiff.samples.Samples#all")
   @Tag(Effort.SLOW)
-  void capturedBrokersAreSafeToStartByThemselves(Sample sample) throws IOException {
+  void capturedBrokersLoadAndAreSafeToStartUnlessCheckFindsAnError(Sample sample)
+      throws IOException {
     for (Path broker : sample.brokers()) {
-      assertEquals("safe", JsonRun.of("start", broker).path("answer").asText(), broker::toString);
+      JsonNode started = JsonRun.of("start", broker);
+      assertFalse(started.at("/brokers/0/mustNotStart").asBoolean(), broker::toString);
+      if (!started.path("answer").asText().equals("safe")) {
+        assertEquals("safe", JsonRun.of("start", broker, "--quick").path("answer").asText());
+        assertTrue(
+            JsonRun.of("check", broker).findValuesAsText("severity").contains("error"),
+            broker::toString);
+      }
     }
   }
 

@@ -203,7 +203,7 @@ class UsageCommandTest {
 
   @Test
   void theStartAfterMakingRoomFindsNothingNew() throws IOException {
-    String config = "--config=retention.ms=1";
+    String config = "--config=retention.bytes=2000";
     List<String> before = startFindings(config);
     JsonNode step = action(json("--make-room", config), "make-room").orElseThrow();
     for (JsonNode files : step.findValues("files")) {

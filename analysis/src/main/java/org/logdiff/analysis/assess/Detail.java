@@ -47,6 +47,8 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
     DATA_CAME_LATE,
     /** A transaction that has not ended, or not provably, has a later record of the key. */
     KEY_IN_UNDECIDED_TRANSACTION,
+    /** The conflicting replica is a copy of another partition, so it is the wrong one. */
+    IS_OTHER_PARTITIONS_LOG,
     /** The broker builds the missing index by itself. */
     INDEX_IS_BUILT_AT_START,
     /** A start without the clean shutdown file costs no other partition anything. */

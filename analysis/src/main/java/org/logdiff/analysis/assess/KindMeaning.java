@@ -23,7 +23,7 @@ public enum KindMeaning {
   NONE;
 
   public static KindMeaning of(Finding finding) {
-    return of(finding.kind());
+    return KindTable.of(finding).meaning();
   }
 
   public static KindMeaning of(FindingKind kind) {

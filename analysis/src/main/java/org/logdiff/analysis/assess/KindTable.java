@@ -28,8 +28,14 @@ public record KindTable(
     FollowUp followUp) {
   private static final LifeEvent NO_EVENT = null;
 
+  /**
+   * A replica that holds another partition's log has nothing that only it has: it lacks its own.
+   */
   public static KindTable of(Finding finding) {
-    return of(finding.kind());
+    return of(
+        finding.detail().has(Detail.Fact.IS_OTHER_PARTITIONS_LOG)
+            ? FindingKind.UNEXPLAINED_LOSS
+            : finding.kind());
   }
 
   public static KindTable of(FindingKind kind) {
@@ -370,6 +376,28 @@ public record KindTable(
               NO_EVENT,
               Consequence.RECORDS_ARE_UNACCOUNTED,
               FollowUp.NONE);
+    };
+  }
+
+  /** A kind that is not listed here counts against a start, which is the safe side. */
+  public static FaultyPart faultyPartOf(Finding finding) {
+    return switch (finding.kind()) {
+      case DAMAGED_PARTITION_METADATA,
+          DAMAGED_LEADER_EPOCH_CHECKPOINT,
+          TOPIC_ID_MISMATCH,
+          LOG_START_BEYOND_LOG_END ->
+          FaultyPart.LOADED_FILE;
+      case SNAPSHOT_AHEAD_OF_OFFSET, SNAPSHOT_MISMATCH -> FaultyPart.PRODUCER_SNAPSHOT;
+      case TRANSACTION_INDEX_MISSING_ENTRY,
+          TRANSACTION_INDEX_UNFOUNDED_ENTRY,
+          TRANSACTION_INDEX_WRONG_ENTRY,
+          DAMAGED_TRANSACTION_INDEX,
+          OFFSET_INDEX_WRONG_ENTRY ->
+          FaultyPart.INDEX;
+      case LEADER_EPOCH_CHECKPOINT_MISMATCH -> FaultyPart.LEADER_EPOCHS;
+      case DAMAGED_BATCH, UNDECODABLE_BATCH, OFFSET_OUT_OF_ORDER, LEADER_EPOCH_OUT_OF_ORDER ->
+          FaultyPart.BATCHES;
+      default -> FaultyPart.OTHER;
     };
   }
 

@@ -148,6 +148,16 @@ public final class Checkup {
         Stream.concat(ofLogDirs.stream(), ofReplicas.stream()).toList());
   }
 
+  /** The check of a log dir reports why it cannot be listed. */
+  private static BrokerAccount accountOf(
+      CheckTargets.Broker broker, ClusterMetadataLog metadata, CheckRequest request) {
+    try {
+      return new BrokerAccount(broker.paths(), metadata, request.config());
+    } catch (IOException e) {
+      return BrokerAccount.withoutLogDirs(metadata, request.config());
+    }
+  }
+
   private static boolean isOfWholeBroker(CheckTargets.Broker broker, CheckRequest request) {
     return request.partitions().isEmpty()
         && request.topicGlobs().isEmpty()
@@ -222,12 +232,15 @@ public final class Checkup {
               isOfWholeBroker(broker, request) ? topic -> true : broker.topics()::contains,
               request.config().isMigrating());
       Coordinator coordinator = new Coordinator(broker.paths(), names);
+      Optional<BrokerAccount> account = Optional.of(accountOf(broker, metadata, request));
       return new BrokerJob(
           broker,
           metadata,
           coordinator,
           broker.targets().stream()
-              .map(target -> new ReplicaJob(target, request, coordinator, metadata, progress))
+              .map(
+                  target ->
+                      new ReplicaJob(target, request, coordinator, metadata, account, progress))
               .toList());
     }
   }

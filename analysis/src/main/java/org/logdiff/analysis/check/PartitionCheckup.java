@@ -7,12 +7,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.check.account.BrokerAccount;
+import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.check.start.StartFindings;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.AbsentOffsets;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -25,6 +28,7 @@ import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.layout.PartitionDirectory;
 
@@ -34,12 +38,15 @@ final class PartitionCheckup {
   private final CheckLevel level;
   private final Coordinator coordinator;
   private final ClusterMetadataLog metadata;
+  private final Optional<BrokerAccount> account;
   private final TopicConfiguration configuration;
   private final List<NotExamined> notes = new ArrayList<>();
   private final List<String> failures;
 
   /**
    * @param metadata of the log dirs that the replica is in
+   * @param account of the broker; empty if the caller simulates the start and reads the account
+   *     itself
    * @param configuration of its topic
    * @param failures takes what could not be read
    */
@@ -48,8 +55,10 @@ final class PartitionCheckup {
       CheckLevel level,
       Coordinator coordinator,
       ClusterMetadataLog metadata,
+      Optional<BrokerAccount> account,
       TopicConfiguration configuration,
       List<String> failures) {
+    this.account = account;
     this.target = target;
     this.level = level;
     this.coordinator = coordinator;
@@ -104,8 +113,9 @@ final class PartitionCheckup {
       if (target.isWhole()) {
         UnknownEvidence.note(replica, "not checked", checked(replica)).ifPresent(notes::add);
       }
-      if (target.isWhole() && bytes.total == 0) {
+      if (target.isWhole() && bytes.total == 0 && account.isPresent()) {
         addMissingSegments(findings);
+        addAbsentOffsets(replica, findings);
       }
       return new CheckedPartition(
           source.partition().toString(),
@@ -123,7 +133,7 @@ final class PartitionCheckup {
   private List<Finding> withStart(
       ReplicaFindings findings, boolean isIntact, List<NotExamined> notes) throws IOException {
     CheckContext context = findings.context();
-    return !target.isWhole()
+    return !target.isWhole() || account.isEmpty()
         ? findings.listed()
         : new StartFindings(context.name(), context.nodeId(), context.partition())
             .addedTo(
@@ -160,6 +170,39 @@ final class PartitionCheckup {
               "offsets " + missing.offsets().first() + " to " + missing.offsets().last(),
               "their segment seems to be missing",
               true));
+    }
+  }
+
+  /**
+   * What only the account shows: gaps that no cleaner explains, and a log that contradicts the
+   * metadata. A running broker changes its checkpoints while it is read, so only certain gaps count
+   * there.
+   */
+  private void addAbsentOffsets(Replica replica, ReplicaFindings findings) throws IOException {
+    if (notes.stream().anyMatch(AbsentOffsets::isNote)
+        || findings.listed().stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
+      return;
+    }
+    boolean isInUse = target.stored().isInUse();
+    for (Entry entry :
+        account.orElseThrow().of(target.source().partition(), replica, List.of()).entries()) {
+      boolean isOpen =
+          switch (entry.reason()) {
+            case MISSING -> replica.covers(entry.offsets().first());
+            case PERHAPS_MISSING ->
+                replica.covers(entry.offsets().first()) && !isInUse && !metadata.isSilent();
+            case END_UNKNOWN, PERHAPS_OTHER_PARTITION -> !isInUse;
+            default -> false;
+          };
+      if (isOpen) {
+        notes.add(
+            new NotExamined(
+                replica.name(),
+                "whether the log is complete",
+                entry
+                    + ". If this is a copy, see whether the broker has other files. Otherwise run logdiff start",
+                true));
+      }
     }
   }
 

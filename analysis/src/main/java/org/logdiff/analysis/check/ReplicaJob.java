@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Unreadable;
@@ -16,10 +17,13 @@ import org.logdiff.format.disk.ReadOnlyFile;
 
 /** The check of one replica, which may run beside others, and what came of it. */
 final class ReplicaJob {
+  static final String STEP = ": checking";
+
   private final CheckTarget target;
   private final CheckRequest request;
   private final Coordinator coordinator;
   private final ClusterMetadataLog metadata;
+  private final Optional<BrokerAccount> account;
   private final Progress progress;
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
@@ -28,13 +32,17 @@ final class ReplicaJob {
   /**
    * @param coordinator shared by all replicas of the log dirs
    * @param metadata of the log dirs
+   * @param account of the broker; empty if the caller simulates the start and reads the account
+   *     itself
    */
   ReplicaJob(
       CheckTarget target,
       CheckRequest request,
       Coordinator coordinator,
       ClusterMetadataLog metadata,
+      Optional<BrokerAccount> account,
       Progress progress) {
+    this.account = account;
     this.target = target;
     this.request = request;
     this.coordinator = coordinator;
@@ -106,9 +114,7 @@ final class ReplicaJob {
             target.source().logDir().hasCleaned(topic));
     long[] done = {0};
     return new PartitionCheckup(
-            target, request.level(), coordinator, metadata, configuration, complaints)
-        .run(
-            spare,
-            (bytes, total) -> progress.advanced(name + ": checking", done[0] += bytes, total));
+            target, request.level(), coordinator, metadata, account, configuration, complaints)
+        .run(spare, (bytes, total) -> progress.advanced(name + STEP, done[0] += bytes, total));
   }
 }

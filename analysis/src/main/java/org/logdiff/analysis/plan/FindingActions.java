@@ -71,11 +71,17 @@ final class FindingActions {
     boolean isByKind =
         meaning.isLack()
             || meaning == KindMeaning.AT_RISK
-            || meaning == KindMeaning.BROKEN_FILES
+            || (meaning == KindMeaning.BROKEN_FILES && !isOfIndexAlone(finding))
             || (finding.kind() == FindingKind.HANGING_TRANSACTION
                 && finding.detail().has(Fact.MARKER_WAS_WRITTEN));
     Hazard hazard = finding.detail().hazard();
     return hazard == null || (isByKind && isCompared) ? isByKind : isOfBrokenLog(hazard);
+  }
+
+  /** A wrong or unfounded entry can show that the log has lost a marker; these cannot. */
+  private static boolean isOfIndexAlone(Finding finding) {
+    return finding.kind() == FindingKind.TRANSACTION_INDEX_MISSING_ENTRY
+        || finding.kind() == FindingKind.DAMAGED_TRANSACTION_INDEX;
   }
 
   /** Whether there are findings, and all of them are damage that can be cut out of the log. */
@@ -178,10 +184,8 @@ final class FindingActions {
           DISPUTED_VALUE,
           ONLY_COPY,
           MISSING_SEGMENT,
-          TRANSACTION_INDEX_MISSING_ENTRY,
           TRANSACTION_INDEX_UNFOUNDED_ENTRY,
           TRANSACTION_INDEX_WRONG_ENTRY,
-          DAMAGED_TRANSACTION_INDEX,
           OFFSET_OUT_OF_ORDER,
           LEADER_EPOCH_OUT_OF_ORDER,
           DAMAGED_LEADER_EPOCH_CHECKPOINT ->
@@ -212,6 +216,8 @@ final class FindingActions {
       case NULL_KEY_IN_COMPACTED_TOPIC -> List.of(Note.COPY_RECORDS_WITHOUT_KEY);
       case LEADER_EPOCH_CHECKPOINT_MISMATCH -> List.of(REBUILD_LEADER_EPOCHS);
       case OFFSET_OVERFLOW,
+          TRANSACTION_INDEX_MISSING_ENTRY,
+          DAMAGED_TRANSACTION_INDEX,
           OFFSET_INDEX_WRONG_ENTRY,
           TIME_INDEX_WRONG_ENTRY,
           SPARSE_INDEX,
@@ -345,7 +351,12 @@ final class FindingActions {
       case LEADS_WITHOUT_FIRST_SEGMENTS -> List.of(COPY_AGAIN);
       case MISSING_SEGMENTS -> List.of(KEEP_STOPPED, Note.FIND_MISSING_SEGMENTS);
       case NOT_LOADED -> List.of(KEEP_STOPPED, SAVE_COPIES);
-      case ABSENT_REPLICA, MAY_LEAD_WITHOUT_LOG, MISSING_END, OLDER_THAN_METADATA ->
+      case ABSENT_REPLICA,
+          MAY_LEAD_WITHOUT_LOG,
+          MISSING_END,
+          OLDER_THAN_METADATA,
+          OTHER_PARTITIONS_LOG,
+          SOURCE_OF_MOVE_IS_GONE ->
           List.of(KEEP_STOPPED, RESTORE_MISSING_FILES);
       case NOT_MIGRATED -> List.of(Note.MIGRATE_FIRST);
       case PARTITIONS_NOT_GIVEN -> List.of(KEEP_STOPPED, Note.RUN_START);

@@ -8,7 +8,9 @@ import java.util.Optional;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
@@ -65,16 +67,48 @@ final class DonorComparison {
     return reports.stream().anyMatch(report -> report.replicas().size() > 2);
   }
 
-  /** Why nothing is to be taken from a replica; also if it is open which replica has a loss. */
+  /**
+   * Why nothing is to be taken from a replica; also if it is open which replica has a loss. In a
+   * log that is not compacted, every loss is a hole that the reader sees itself.
+   */
   Optional<String> objectionTo(GivenReplica donor) throws IOException {
+    boolean isCompacted = donor.mayBeCompacted();
     return findingsOn(donor).stream()
-        .filter(finding -> KindTable.of(finding).isLoss())
+        .filter(
+            finding ->
+                (isCompacted && KindTable.of(finding).isLoss())
+                    || finding.detail().has(Detail.Fact.IS_OTHER_PARTITIONS_LOG))
         .findFirst()
         .map(finding -> "the comparison of the replicas finds " + finding.kind().id());
   }
 
   /**
-   * The offsets that look like compaction on a replica alone, and that the others show to be
+   * Why the records of a replica are in dispute: another has other records at the same offsets.
+   *
+   * @param countsTail whether committed records count that only this replica still has
+   */
+  Optional<String> conflictOf(GivenReplica given, boolean countsTail) throws IOException {
+    return findingsOn(given).stream()
+        .filter(finding -> finding.kind() == FindingKind.CONFLICTING_RECORD)
+        .filter(finding -> countsTail || finding.replica() == null)
+        .findFirst()
+        .map(Finding::summary);
+  }
+
+  /** The balance of a replica, with the gaps that the comparison shows to be compacted. */
+  Balance verified(GivenReplica given, Balance balance) throws IOException {
+    for (PartitionReport report : reports) {
+      for (ReplicaSummary replica : report.replicas()) {
+        if (ReadOnlyFile.isSame(replica.directory(), given.replica().directory())) {
+          return balance.verifiedBy(report, replica);
+        }
+      }
+    }
+    return balance;
+  }
+
+  /**
+   * * The offsets that look like compaction on a replica alone, and that the others show to be
    * missing.
    */
   List<OffsetRange> missingOn(GivenReplica replica) throws IOException {

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.check.account.Balance;
+import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.plan.Origin;
 import org.logdiff.analysis.plan.Replacement;
@@ -38,6 +40,7 @@ public final class Export implements Closeable {
   private final long firstOffset;
 
   private List<Path> alternatives = List.of();
+  private DonorComparison comparison = DonorComparison.NOT_MADE;
   private Outcomes outcomes;
   private long stableOffset = Long.MAX_VALUE;
   private LatestRecords latestCommitted;
@@ -71,6 +74,7 @@ public final class Export implements Closeable {
     Optional<GivenReplica> given =
         GivenReplica.open(
             request.directories(),
+            List.of(),
             request.partition(),
             request.brokerNames(),
             request.config(),
@@ -110,8 +114,12 @@ public final class Export implements Closeable {
     return Optional.of(export);
   }
 
-  /** Other replicas of the partition, to be named if this one turns out to be damaged. */
-  void nameAlternatives(List<Path> directories) {
+  /**
+   * @param directories other replicas of the partition, to be named if this one is damaged
+   * @param compared the comparison of all of them
+   */
+  void knowAlternatives(List<Path> directories, DonorComparison compared) {
+    comparison = compared;
     alternatives = directories;
   }
 
@@ -273,7 +281,7 @@ public final class Export implements Closeable {
     }
   }
 
-  private ExportReport report(ExportPass pass, Selection selection) {
+  private ExportReport report(ExportPass pass, Selection selection) throws IOException {
     for (long offset : pass.repairedMarkers()) {
       notes.add(
           new NotExamined(
@@ -321,22 +329,35 @@ public final class Export implements Closeable {
         deletedKeys,
         keyless,
         compactedElsewhere,
-        omissions(),
+        balance(pass),
         aboveHighWatermark(pass),
         origin(),
         notes);
   }
 
   /** An empty export is never complete while files beside it hold records of the partition. */
-  private List<Omission> omissions() {
+  private Balance balance(ExportPass pass) throws IOException {
     boolean isLogEmpty = given.replica().logStartOffset() >= given.replica().logEndOffset();
-    return given.extent().leftOut().stream()
-        .filter(
-            entry ->
-                entry.offsets().first() <= request.lastOffset()
-                    && entry.offsets().last() >= request.firstOffset())
-        .map(entry -> new Omission(entry, entry.status() == Reason.Status.DISCARDED && !isLogEmpty))
-        .toList();
+    List<Entry> leftOut =
+        given.extent().leftOut().stream()
+            .filter(entry -> entry.touches(request.firstOffset(), request.lastOffset()))
+            .map(
+                entry ->
+                    entry.status() == Reason.Status.DISCARDED && !isLogEmpty
+                        ? entry
+                        : entry.judged(Reason.Status.IN_DOUBT))
+            .toList();
+    return comparison.verified(
+        given,
+        given
+            .extent()
+            .balance(
+                new OffsetRange(
+                    Math.min(request.firstOffset(), pass.lastAskedOffset()),
+                    pass.lastAskedOffset()),
+                pass.walk().dueOffset(),
+                pass.holes(),
+                leftOut));
   }
 
   private Optional<OffsetRange> aboveHighWatermark(ExportPass pass) {

@@ -42,6 +42,7 @@ final class ExportPass {
   private final Turns turns = new Turns();
   private long parts;
   private boolean isWalked;
+  private boolean isStopped;
 
   // Only the thread whose turn it is changes these.
   private final List<Hole> holes = new ArrayList<>();
@@ -69,6 +70,11 @@ final class ExportPass {
 
   LogWalk walk() {
     return walk;
+  }
+
+  /** The last offset that the sink has asked for, which is less if its reader has had enough. */
+  long lastAskedOffset() {
+    return isStopped ? Math.min(lastOffset, walk.dueOffset() - 1) : lastOffset;
   }
 
   List<Long> repairedMarkers() {
@@ -146,7 +152,8 @@ final class ExportPass {
         isWalked = true; // and so it stays if reading fails
         int length = 0;
         while (length < PART_BYTES && hole == null) {
-          Piece piece = sink.wantsMore() ? walk.next() : null;
+          isStopped = !sink.wantsMore();
+          Piece piece = isStopped ? null : walk.next();
           if (piece == null || piece.firstOffset() > lastOffset) {
             return true;
           }

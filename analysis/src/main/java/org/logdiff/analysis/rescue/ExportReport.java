@@ -4,6 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.check.account.Balance;
+import org.logdiff.analysis.check.account.Conclusion;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.plan.Origin;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
@@ -23,7 +27,7 @@ import org.logdiff.format.TopicPartition;
  * @param keylessRecords left out of the latest values
  * @param compactedElsewhere records written that another replica lacks within the history that it
  *     shares, so that its cleaner may have removed them as deleted or aborted
- * @param omissions offsets among those asked for that are not in the segments that were read
+ * @param balance of the offsets that were asked for
  * @param aboveHighWatermark offsets written that the stored high watermark does not show to be
  *     committed
  */
@@ -41,7 +45,7 @@ public record ExportReport(
     long deletedKeys,
     long keylessRecords,
     long compactedElsewhere,
-    List<Omission> omissions,
+    Balance balance,
     Optional<OffsetRange> aboveHighWatermark,
     Origin origin,
     List<NotExamined> notExamined) {
@@ -55,13 +59,23 @@ public record ExportReport(
 
   /** Whether every record that was asked for is written. */
   public boolean isComplete() {
-    return !hasLoss() && !isOpen();
+    return conclusion().isGreen() && unended.isEmpty();
+  }
+
+  public Conclusion conclusion() {
+    return Conclusion.of(List.of(balance), notExamined, hasLoss());
+  }
+
+  /** The absent offsets that are no holes. Beside a hole, unexplained ones say nothing new. */
+  public List<Entry> omissions() {
+    return balance.dropouts().stream()
+        .filter(entry -> entry.reason() != Reason.UNREADABLE)
+        .filter(entry -> entry.reason() != Reason.UNEXPLAINED || holes.isEmpty())
+        .toList();
   }
 
   /** Whether records may be missing for another reason. */
   public boolean isOpen() {
-    return !unended.isEmpty()
-        || !omissions.stream().allMatch(Omission::isIntended)
-        || notExamined.stream().anyMatch(NotExamined::leavesVerdictOpen);
+    return !unended.isEmpty() || conclusion().isOpen();
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.ReplicaConfig;
@@ -70,11 +71,13 @@ final class GivenReplica implements Closeable {
    * Finds and opens it.
    *
    * @param directories log dirs of one broker, a partition directory or a segment
+   * @param beside other nodes, whose metadata logs and partitions are evidence too
    * @param notes takes what was not examined
    * @param failures takes why it cannot be opened
    */
   static Optional<GivenReplica> open(
       List<Path> directories,
+      List<List<Path>> beside,
       Optional<String> partition,
       BrokerNames names,
       GivenConfig config,
@@ -87,7 +90,14 @@ final class GivenReplica implements Closeable {
           .flatMap(
               found -> {
                 String topic = found.source().partition().topic();
-                GivenCluster cluster = new GivenCluster(found.logDirs(), topic::equals, config);
+                GivenCluster cluster =
+                    new GivenCluster(
+                        Stream.concat(
+                                found.logDirs().stream(),
+                                GivenCluster.logDirsOfSameCluster(found, beside))
+                            .toList(),
+                        topic::equals,
+                        config);
                 return open(found, cluster, deleted, progress, notes, failures);
               });
     } catch (IOException e) {

@@ -1,6 +1,11 @@
 package org.logdiff.analysis.rescue;
 
 import java.nio.file.Path;
+import java.util.Optional;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.Location;
+import org.logdiff.analysis.check.account.Reason;
+import org.logdiff.analysis.report.OffsetRange;
 
 /**
  * Offsets at which a log should have batches and has none that can be read. In a compacted log some
@@ -41,6 +46,19 @@ public record Hole(
   /** Whether records may be gone by it. */
   public boolean isLoss() {
     return kind != Kind.COMPACTED && (offsetCount() > 0 || !isEndKnown);
+  }
+
+  /** Its line in a balance; empty if only bytes are in the way. */
+  Optional<Entry> entry(Path directory) {
+    return offsetCount() == 0
+        ? Optional.empty()
+        : Optional.of(
+            new Entry(
+                new OffsetRange(firstOffset, lastOffset),
+                Location.NOWHERE,
+                directory,
+                kind == Kind.COMPACTED ? Reason.COMPACTED : Reason.UNREADABLE,
+                why));
   }
 
   Hole part(Kind partKind, long first, long last) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Location;
@@ -15,6 +16,7 @@ import org.logdiff.analysis.check.account.PartitionAccount;
 import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentExtent;
@@ -36,16 +38,13 @@ final class LogExtent {
     EXPIRED_AND_TRUNCATED
   }
 
-  /** Offsets that a segment should hold. */
-  record Missing(OffsetRange offsets, String why) {}
-
   private final BrokerAccount broker;
   private final TopicPartition partition;
   private final Replica stored;
   private final Deleted deleted;
   private final List<SegmentFiles> deletedSegments = new ArrayList<>();
   private final List<Segment> segments;
-  private final List<Missing> missing = new ArrayList<>();
+  private final List<Entry> missing = new ArrayList<>();
   private final Set<Long> damagedEnds = new HashSet<>();
   private PartitionAccount account;
   private Replica replica;
@@ -88,8 +87,9 @@ final class LogExtent {
   }
 
   /** Takes offsets between two segments for missing, on evidence that the account does not have. */
-  void addMissing(Missing offsets) {
-    missing.add(offsets);
+  void addMissing(OffsetRange offsets, String why) {
+    missing.add(
+        new Entry(offsets, Location.OTHER_REPLICA, stored.directory(), Reason.MISSING, why));
   }
 
   /** The account goes by whole batches, so it takes damage at the end of a segment for a gap. */
@@ -99,9 +99,7 @@ final class LogExtent {
 
   private void settle() {
     missing.clear();
-    account.entries().stream()
-        .filter(this::isHole)
-        .forEach(entry -> missing.add(new Missing(entry.offsets(), entry.why())));
+    account.entries().stream().filter(this::isHole).forEach(missing::add);
     long start = deleted == Deleted.NONE ? stored.logStartOffset() : segments.get(0).baseOffset();
     start = Math.min(start, missing.isEmpty() ? start : missing.get(0).offsets().first());
     replica = stored.with(segments, start);
@@ -179,7 +177,7 @@ final class LogExtent {
   }
 
   /** The first reason for which some of these offsets are a hole. */
-  Optional<Missing> missingIn(long first, long last) {
+  Optional<Entry> missingIn(long first, long last) {
     return missing.stream()
         .filter(each -> each.offsets().first() <= last && first <= each.offsets().last())
         .findFirst();
@@ -203,13 +201,53 @@ final class LogExtent {
   /** The entries that are neither read nor holes, without mere copies of other entries. */
   List<Entry> leftOut() {
     return account.entries().stream()
-        .filter(entry -> !isRead(entry) && !isHole(entry))
         .filter(
-            entry ->
-                entry.location() != Location.NOWHERE
-                    || !damagedEnds.contains(entry.offsets().last()))
+            entry -> !isRead(entry) && !isHole(entry) && entry.status() != Reason.Status.UNVERIFIED)
+        .filter(entry -> !isOfDamage(entry))
         .filter(
             entry -> entry.reason() != Reason.SUPERSEDED && entry.reason() != Reason.END_MISSING)
         .toList();
+  }
+
+  private boolean isOfDamage(Entry entry) {
+    return entry.location() == Location.NOWHERE
+        && entry.reason() != Reason.PERHAPS_OTHER_PARTITION
+        && entry.reason() != Reason.END_UNKNOWN
+        && damagedEnds.contains(entry.offsets().last());
+  }
+
+  /** Whether the metadata says that another replica has every committed record. */
+  boolean hasAllCommitted(LogExtent other) throws IOException {
+    return broker.hasAllCommitted(partition, other.stored);
+  }
+
+  /**
+   * Holds what a command has read against the claim of the account.
+   *
+   * @param asked the offsets that the command was asked for
+   * @param readToOffset after the last batch or hole that the command has reached
+   * @param holes that remain
+   * @param leftOut the entries of {@link #leftOut} as the command judges them
+   */
+  Balance balance(OffsetRange asked, long readToOffset, List<Hole> holes, List<Entry> leftOut) {
+    List<Entry> absent = new ArrayList<>(leftOut);
+    holes.forEach(hole -> hole.entry(stored.directory()).ifPresent(absent::add));
+    account.entries().stream()
+        .filter(entry -> entry.status() == Reason.Status.UNVERIFIED && !isOfDamage(entry))
+        .filter(entry -> missingIn(entry.offsets().first(), entry.offsets().last()).isEmpty())
+        .filter(entry -> entry.touches(asked.first(), asked.last()))
+        .forEach(absent::add);
+    long start = replica.logStartOffset();
+    return Balance.of(
+        partition,
+        stored.directory(),
+        account.claim().stream()
+            .flatMap(
+                claim ->
+                    OffsetRanges.of(List.of(claim)).within(asked.first(), asked.last(), 1).stream())
+            .findFirst(),
+        start < readToOffset ? List.of(new OffsetRange(start, readToOffset - 1)) : List.of(),
+        absent,
+        "the log's checkpoints or last batches name them, but no batch was read for them");
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.NotExamined;
@@ -85,6 +86,11 @@ final class LogWalk implements Piece.Source {
       bytesBefore = segments.subList(0, segment).stream().mapToLong(Segment::sizeBytes).sum();
     }
     return this;
+  }
+
+  /** The offset after the last batch or hole so far, or the base offset of an empty segment. */
+  long dueOffset() {
+    return dueOffset;
   }
 
   /** Of the last batch, in its file. */
@@ -177,7 +183,7 @@ final class LogWalk implements Piece.Source {
     boolean isBesideDeleted = extent.isDeleted(before) || extent.isDeleted(segments.get(segment));
     return extent
         .missingIn(dueOffset, lastOffset)
-        .map(LogExtent.Missing::why)
+        .map(Entry::why)
         .or(
             () ->
                 isBesideDeleted && !given.config().isCompacted()

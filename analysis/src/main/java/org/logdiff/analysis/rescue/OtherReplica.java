@@ -56,6 +56,7 @@ final class OtherReplica implements Closeable {
       Optional<GivenReplica> other =
           GivenReplica.open(
               paths,
+              List.of(),
               own.partition().map(Object::toString),
               names,
               config,

@@ -80,6 +80,7 @@ public final class Salvage {
     Optional<GivenReplica> opened =
         GivenReplica.open(
             request.directories(),
+            request.beside(),
             request.partition(),
             request.brokerNames(),
             request.config(),
@@ -172,7 +173,7 @@ public final class Salvage {
 
   /** With each other replica in turn, as long as something is lost. */
   private Draft filled(Progress progress) throws IOException {
-    if (!others.isEmpty() && given.mayBeCompacted()) {
+    if (!others.isEmpty()) {
       compare(progress);
     }
     Draft best = draft(List.of());
@@ -201,7 +202,14 @@ public final class Salvage {
         best = draft;
       }
     }
-    if (isEndUnknown && !best.hasUnknownEnd()) {
+    boolean reachesCommittedEnd = false;
+    for (OtherReplica donor : best.donors) {
+      reachesCommittedEnd |=
+          given.extent().hasAllCommitted(donor.given().extent())
+              && donor.given().replica().logEndOffset() <= best.endOffset
+              && !donor.hasHoles();
+    }
+    if (isEndUnknown && !best.hasUnknownEnd() && !reachesCommittedEnd) {
       notes.add(
           new NotExamined(
               null,
@@ -215,17 +223,14 @@ public final class Salvage {
     return best;
   }
 
-  /** In a compacted log, only the comparison can tell a missing segment or a missed tombstone. */
+  /** Only the comparison shows conflicting records, a missed tombstone, or some lost segments. */
   private void compare(Progress progress) throws IOException {
     List<List<Path>> all = new ArrayList<>(request.beside());
     all.add(0, request.directories());
     comparison =
         DonorComparison.of(all, partition, request.config(), request.brokerNames(), progress);
     for (OffsetRange offsets : comparison.missingOn(given)) {
-      given
-          .extent()
-          .addMissing(
-              new LogExtent.Missing(offsets, "the other replicas show that a segment is missing"));
+      given.extent().addMissing(offsets, "the other replicas show that a segment is missing");
     }
     for (OtherReplica other : others) {
       comparison.objectionTo(other.given()).ifPresent(why -> differences.put(other, why));
@@ -313,17 +318,15 @@ public final class Salvage {
   }
 
   /** The same topic keeps its tiered segments, and a follower fetches what it lacks at its end. */
-  private List<Omission> omissions() {
+  private List<Entry> omissions() {
     return given.extent().leftOut().stream()
         .filter(entry -> entry.location() != Location.LIVE_SEGMENTS) // they are copied all the same
         .map(
             entry ->
-                new Omission(
-                    entry,
-                    entry.location() == Location.TIERED_STORAGE
-                            || entry.reason() == Reason.NOT_FETCHED
-                        ? !destination.isNewTopic()
-                        : entry.status() == Reason.Status.DISCARDED))
+                entry.location() == Location.TIERED_STORAGE || entry.reason() == Reason.NOT_FETCHED
+                    ? entry.judged(
+                        destination.isNewTopic() ? Reason.Status.IN_DOUBT : Reason.Status.SERVED)
+                    : entry)
         .toList();
   }
 
@@ -393,7 +396,12 @@ public final class Salvage {
         writer.keptRecords,
         writer.kept.toList(),
         holes,
-        omissions(),
+        comparison.verified(
+            given,
+            given
+                .extent()
+                .balance(
+                    new OffsetRange(0, Long.MAX_VALUE - 1), writer.endOffset, holes, omissions())),
         given.mayBeCompacted(),
         draft.outcomes.hasTransactions(),
         filled,
@@ -424,7 +432,7 @@ public final class Salvage {
           new NotExamined(
               null,
               "offsets " + Words.some(compacted, NAMED_HOLES),
-              "damaged here, and taken for compacted away, as on " + donors,
+              "damaged or missing here, and taken for compacted away, as on " + donors,
               false,
               true));
     }
@@ -471,6 +479,15 @@ public final class Salvage {
     if (loss.isPresent() && !destination.isNewTopic() && !given.isSetAside() && !restoresDeleted) {
       objections.add("It repairs nothing: " + loss.get() + " on this replica.");
     }
+    comparison
+        .conflictOf(given, true)
+        .filter(any -> !destination.isNewTopic() && !given.isSetAside())
+        .ifPresent(
+            conflict ->
+                objections.add(
+                    "The replicas hold different records at the same offsets: "
+                        + conflict
+                        + ". Compare them with logdiff, and follow its plan."));
     witnesses.stream()
         .filter(other -> isForAll && !restoresDeleted && isIntact(other, draft))
         .findFirst()
@@ -518,7 +535,6 @@ public final class Salvage {
             || (restoresDeleted && !given.config().value(ConfigKey.RETENTION_MS).isKnown()),
         omissions().stream()
             .filter(omission -> !omission.isIntended())
-            .map(Omission::entry)
             .filter(
                 entry ->
                     entry.location() == Location.DELETED_SEGMENTS

@@ -4,6 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.check.account.Balance;
+import org.logdiff.analysis.check.account.Conclusion;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.check.start.ReplacementStart;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.report.NotExamined;
@@ -15,7 +19,7 @@ import org.logdiff.format.KafkaUuid;
  *
  * @param kept from the first offset to the last, without those that are lost or filled
  * @param holes what is cut out and not made good
- * @param omissions what is left out although no damage is in the way
+ * @param balance of the new directory
  * @param filled offsets by the replica that they are from
  * @param repairedMarkers offsets of those that their own checksum has put right
  * @param repairedEpochs base offsets of batches whose damaged leader epoch was put right
@@ -32,7 +36,7 @@ public record SalvageReport(
     long keptRecords,
     List<OffsetRange> kept,
     List<Hole> holes,
-    List<Omission> omissions,
+    Balance balance,
     boolean mayBeCompacted,
     boolean hasTransactions,
     Map<String, List<OffsetRange>> filled,
@@ -48,10 +52,25 @@ public record SalvageReport(
     Replacement replacement,
     List<NotExamined> notExamined) {
 
+  /** Whether the new directory is complete, and may be installed. */
+  public Conclusion conclusion() {
+    return Conclusion.of(
+        List.of(balance),
+        notExamined,
+        hasLoss() || !errors.isEmpty() || !replacement.objections().isEmpty());
+  }
+
   /** Whether records may be missing although no hole shows it. */
   public boolean isOpen() {
-    return !omissions.stream().allMatch(Omission::isIntended)
-        || notExamined.stream().anyMatch(NotExamined::leavesVerdictOpen);
+    return conclusion().isOpen();
+  }
+
+  /** The absent offsets that are no holes. Beside a hole, unexplained ones say nothing new. */
+  public List<Entry> omissions() {
+    return balance.dropouts().stream()
+        .filter(entry -> entry.reason() != Reason.UNREADABLE)
+        .filter(entry -> entry.reason() != Reason.UNEXPLAINED || holes.isEmpty())
+        .toList();
   }
 
   public boolean hasLoss() {

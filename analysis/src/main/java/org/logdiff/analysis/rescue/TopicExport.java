@@ -102,7 +102,19 @@ public final class TopicExport {
         return Optional.empty();
       }
       opened.sort(Comparator.comparing(Opened::given, BEST_FIRST));
-      best = withoutKnownLoss(partition, opened);
+      DonorComparison comparison = compare(partition, opened);
+      best = withoutKnownLoss(comparison, opened);
+      Optional<String> conflict = comparison.conflictOf(best.given(), false);
+      if (conflict.isPresent()) {
+        best.notes()
+            .add(
+                new NotExamined(
+                    null,
+                    "which replica has the right records",
+                    conflict.get()
+                        + ". Compare the replicas with logdiff before you produce the records",
+                    true));
+      }
       for (String why : unreadable) {
         best.notes().add(new NotExamined(null, "another replica, which may have more", why, true));
       }
@@ -115,8 +127,8 @@ public final class TopicExport {
       Optional<Export> export = Export.of(request, best.given(), best.notes(), progress, failures);
       export.ifPresent(
           each ->
-              each.nameAlternatives(
-                  others.stream().map(other -> other.replica().directory()).toList()));
+              each.knowAlternatives(
+                  others.stream().map(other -> other.replica().directory()).toList(), comparison));
       return export;
     } finally {
       opened.remove(best);
@@ -149,24 +161,26 @@ public final class TopicExport {
 
   private record Opened(GivenReplica given, List<NotExamined> notes) {}
 
-  /** A replica that missed a tombstone or a marker would bring deleted or aborted records back. */
-  private Opened withoutKnownLoss(TopicPartition partition, List<Opened> bestFirst)
-      throws IOException {
-    Opened first = bestFirst.get(0);
-    if (bestFirst.size() == 1 || !first.given().mayBeCompacted()) {
-      return first;
-    }
-    DonorComparison comparison =
-        DonorComparison.of(
+  private DonorComparison compare(TopicPartition partition, List<Opened> bestFirst) {
+    return bestFirst.size() == 1
+        ? DonorComparison.NOT_MADE
+        : DonorComparison.of(
             bestFirst.stream().map(each -> List.of(each.given().replica().directory())).toList(),
             partition,
             request.config(),
             request.brokerNames(),
             progress);
+  }
+
+  /** A replica that missed a tombstone or a marker would bring deleted or aborted records back. */
+  private Opened withoutKnownLoss(DonorComparison comparison, List<Opened> bestFirst)
+      throws IOException {
+    Opened first = bestFirst.get(0);
     List<String> objections = new ArrayList<>();
     for (Opened each : bestFirst) {
       Optional<String> objection = comparison.objectionTo(each.given());
-      if (objection.isEmpty() && comparison.missingOn(each.given()).isEmpty()) {
+      if (objection.isEmpty()
+          && (!each.given().mayBeCompacted() || comparison.missingOn(each.given()).isEmpty())) {
         return each;
       }
       objection.filter(why -> !objections.contains(why)).ifPresent(objections::add);

@@ -104,6 +104,7 @@ public final class ExportRenderer {
 
   private static boolean isPlain(ExportReport report) {
     return report.omissions().isEmpty()
+        && report.balance().unverifiedGaps().isEmpty()
         && report.aboveHighWatermark().isEmpty()
         && report.notExamined().isEmpty();
   }
@@ -121,6 +122,8 @@ public final class ExportRenderer {
   private void details(ExportReport report) throws IOException {
     lines.omissions(report.omissions(), ExportRenderer::howToGet);
     lines.holes(report.holes(), "Skipped");
+    lines.unverified(
+        report.balance(), "Only another replica can tell: give all brokers, with --topic.");
     lines.transactions(report.unended(), "Skipped the transaction");
     lines.say(
         report.heldBackRecords() > 0,

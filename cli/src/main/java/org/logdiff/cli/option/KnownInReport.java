@@ -80,7 +80,7 @@ public final class KnownInReport {
         report.brokers().stream()
             .map(
                 broker ->
-                    broker.with(
+                    broker.accepting(
                         broker.findings().stream().filter(kept::contains).toList(),
                         broker.replicaErrors().stream()
                             .filter(error -> kept.contains(error.finding()))
@@ -90,7 +90,8 @@ public final class KnownInReport {
         report.otherErrors().stream().filter(error -> kept.contains(error.finding())).toList(),
         report.failures(),
         withCount(report.notExamined()),
-        report.partitions().stream().map(each -> each.without(hidden)).toList());
+        report.partitions().stream().map(each -> each.without(hidden)).toList(),
+        report.areRecordsRead());
   }
 
   private List<NotExamined> withCount(List<NotExamined> notes) {

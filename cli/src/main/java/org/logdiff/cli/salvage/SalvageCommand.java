@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.check.account.Conclusion;
 import org.logdiff.analysis.cleaner.UnwritableOutputException;
 import org.logdiff.analysis.plan.RescuePlanner;
 import org.logdiff.analysis.plan.RescueStep;
@@ -157,12 +158,9 @@ public final class SalvageCommand extends ConsoleCommand {
             text ->
                 new SalvageRenderer(text, form.paint(console), console.printable())
                     .render(report, PlanWords.of(withoutDowntime), PlanWords.of(steps)));
-    boolean isFaulty =
-        report.hasLoss()
-            || !report.errors().isEmpty()
-            || !report.replacement().objections().isEmpty();
-    return (isFaulty ? ExitStatus.ERROR_FOUND : ExitStatus.CLEAN)
-        .and(report.isOpen() ? ExitStatus.UNDETERMINED : ExitStatus.CLEAN)
+    Conclusion conclusion = report.conclusion();
+    return (conclusion.hasError() ? ExitStatus.ERROR_FOUND : ExitStatus.CLEAN)
+        .and(conclusion.isOpen() ? ExitStatus.UNDETERMINED : ExitStatus.CLEAN)
         .and(isTold ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
   }
 

@@ -41,9 +41,7 @@ public final class SalvageRenderer {
             .formatted(
                 report.replacement().partition(),
                 records(report.keptRecords() + report.filledRecords()),
-                report.hasLoss()
-                    ? "Some offsets are LOST"
-                    : report.isOpen() ? "Other records may be MISSING" : "No records were lost"));
+                verdict(report)));
     Optional<OffsetRange> expired = report.start().expired();
     if (expired.isPresent()) {
       lines.say(
@@ -82,6 +80,19 @@ public final class SalvageRenderer {
     }
   }
 
+  private static String verdict(SalvageReport report) {
+    if (report.hasLoss()) {
+      return "Some offsets are LOST";
+    }
+    if (report.isOpen()) {
+      return "Other records may be MISSING";
+    }
+    if (report.conclusion().hasError()) {
+      return "The new directory has a PROBLEM";
+    }
+    return report.conclusion().isProven() ? "No records were lost" : "No loss was found";
+  }
+
   private static String howToKeep(Entry entry) {
     return switch (entry.location()) {
       case DELETED_SEGMENTS ->
@@ -102,6 +113,7 @@ public final class SalvageRenderer {
   private void losses(SalvageReport report) throws IOException {
     lines.holes(report.holes(), "Lost");
     lines.omissions(report.omissions(), SalvageRenderer::howToKeep);
+    lines.unverified(report.balance(), "Only another replica, given with --beside, can tell.");
     for (Map.Entry<String, String> unused : report.unusedReplicas().entrySet()) {
       lines.say(true, "Nothing is filled from " + unused.getKey() + ": " + unused.getValue() + ".");
     }

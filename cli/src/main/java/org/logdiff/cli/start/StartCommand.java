@@ -56,8 +56,7 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description = {
       "Shows what a broker would do with its log dirs if it were started.",
-      "Whether it starts, and what it truncates, deletes or renames. Nothing is started or"
-          + " written."
+      "Whether it starts, what it truncates, deletes or renames, and whether it can serve every record. Nothing is started or written."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "logdiff start DIR... [--beside DIR...] [OPTION...]",
@@ -66,7 +65,7 @@ import picocli.CommandLine.Parameters;
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       "0:It is safe to start: every record is served, or drops out as intended.",
-      "1:Records or metadata would be lost, the broker or a log dir would fail, or the comparison has found an error.",
+      "1:Records or metadata would be lost, the broker or a log dir would fail, or a replica is damaged.",
       "2:Something that was asked for could not be done.",
       "3:No error was found, but records are not accounted for, or part of the startup could not be simulated."
     })
@@ -102,6 +101,12 @@ public final class StartCommand extends ConsoleCommand {
           "The Kafka version to be started, 3.9 to 4.4, to check that it supports the"
               + " cluster's metadata.version.")
   private String release;
+
+  @Option(
+      names = "--quick",
+      description =
+          "Only simulate how the broker loads its logs. Records and indexes are not read, and replicas are not compared.")
+  private boolean isQuick;
 
   @Mixin private ClusterOptions cluster;
 
@@ -151,6 +156,10 @@ public final class StartCommand extends ConsoleCommand {
       ComparisonRequest given = comparison(all, request.config());
       return replay(request, given, () -> compare(given), privacy, detail);
     }
+    if (isQuick) {
+      return refuse(
+          "--quick reads no records, and --bootstrap-server fetches them; give only one of them");
+    }
     try (FetchedEvidence fetched =
         FetchedEvidence.of(
             console, spec.commandLine(), cluster, FetchedEvidence.planBeside(cluster, all))) {
@@ -187,7 +196,14 @@ public final class StartCommand extends ConsoleCommand {
       RedactOptions.Privacy privacy,
       Detail detail) {
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
-    Result<StartReport> result = new Starts(request).result(compared);
+    Result<StartReport> result =
+        new Starts(request)
+            .result(
+                isQuick
+                    ? Optional.empty()
+                    : Optional.of(
+                        new StartExamination(
+                            console, compared, request.config(), fingerprints, redact.redacts())));
     StartReport found = result.report();
     found.failures().forEach(console::complain);
     Redaction redaction =

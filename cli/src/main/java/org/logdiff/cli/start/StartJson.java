@@ -2,7 +2,7 @@ package org.logdiff.cli.start;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.check.start.Dropout;
+import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.start.LoadedLog;
 import org.logdiff.analysis.check.start.Recovery;
 import org.logdiff.analysis.check.start.StartReport;
@@ -17,6 +17,7 @@ import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.cli.output.json.PlanJson;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.format.TopicPartition;
 
 /** A replayed start as data for programs. */
 public record StartJson(
@@ -30,7 +31,8 @@ public record StartJson(
     PlanJson plan,
     List<String> failures,
     List<NotExaminedJson> notExamined,
-    List<ReplicaErrorJson> replicaErrors) {
+    List<ReplicaErrorJson> replicaErrors,
+    boolean recordsRead) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   private static final String SCHEMA = "logdiff-start/1";
 
@@ -51,7 +53,8 @@ public record StartJson(
                 report.brokers().stream().flatMap(broker -> broker.replicaErrors().stream()),
                 report.otherErrors().stream())
             .map(ReplicaErrorJson::of)
-            .toList());
+            .toList(),
+        report.areRecordsRead());
   }
 
   /** The partition of a finding that the comparison of the replicas has made. */
@@ -132,7 +135,8 @@ public record StartJson(
       List<String> absentPartitions,
       RecoveryJson recovery,
       List<FindingJson> findings,
-      boolean mustNotStart) {
+      boolean mustNotStart,
+      List<GapJson> unverifiedGaps) {
     static BrokerJson of(StartReport.StartedBroker broker) {
       return new BrokerJson(
           broker.name(),
@@ -146,7 +150,11 @@ public record StartJson(
                           logDir.goesOffline()))
               .toList(),
           broker.logs().stream().map(LogJson::of).toList(),
-          broker.dropouts().stream().map(DropoutJson::of).toList(),
+          broker.balances().stream()
+              .flatMap(
+                  log ->
+                      log.dropouts().stream().map(entry -> DropoutJson.of(log.partition(), entry)))
+              .toList(),
           broker.absent().stream().map(Object::toString).toList(),
           RecoveryJson.of(Recovery.of(broker.logs())),
           StartJson.findings(
@@ -154,9 +162,19 @@ public record StartJson(
                       broker.findings().stream(),
                       broker.replicaErrors().stream().map(StartReport.ReplicaError::finding))
                   .sorted(PartitionReport.ORDER)),
-          broker.mustNotStart());
+          broker.mustNotStart(),
+          broker.balances().stream()
+              .flatMap(
+                  log ->
+                      log.unverifiedGaps().stream()
+                          .map(
+                              gap ->
+                                  new GapJson(log.partition().toString(), gap.first(), gap.last())))
+              .toList());
     }
   }
+
+  record GapJson(String partition, long firstOffset, long lastOffset) {}
 
   record DropoutJson(
       String partition,
@@ -166,9 +184,9 @@ public record StartJson(
       String location,
       boolean intended,
       String why) {
-    public static DropoutJson of(Dropout dropout) {
+    public static DropoutJson of(TopicPartition partition, Entry dropout) {
       return new DropoutJson(
-          dropout.partition().toString(),
+          partition.toString(),
           dropout.directory().toString(),
           dropout.offsets().first(),
           dropout.offsets().last(),

@@ -12,8 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Consequence;
+import org.logdiff.analysis.assess.FaultyPart;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.check.account.Balance;
+import org.logdiff.analysis.check.account.Conclusion;
+import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Location;
-import org.logdiff.analysis.check.start.Dropout;
 import org.logdiff.analysis.check.start.LoadedLog;
 import org.logdiff.analysis.check.start.Recovery;
 import org.logdiff.analysis.check.start.StartReport;
@@ -43,9 +48,11 @@ import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.PlanSection;
 import org.logdiff.cli.output.text.QuorumLines;
+import org.logdiff.cli.output.text.RescueLines;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 import org.logdiff.cli.output.text.SummaryText;
+import org.logdiff.format.TopicPartition;
 
 /** A replayed start for people: the answer, what goes wrong, then what else the broker changes. */
 public final class StartRenderer {
@@ -122,7 +129,7 @@ public final class StartRenderer {
 
   private static boolean isAllSafe(Result<StartReport> result, NotExaminedLines gaps) {
     StartReport report = result.report();
-    return report.failures().isEmpty()
+    return report.answer() == StartReport.Answer.SAFE
         && gaps.open().isEmpty()
         && report.otherErrors().isEmpty()
         && !report.brokers().isEmpty()
@@ -160,10 +167,12 @@ public final class StartRenderer {
     return new Summary(
         Style.GOOD,
         Words.some(brokers.stream().map(StartReport.StartedBroker::name).toList(), FindingGroup.FEW)
-            + ": safe to start.",
+            + ": "
+            + green(report)
+            + ".",
         List.of("Only simulated.", startup),
         Stream.concat(
-                intended(brokers, false).stream(),
+                Stream.concat(intended(brokers, false).stream(), unverified(brokers).stream()),
                 QuorumLines.latestAmongVoters(report.quorum()).stream())
             .map(Paragraph::new)
             .toList(),
@@ -213,12 +222,21 @@ public final class StartRenderer {
   private Summary summary(
       StartReport.StartedBroker broker, Causes causes, StartReport report, NotExaminedLines gaps) {
     boolean isOpen =
-        broker.hasUnaccountedRecords() || !report.failures().isEmpty() || !gaps.open().isEmpty();
+        broker.hasUnaccountedRecords()
+            || Conclusion.of(broker.balances(), List.of(), false).isOpen()
+            || !report.failures().isEmpty()
+            || !gaps.open().isEmpty();
     String tally = broker.findings().isEmpty() ? "" : ", with " + Phrases.tally(broker.findings());
     Style style = Style.BAD;
     String verdict;
     if (broker.mustNotStart()) {
       verdict = "DO NOT START." + causes.consequence();
+    } else if (!broker.replicaErrors().isEmpty() && isOnlyDamaged(broker) && !isOpen) {
+      verdict =
+          "DAMAGED in "
+              + Phrases.partitions(PlacedFinding.partitions(placed(broker.replicaErrors())))
+              + ". The start itself does no harm."
+              + causes.consequence();
     } else if (!broker.replicaErrors().isEmpty()) {
       verdict =
           "NOT SAFE TO START as it is: it has errors in "
@@ -233,7 +251,7 @@ public final class StartRenderer {
                   ? "undetermined"
                   : NotExaminedLines.countKnown(report.notExamined())
                       ? "no new errors"
-                      : "safe to start")
+                      : green(report))
               + tally
               + (others == 0
                   ? ""
@@ -261,6 +279,9 @@ public final class StartRenderer {
           .map(Paragraph::new)
           .ifPresent(paragraphs::add);
     }
+    if (style != Style.BAD && !isOpen) {
+      unverified(List.of(broker)).map(Paragraph::new).ifPresent(paragraphs::add);
+    }
     return new Summary(
         style,
         broker.name() + ": " + verdict,
@@ -282,10 +303,12 @@ public final class StartRenderer {
               .map(LoadedLog::directory)
               .collect(Collectors.toSet());
       Set<Path> named = new HashSet<>();
-      for (Dropout dropout : broker.dropouts()) {
-        named.add(dropout.directory());
-        if (dropout.isIntended() && dropout.isCausedByStart()) {
-          all.add(inShort(dropout, served.contains(dropout.directory())));
+      for (Balance log : broker.balances()) {
+        for (Entry dropout : log.dropouts()) {
+          named.add(dropout.directory());
+          if (dropout.isIntended() && isCausedByStart(dropout)) {
+            all.add(inShort(log.partition(), dropout, served.contains(dropout.directory())));
+          }
         }
       }
       changes(broker.logs().stream().filter(log -> !named.contains(log.directory())).toList())
@@ -307,27 +330,65 @@ public final class StartRenderer {
                     + ": see --verbose.");
   }
 
-  private static String inShort(Dropout intended, boolean isOfServedLog) {
-    String records = offsets(intended) + " of " + intended.partition();
+  /** Whether the start itself erases the offsets or sets them aside. */
+  private static boolean isCausedByStart(Entry dropout) {
+    return dropout.location() == Location.LIVE_SEGMENTS
+        || dropout.location() == Location.DELETED_SEGMENTS
+        || dropout.location() == Location.DELETE_DIRECTORY;
+  }
+
+  /** A lost segment of a compacted log looks like compaction, unless another replica is given. */
+  private static Optional<String> unverified(List<StartReport.StartedBroker> brokers) {
+    long logs =
+        brokers.stream()
+            .flatMap(broker -> broker.balances().stream())
+            .filter(log -> !log.unverifiedGaps().isEmpty())
+            .count();
+    return logs == 0
+        ? Optional.empty()
+        : Optional.of(
+            "Gaps in %s look like compaction; only other replicas (--beside) can tell."
+                .formatted(Phrases.count(logs, "log", "logs")));
+  }
+
+  private static String green(StartReport report) {
+    return report.areRecordsRead()
+        ? "safe to start"
+        : "would start; its records were not read (--quick)";
+  }
+
+  /** Damage that makes reads fail is there whether the broker runs or not. */
+  private static boolean isOnlyDamaged(StartReport.StartedBroker broker) {
+    return broker.replicaErrors().stream()
+        .allMatch(
+            error ->
+                !error.isOfPreferredLeader()
+                    && (KindTable.faultyPartOf(error.finding()) == FaultyPart.BATCHES
+                        || KindTable.of(error.finding()).consequence()
+                            == Consequence.CONSUMERS_ARE_BLOCKED));
+  }
+
+  private static String inShort(TopicPartition partition, Entry intended, boolean isOfServedLog) {
+    String records = offsets(intended) + " of " + partition;
     if (intended.location() == Location.DELETE_DIRECTORY) {
-      return "The start erases " + intended.partition() + " (marked for deletion)";
+      return "The start erases " + partition + " (marked for deletion)";
     }
     if (intended.location() == Location.DELETED_SEGMENTS) {
       return "The start erases expired " + records;
     }
     return isOfServedLog
         ? "Retention could delete " + records
-        : "The start sets " + intended.partition() + " aside (no longer assigned)";
+        : "The start sets " + partition + " aside (no longer assigned)";
   }
 
-  private static String offsets(Dropout dropout) {
+  private static String offsets(Entry dropout) {
     OffsetRange offsets = dropout.offsets();
     return offsets.count() == 1
         ? "offset " + offsets.first()
         : "offsets " + offsets.first() + " to " + offsets.last();
   }
 
-  private static String line(Dropout dropout) {
+  private static String line(Entry dropout) {
     return offsets(dropout) + " of " + dropout.directory().getFileName() + ": " + dropout.why();
   }
 
@@ -368,12 +429,20 @@ public final class StartRenderer {
       for (boolean isIntended : List.of(false, true)) {
         list(
             "Records that are not served after the start" + (isIntended ? ", as intended" : ""),
-            broker.dropouts().stream()
+            broker.balances().stream()
+                .flatMap(log -> log.dropouts().stream())
                 .filter(dropout -> dropout.isIntended() == isIntended)
                 .map(StartRenderer::line)
                 .toList(),
             page);
       }
+      list(
+          "Gaps that look like compaction, and would look the same if a segment were lost",
+          broker.balances().stream()
+              .filter(log -> !log.unverifiedGaps().isEmpty())
+              .map(log -> RescueLines.offsets(log.unverifiedGaps()) + " of " + log.partition())
+              .toList(),
+          page);
       list(
           "Assigned partitions without a directory, which the broker creates empty",
           broker.absent().stream().map(Object::toString).toList(),

@@ -3,6 +3,7 @@ package org.logdiff.analysis.check.account;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.LogDir;
@@ -27,16 +29,20 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.message.InternalTopic;
 
 /**
  * The account of one broker's records. It keeps only the listings of the log dirs; the account of a
  * partition is drawn up when it is asked for, from the ends of its segments. Threads may share it.
  */
 public final class BrokerAccount {
+  private static final String METADATA_LOG = InternalTopic.CLUSTER_METADATA.topic() + "-0";
+
   private final ClusterMetadataLog metadata;
   private final GivenConfig given;
   private final List<LogDir> logDirs = new ArrayList<>();
@@ -46,6 +52,8 @@ public final class BrokerAccount {
   private final List<LogDirectory> listings = new ArrayList<>();
   private long lastWriteMs;
   private UploadHistory uploads;
+  private ForeignLogs foreign;
+  private boolean isMetadataCurrent;
 
   /**
    * @param logDirs all that were given of one broker; none for a partition directory by itself
@@ -56,6 +64,7 @@ public final class BrokerAccount {
       throws IOException {
     this.metadata = metadata;
     this.given = given;
+    foreign = new ForeignLogs(logDirs, metadata);
     for (Path path : logDirs) {
       Optional<LogDirectory> listing = LogDirectory.list(path);
       if (listing.isPresent()) {
@@ -67,6 +76,18 @@ public final class BrokerAccount {
             .flatMap(logDir -> logDir.meta().stream())
             .flatMap(meta -> meta.nodeId().stream().boxed())
             .findFirst();
+  }
+
+  private BrokerAccount(ClusterMetadataLog metadata, GivenConfig given) {
+    this.metadata = metadata;
+    this.given = given;
+    foreign = new ForeignLogs(List.of(), metadata);
+    nodeId = Optional.empty();
+  }
+
+  /** For replicas whose log dirs are not known. */
+  public static BrokerAccount withoutLogDirs(ClusterMetadataLog metadata, GivenConfig given) {
+    return new BrokerAccount(metadata, given);
   }
 
   /** Each command reports damaged checkpoints in its own way, so their notes are dropped here. */
@@ -86,6 +107,24 @@ public final class BrokerAccount {
     }
   }
 
+  /**
+   * Takes the log dirs of the other nodes as evidence too. Call it before the account is shared.
+   *
+   * @param all the log dirs of all nodes that were given, including this broker's
+   * @param ofAll made of the same log dirs
+   * @throws IOException if a log dir cannot be read
+   */
+  public BrokerAccount among(Collection<Path> all, ForeignLogs ofAll) throws IOException {
+    foreign = ofAll;
+    for (Path logDir : all) {
+      isMetadataCurrent |=
+          logDirs.stream().noneMatch(own -> isSame(own.path(), logDir))
+              && ReadOnlyFile.describe(logDir.resolve(METADATA_LOG)) != null;
+    }
+    isMetadataCurrent &= metadata.isReadToTheEnd();
+    return this;
+  }
+
   /** Takes the uploads that the caller has read, which may include those of other brokers. */
   public synchronized BrokerAccount knowing(UploadHistory history) {
     uploads = history;
@@ -98,6 +137,18 @@ public final class BrokerAccount {
       uploads = new UploadHistory(listings, new ArrayList<>());
     }
     return uploads;
+  }
+
+  /** A directory in one of these log dirs, with what its log dir's own files say. */
+  public ReplicaSource sourceOf(String name, TopicPartition partition, Path directory) {
+    return new ReplicaSource(
+        name,
+        logDirs.stream()
+            .filter(logDir -> logDir.path().resolve(directory.getFileName()).equals(directory))
+            .findFirst()
+            .orElseGet(() -> LogDir.unknown(directory)),
+        directory,
+        partition);
   }
 
   /** Those that have a directory of any kind. */
@@ -117,8 +168,8 @@ public final class BrokerAccount {
   }
 
   /**
-   * The account of a partition in these log dirs, with the replicas of other brokers that begin at
-   * an earlier offset.
+   * The account of a partition in these log dirs, with the replicas of other brokers. Of a running
+   * broker, only a replica that begins at an earlier offset counts.
    *
    * @throws IOException if a file cannot be read
    */
@@ -130,7 +181,10 @@ public final class BrokerAccount {
       long start = replica == null ? 0 : replica.logStartOffset();
       for (BrokerAccount broker : beside) {
         ReplicaSource other = broker.inUse.get(partition);
-        if (start > 0 && other != null && topicIdOf(other).equals(topicIdOf(source))) {
+        if (replica != null
+            && other != null
+            && (start > 0 || other.logDir().fetched().isEmpty())
+            && topicIdOf(other).equals(topicIdOf(source))) {
           String name = broker.nodeId.map(id -> "broker " + id).orElse("another broker");
           open(new ReplicaSource(name, other.logDir(), other.directory(), partition))
               .ifPresent(opened::add);
@@ -139,7 +193,9 @@ public final class BrokerAccount {
       return of(
           partition,
           Optional.ofNullable(replica),
-          opened.stream().filter(other -> other.logStartOffset() < start).toList());
+          opened.stream()
+              .filter(other -> other.fetched().isEmpty() || other.logStartOffset() < start)
+              .toList());
     } finally {
       for (Replica other : opened) {
         other.close();
@@ -151,8 +207,7 @@ public final class BrokerAccount {
     return topicIdOf(PartitionDirectory.list(source.directory()));
   }
 
-  private static Optional<KafkaUuid> topicIdOf(Optional<PartitionDirectory> listing)
-      throws IOException {
+  static Optional<KafkaUuid> topicIdOf(Optional<PartitionDirectory> listing) throws IOException {
     return listing.isEmpty()
         ? Optional.empty()
         : listing.get().partitionMetadata().value().map(PartitionMetadata::topicId);
@@ -182,15 +237,16 @@ public final class BrokerAccount {
     PartitionEvidence evidence = evidenceOf(partition, listing);
     PartitionAccount ofLog =
         replica.isPresent()
-            ? LogEntries.of(evidence, replica.get(), listing, others)
-            : new PartitionAccount(partition, List.of(), 0);
+            ? LogEntries.of(evidence, replica.get(), listing, others, foreign)
+            : new PartitionAccount(partition, List.of(), 0, 0, 0);
     List<Entry> entries = new ArrayList<>(ofLog.entries());
     for (Path directory : setAside.getOrDefault(partition, List.of())) {
       if (replica.filter(own -> isSame(own.directory(), directory)).isEmpty()) {
         SetAsideDirectory.entryOf(evidence, directory, replica).ifPresent(entries::add);
       }
     }
-    return new PartitionAccount(partition, entries, ofLog.storedEndOffset());
+    return new PartitionAccount(
+        partition, entries, ofLog.logStartOffset(), ofLog.logEndOffset(), ofLog.storedEndOffset());
   }
 
   /**
@@ -227,6 +283,20 @@ public final class BrokerAccount {
     }
   }
 
+  /** Whether retention limits are set for the partition's topic, and not only assumed. */
+  public boolean knowsRetention(TopicPartition partition) {
+    return configOf(partition, Optional.empty())
+        .last(nodeId)
+        .value(ConfigKey.RETENTION_MS)
+        .isKnown();
+  }
+
+  /** Whether the metadata says that a replica has every committed record of its partition. */
+  public boolean hasAllCommitted(TopicPartition partition, Replica replica) throws IOException {
+    return evidenceOf(partition, PartitionDirectory.list(replica.directory()))
+        .hasAllCommitted(replica.nodeId());
+  }
+
   private static boolean isSame(Path one, Path other) {
     return one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
   }
@@ -246,6 +316,8 @@ public final class BrokerAccount {
         config.isTiered().orElse(false)
             ? uploads().uploadedEndOffset(topicId, partition)
             : OptionalLong.empty(),
+        PartitionEvidence.historyOf(metadata, partition, topicId),
+        isMetadataCurrent,
         Math.max(lastWriteMs, listing.map(own -> lastWriteMs(own.entries())).orElse(0L)));
   }
 

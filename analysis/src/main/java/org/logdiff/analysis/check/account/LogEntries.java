@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.replica.Availability;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LeaderEpochs;
@@ -17,15 +15,10 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.SegmentOpener;
 import org.logdiff.analysis.replica.SegmentsAtStart;
-import org.logdiff.analysis.replica.walk.MissingSegment;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.format.batch.SegmentCursor;
-import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.layout.LeftoverSuffix;
-import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
 
@@ -69,15 +62,30 @@ final class LogEntries {
       PartitionEvidence evidence,
       Replica replica,
       Optional<PartitionDirectory> listing,
-      List<Replica> others)
+      List<Replica> others,
+      ForeignLogs foreign)
       throws IOException {
     LogEntries log = new LogEntries(evidence, replica, listing, others);
     log.addExpiredSegments();
     log.addHead();
     log.addBody();
-    long storedEnd = log.storedEndOffset();
-    log.addTail(storedEnd);
-    return new PartitionAccount(evidence.partition(), log.entries, storedEnd);
+    long storedEnd = log.addTail(foreign.leaders());
+    foreign
+        .of(evidence.partition(), replica)
+        .ifPresent(
+            suspicion ->
+                log.add(
+                    replica.logStartOffset(),
+                    replica.logEndOffset(),
+                    Location.NOWHERE,
+                    Reason.PERHAPS_OTHER_PARTITION,
+                    suspicion.why()));
+    return new PartitionAccount(
+        evidence.partition(),
+        log.entries,
+        replica.logStartOffset(),
+        replica.logEndOffset(),
+        storedEnd);
   }
 
   private long firstOffset() {
@@ -165,6 +173,7 @@ final class LogEntries {
               Location.DELETED_SEGMENTS,
               replica.directory(),
               reason,
+              reason.status(),
               why,
               segments.stream().map(StoredSegment::files).toList()));
     }
@@ -203,7 +212,7 @@ final class LogEntries {
           Math.min(indexesFrom, epochsFrom),
           firstOffset(),
           Reason.MISSING,
-          missingLog(indexesFrom));
+          SegmentGaps.missingLog(indexesFrom));
     } else if (epochsFrom < firstOffset() && replica.fetched().isEmpty()) {
       // A running broker renames the files a moment before it writes the trimmed epochs.
       long to = entries.isEmpty() ? firstOffset() : entries.get(0).offsets().first();
@@ -250,7 +259,7 @@ final class LogEntries {
                   found.reason(),
                   other.name() + " has them, and " + found.why()));
     }
-    if (isUnexplained && !areEpochsTrimmed && others.isEmpty() && listing.isPresent()) {
+    if (isUnexplained && !areEpochsTrimmed && longest.isEmpty() && listing.isPresent()) {
       addMissing(
           0,
           firstOffset(),
@@ -286,46 +295,30 @@ final class LogEntries {
             new Expiry(evidence, before, replica).of(head.size(), evidence.lastWriteMs()));
   }
 
-  private static String missingLog(long baseOffset) {
-    return LogFileName.of(LogFileName.Kind.LOG, baseOffset)
-        + " is missing, though its indexes are there";
-  }
-
-  /** The live segments, and the gaps between them that compaction does not explain. */
+  /** The live segments, and the gaps between them. */
   private void addBody() throws IOException {
     List<OffsetRange> lacking = new ArrayList<>();
     List<Segment> segments = replica.segments();
-    OffsetRanges traced =
-        OffsetRanges.of(MissingSegment.of(replica).stream().map(MissingSegment::offsets).toList());
+    SegmentGaps gaps =
+        new SegmentGaps(
+            evidence,
+            replica,
+            others,
+            orphanedIndexes,
+            deleted.stream().map(StoredSegment::baseOffset).toList());
     for (int i = 0; i + 1 < segments.size(); i++) {
       long to = segments.get(i + 1).baseOffset();
       long from = Math.max(replica.logStartOffset(), LogEnd.of(segments.get(i)));
       if (from >= to) {
         continue;
       }
-      Optional<Long> orphan =
-          orphanedIndexes.stream().filter(base -> from <= base && base < to).findFirst();
-      boolean isTraced = orphan.isPresent() || traced.intersects(from, to - 1);
-      if (!isTraced && isCompactedAt(i, from, to)) {
-        continue;
-      }
-      boolean isCertain = isTraced || !settings().mayBeCompacted();
-      String why =
-          orphan
-              .map(LogEntries::missingLog)
-              .orElse(
-                  isTraced
-                      ? "a producer snapshot shows that a segment began there"
-                      : isCertain
-                          ? "the topic is not compacted, so its offsets have no gaps"
-                          : isBeyondCleaner(from, to)
-                              ? "the cleaner's checkpoint is at offset "
-                                  + replica.cleanedTo().orElseThrow()
-                                  + ", so no finished compaction has reached them"
-                              : "a segment is missing, unless the topic is compacted (give its settings with --config)");
-      List<StoredSegment> renamed = takeDeleted(from, to);
-      if (renamed.isEmpty()) {
-        addMissing(from, to, isCertain ? Reason.MISSING : Reason.PERHAPS_MISSING, why);
+      Expiry.Judgement gap = gaps.of(i, from, to);
+      List<StoredSegment> renamed =
+          gap.reason() == Reason.PERHAPS_COMPACTED ? List.of() : takeDeleted(from, to);
+      if (gap.reason() == Reason.PERHAPS_COMPACTED) {
+        add(from, to, Location.NOWHERE, gap.reason(), gap.why());
+      } else if (renamed.isEmpty()) {
+        addMissing(from, to, gap.reason(), gap.why());
       } else {
         addDeleted(renamed, Reason.SET_ASIDE, "no live segment has taken their place");
       }
@@ -350,62 +343,14 @@ final class LogEntries {
     addDeleted(deleted, Reason.SUPERSEDED, "compaction has replaced these segments");
   }
 
-  private ReplicaConfig settings() {
-    return evidence.config().last(evidence.nodeId());
-  }
-
-  /** Whether a cleaner, here or on the leader, can have left a gap after a segment. */
-  private boolean isCompactedAt(int segment, long offset, long to) throws IOException {
-    long base = replica.segments().get(segment).baseOffset();
-    return Stream.concat(Stream.of(replica), others.stream())
-            .anyMatch(each -> each.cleanedTo().orElse(0) > offset)
-        || (!isBeyondCleaner(offset, to)
-            && evidence.config().history(ConfigKey.CLEANUP_POLICY, evidence.nodeId()).stream()
-                .anyMatch(policy -> policy.value().asPolicies().contains("compact")))
-        || deleted.stream().anyMatch(replaced -> replaced.baseOffset() == base)
-        || hasGaps(replica.segments().get(segment))
-        || hasGaps(replica.segments().get(segment + 1));
-  }
-
   /**
-   * Whether a gap lies above the cleaner's checkpoint, and cannot have been fetched from a leader
-   * that had compacted it: the segments are still there as deleted files, or there was no other
-   * replica.
+   * Offsets after the log end that this broker had, or that another one has committed.
+   *
+   * @return how far this broker's log went at least
    */
-  private boolean isBeyondCleaner(long from, long to) {
-    List<PartitionEvent> events =
-        evidence.metadata().partition(evidence.partition()).stream()
-            .flatMap(history -> history.events().stream())
-            .toList();
-    boolean wasAlwaysAlone =
-        !events.isEmpty()
-            && events.stream()
-                .allMatch(event -> event.replicas().equals(evidence.nodeId().stream().toList()));
-    return replica.cleanedTo().orElse(Long.MAX_VALUE) <= from
-        && (wasAlwaysAlone
-            || deleted.stream()
-                .anyMatch(each -> from <= each.baseOffset() && each.baseOffset() < to));
-  }
-
-  /** Only compaction removes records from the inside of a segment. */
-  private static boolean hasGaps(Segment segment) throws IOException {
-    SegmentCursor spans = SegmentCursor.ofHeaders();
-    spans.open(segment.log(), segment.baseOffset());
-    long next = segment.baseOffset();
-    for (SpanKind kind = spans.next(); kind == SpanKind.BATCH; kind = spans.next()) {
-      if (spans.baseOffset() > next
-          || spans.recordsCount() <= spans.lastOffset() - spans.baseOffset()) {
-        return true;
-      }
-      next = spans.nextOffset();
-    }
-    return false;
-  }
-
-  /** Offsets after the log end that this broker had, or that another one has committed. */
-  private void addTail(long stored) {
+  private long addTail(LeadershipClaims leaders) throws IOException {
     long end = replica.logEndOffset();
-
+    long stored = storedEndOffset();
     addMissing(
         end,
         stored,
@@ -414,16 +359,45 @@ final class LogEntries {
             + end
             + ", but its checkpoints, indexes or producer snapshots reach "
             + stored);
-    others.stream()
-        .max((a, b) -> Long.compare(committedEnd(a), committedEnd(b)))
-        .ifPresent(
-            other ->
-                add(
-                    Math.max(Math.max(end, stored), other.logStartOffset()),
-                    committedEnd(other),
-                    Location.OTHER_REPLICA,
-                    Reason.NOT_FETCHED,
-                    other.name() + " has committed them"));
+    boolean isOwn = replica.directory().endsWith(evidence.partition().toString());
+    Optional<String> older =
+        evidence.nodeId().isEmpty() || replica.fetched().isPresent() || !isOwn
+            ? Optional.empty()
+            : leaders.whyOlder(replica, evidence.nodeId().get(), evidence.history());
+    long reached = Math.max(end, stored);
+    Optional<Replica> furthest =
+        others.stream().max(Comparator.comparingLong(LogEntries::committedEnd));
+    if (furthest.isPresent() && committedEnd(furthest.get()) > reached) {
+      Replica other = furthest.get();
+      // A running cluster has moved on since any metadata log that was given.
+      boolean isMember =
+          isOwn && other.fetched().isEmpty() && evidence.hasAllCommitted(evidence.nodeId());
+      String committed = other.name() + " has committed them";
+      if (older.isPresent() || isMember) {
+        add(
+            reached,
+            committedEnd(other),
+            Location.OTHER_REPLICA,
+            Reason.END_MISSING,
+            committed
+                + ", and "
+                + older.orElse("the metadata log has this broker in the ISR or the ELR"));
+        stored = committedEnd(other);
+      } else {
+        add(
+            Math.max(reached, other.logStartOffset()),
+            committedEnd(other),
+            Location.OTHER_REPLICA,
+            Reason.NOT_FETCHED,
+            committed);
+      }
+    }
+    if (older.isPresent()
+        && others.stream().noneMatch(other -> evidence.hasAllCommitted(other.nodeId()))) {
+      long from = Math.max(end, stored);
+      add(from, from + 1, Location.NOWHERE, Reason.END_UNKNOWN, older.get());
+    }
+    return stored;
   }
 
   private static long committedEnd(Replica replica) {
@@ -445,10 +419,30 @@ final class LogEntries {
         .orElse(0);
   }
 
-  /** Offsets that this broker should have. They are on another replica if one covers them all. */
+  /**
+   * Offsets that this broker should have. They are on another replica if one covers them all. A
+   * follower takes the log start offset of its leader, so offsets that another broker has deleted
+   * in the regular way, which trims the leader epochs, are no loss.
+   */
   private void addMissing(long from, long to, Reason reason, String why) {
     Optional<Replica> holder =
         others.stream().filter(other -> other.covers(from) && other.covers(to - 1)).findFirst();
+    Optional<Replica> past =
+        others.stream()
+            .filter(other -> reason != Reason.END_MISSING && holder.isEmpty())
+            .filter(other -> other.logStartOffset() >= to)
+            .filter(other -> other.leaderEpochs().firstStartOffset().orElse(-1) >= to)
+            .findFirst();
+    if (past.isPresent()) {
+      add(
+          from,
+          to,
+          Location.NOWHERE,
+          Reason.EXPIRED,
+          "they are below offset %d, at which the log of %s begins"
+              .formatted(past.get().logStartOffset(), past.get().name()));
+      return;
+    }
     add(
         from,
         to,

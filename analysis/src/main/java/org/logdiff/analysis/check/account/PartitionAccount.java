@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.TopicPartition;
@@ -12,14 +13,20 @@ import org.logdiff.format.TopicPartition;
  * The offsets of one partition that the evidence shows to exist, and where one broker has them.
  *
  * <p>The account goes by the borders of segments. Damage inside a live segment is found by whoever
- * reads its batches, and is left out of what that reader passes to {@link #dropouts}.
+ * reads its batches, and enters the {@link Balance} of that reader.
  *
  * @param entries by first offset; those of different directories may overlap
+ * @param logStartOffset of the log in use; 0 if there is none
+ * @param logEndOffset likewise
  * @param storedEndOffset how far the log in use went at least, by its checkpoints, indexes and
  *     producer snapshots; 0 if there is no such log
  */
 public record PartitionAccount(
-    TopicPartition partition, List<Entry> entries, long storedEndOffset) {
+    TopicPartition partition,
+    List<Entry> entries,
+    long logStartOffset,
+    long logEndOffset,
+    long storedEndOffset) {
 
   public PartitionAccount {
     entries =
@@ -40,18 +47,23 @@ public record PartitionAccount(
         .toList();
   }
 
-  /** The entries that are neither served nor discarded on purpose. */
-  public List<Entry> unaccounted() {
-    return entries.stream()
-        .filter(
-            entry ->
-                entry.status() == Reason.Status.WANTED || entry.status() == Reason.Status.IN_DOUBT)
-        .toList();
+  /** The offsets that the log in use must answer for. They do not depend on the entries. */
+  public Optional<OffsetRange> claim() {
+    long end = Math.max(logEndOffset, storedEndOffset);
+    return logStartOffset < end
+        ? Optional.of(new OffsetRange(logStartOffset, end - 1))
+        : Optional.empty();
+  }
+
+  /** The offsets from the first to before the end that live segments hold. */
+  public List<OffsetRange> heldBetween(long first, long end) {
+    return first < end
+        ? OffsetRanges.of(served()).within(first, end - 1, Integer.MAX_VALUE)
+        : List.of();
   }
 
   /**
-   * The parts of the entries that a step leaves out. Its answer may be green only if each of them
-   * is {@link Reason.Status#DISCARDED}, or is named with the reason why leaving it out is intended.
+   * The parts of the entries that a step leaves out.
    *
    * @param kept the offsets that are served, exported or salvaged after the step, in any order
    */

@@ -1,10 +1,13 @@
 package org.logdiff.analysis.check.account;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 
@@ -13,6 +16,9 @@ import org.logdiff.format.TopicPartition;
  *
  * @param directoryIds of the log dirs that were given
  * @param uploadedEndOffset after the last finished upload to tiered storage; empty if unknown
+ * @param history its leaders and ISRs; empty if the metadata has no such topic, or not any more
+ * @param isMetadataCurrent whether other nodes have given their metadata logs. A stopped broker's
+ *     own copy does not know who has left the ISR since.
  * @param lastWriteMs when the broker last wrote one of the given files
  */
 record PartitionEvidence(
@@ -22,4 +28,30 @@ record PartitionEvidence(
     ClusterMetadataLog metadata,
     TopicConfiguration config,
     OptionalLong uploadedEndOffset,
-    long lastWriteMs) {}
+    List<PartitionEvent> history,
+    boolean isMetadataCurrent,
+    long lastWriteMs) {
+
+  /**
+   * @param topicId of the directory; if empty, the latest topic of that name counts
+   */
+  static List<PartitionEvent> historyOf(
+      ClusterMetadataLog metadata, TopicPartition partition, Optional<KafkaUuid> topicId) {
+    return metadata
+        .topic(partition.topic())
+        .filter(topic -> topic.removed().isEmpty())
+        .filter(topic -> topicId.orElse(topic.topicId()).equals(topic.topicId()))
+        .map(topic -> topic.partitions().get(partition.partition()))
+        .map(PartitionHistory::events)
+        .orElse(List.of());
+  }
+
+  /** Whether the metadata says that a node has every committed record: it is in the ISR or ELR. */
+  boolean hasAllCommitted(Optional<Integer> node) {
+    if (!isMetadataCurrent || history.isEmpty() || node.isEmpty()) {
+      return false;
+    }
+    PartitionEvent last = history.get(history.size() - 1);
+    return last.isr().contains(node.get()) || last.eligibleLeaderReplicas().contains(node.get());
+  }
+}

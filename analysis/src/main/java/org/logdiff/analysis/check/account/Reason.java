@@ -9,6 +9,10 @@ public enum Reason {
   SUPERSEDED(Status.DISCARDED),
   /** Retention or DeleteRecords has moved the log start offset past them. */
   EXPIRED(Status.DISCARDED),
+  /** A gap between segments, and the comparison shows that no key's latest record was there. */
+  COMPACTED(Status.DISCARDED),
+  /** A gap between segments that a cleaner can have left. A lost segment would look the same. */
+  PERHAPS_COMPACTED(Status.UNVERIFIED),
   REASSIGNED(Status.DISCARDED),
   TOPIC_DELETED(Status.DISCARDED),
 
@@ -22,6 +26,14 @@ public enum Reason {
   TOPIC_UNKNOWN(Status.IN_DOUBT),
   /** A segment is missing, unless compaction, retention or tiered storage explains the gap. */
   PERHAPS_MISSING(Status.IN_DOUBT),
+  /** The log is older than the metadata log. Nothing shows where the missing offsets end. */
+  END_UNKNOWN(Status.IN_DOUBT),
+  /** The directory has records at these offsets, but they may be another partition's. */
+  PERHAPS_OTHER_PARTITION(Status.IN_DOUBT),
+  /** The evidence claims them, a command has not found them, and no other reason applies. */
+  UNEXPLAINED(Status.IN_DOUBT),
+  /** A command has read the log, and found no intact batch for them. */
+  UNREADABLE(Status.WANTED),
 
   /** They were deleted under a retention setting that has been raised again. */
   RETENTION_RAISED_AGAIN(Status.WANTED),
@@ -41,10 +53,19 @@ public enum Reason {
     SERVED,
     /** The cluster meant to discard them. */
     DISCARDED,
+    /** A healthy log looks the same. Only the other replicas can show whether records are lost. */
+    UNVERIFIED,
+    /** The operator has accepted their loss with {@code --known}. */
+    ACCEPTED,
     /** The evidence does not show whether they should be served. */
     IN_DOUBT,
     /** They should be served, and are not in the log. */
-    WANTED
+    WANTED;
+
+    /** Whether it rules out a green answer. */
+    public boolean isOpen() {
+      return this == IN_DOUBT || this == WANTED;
+    }
   }
 
   private final Status status;

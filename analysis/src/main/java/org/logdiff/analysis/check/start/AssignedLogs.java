@@ -1,17 +1,14 @@
 package org.logdiff.analysis.check.start;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.logdiff.analysis.assess.Hazard;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.PartitionCopy;
-import org.logdiff.analysis.witness.BrokerEvent;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -27,21 +24,16 @@ import org.logdiff.format.checkpoint.MetaProperties;
  * <tr><td>a</td><td>no directory, and it was empty at a clean shutdown, or another replica in the ISR is empty</td><td>nothing</td></tr>
  * <tr><td>b</td><td>no directory, and the only replica, or the first to be elected</td><td>error</td></tr>
  * <tr><td>c</td><td>no directory, and it can be elected</td><td>undetermined</td></tr>
- * <tr><td>d</td><td>the first to be elected, and it has led in a later epoch than its log knows</td><td>undetermined</td></tr>
+ * <tr><td>d</td><td>only the unfinished copy of a move between log dirs, and it can be elected</td><td>error</td></tr>
  * </table>
  */
 final class AssignedLogs {
-  /** A broker may skip a leadership that ends this soon, as when a whole cluster shuts down. */
-  private static final long SKIPPED_MS = 500;
-
   private final BrokerLogDirs own;
   private final List<BrokerLogDirs> others;
   private final ClusterMetadataLog metadata;
   private final GivenConfig given;
   private final ShortLogs elections;
   private final int node;
-  private final long registeredAtOffset;
-  private final long aliveUntilMs;
 
   AssignedLogs(
       BrokerLogDirs own,
@@ -54,23 +46,6 @@ final class AssignedLogs {
     this.given = given;
     elections = new ShortLogs(own, others, metadata, given);
     node = own.nodeId().orElse(-1);
-    registeredAtOffset =
-        metadata.brokerEvents(node).stream()
-            .filter(event -> event.kind() == BrokerEvent.Kind.REGISTERED)
-            .mapToLong(event -> event.at().offset())
-            .max()
-            .orElse(Long.MAX_VALUE);
-    aliveUntilMs =
-        metadata.brokerEvents(node).stream()
-            .mapToLong(
-                event ->
-                    switch (event.kind()) {
-                      case UNFENCED -> event.timestampMs();
-                      case CONTROLLED_SHUTDOWN -> event.timestampMs() - SKIPPED_MS;
-                      default -> -1;
-                    })
-            .max()
-            .orElse(-1);
   }
 
   /** Those that the metadata, or on ZooKeeper a description, assigns to the broker. */
@@ -102,7 +77,7 @@ final class AssignedLogs {
                     ? "the only replica is assigned to this broker"
                     : isFirst ? "this broker is the first to be elected leader" : leads.get())
                 + (own.inUse(partition).isPresent()
-                    ? ", but the partition's directory is empty"
+                    ? ", but the partition's directory is empty or belongs to another topic"
                     : ", but none of the log dirs has the partition's directory")
                 + absentLogDir(partition)
                     .map(id -> " (it was in the log dir with directory.id " + id + ")")
@@ -127,32 +102,33 @@ final class AssignedLogs {
   }
 
   /**
-   * Row d. A leader notes its epoch at once. A start drops the epochs that have no records ({@code
-   * LogLoader.load}, Kafka 4.4.0), so only an election since the last registration counts. The
-   * controller also elects a crashed broker until it fences it, so the broker must have shown later
-   * that it was alive.
+   * Row d. The checkpoints of the copy's log dir describe the copy, so nothing shows how far the
+   * replica went. The broker creates an empty log beside the copy.
    */
-  Optional<Hazard> ofLoaded(LoadedLog log) throws IOException {
-    TopicPartition partition = log.partition();
-    Optional<PartitionEvent> led =
-        metadata.partition(partition).stream()
-            .filter(any -> elections.roles(partition).filter(elections::isElectedFirst).isPresent())
-            .flatMap(history -> history.events().stream())
-            .filter(event -> event.leader() == node && event.at().offset() > registeredAtOffset)
-            .filter(event -> event.timestampMs() <= aliveUntilMs)
-            .reduce((earlier, later) -> later);
-    int known = led.isEmpty() ? -1 : BrokerTexts.latestLeaderEpoch(log.directory());
-    return led.filter(event -> known >= 0 && event.leaderEpoch() > known)
-        .map(
-            event ->
-                new Hazard(
-                    Hazard.Cause.OLDER_THAN_METADATA,
-                    log.directory(),
-                    "the broker was its leader in epoch %d from %s on, but this directory knows only epoch %d and ends at offset %d"
-                        .formatted(
-                            event.leaderEpoch(),
-                            Figures.time(event.timestampMs()),
-                            known,
-                            log.logEndOffset())));
+  Optional<Hazard> ofUnfinishedMove(LoadedLog future) {
+    TopicPartition partition = future.partition();
+    boolean canLead =
+        elections
+            .roles(partition)
+            .filter(roles -> roles.replicas().contains(node))
+            .flatMap(roles -> elections.whyItCanLead(partition, roles))
+            .isPresent();
+    if (!canLead || future.logEndOffset() <= future.logStartOffset()) {
+      return Optional.empty();
+    }
+    String copy = future.directory().getFileName().toString();
+    return Optional.of(
+        new Hazard(
+            Hazard.Cause.SOURCE_OF_MOVE_IS_GONE,
+            own.first().resolve(partition.toString()),
+            new OffsetRange(future.logStartOffset(), future.logEndOffset() - 1),
+            "none of the log dirs has the partition's directory"
+                + absentLogDir(partition)
+                    .map(id -> " (it was in the log dir with directory.id " + id + ")")
+                    .orElse("")
+                + ". Its log end offset is unknown, and at least "
+                + future.logEndOffset(),
+            List.of(copy),
+            null));
   }
 }

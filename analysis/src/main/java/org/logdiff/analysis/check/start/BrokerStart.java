@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,11 +18,16 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.BrokerAccount;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -48,7 +54,8 @@ final class BrokerStart {
   private final BrokerAccount account;
   private final List<NotExamined> notes;
   private final List<TopicPartition> absent = new ArrayList<>();
-  private final List<Dropout> dropouts = new ArrayList<>();
+  private final Map<Path, AccountedLog> accounts = new LinkedHashMap<>();
+  private final Set<TopicPartition> fetchedAgain = new HashSet<>();
   private final List<LogDirStart> logDirs = new ArrayList<>();
   private final List<LoadedLog> logs = new ArrayList<>();
   private final List<Hazard> hazards = new ArrayList<>();
@@ -92,10 +99,8 @@ final class BrokerStart {
     }
   }
 
-  /**
-   * @param compared what the comparison says of its replicas
-   */
-  StartReport.StartedBroker replay(ComparedReplicas compared, StartFacts facts) throws IOException {
+  /** Simulates the loading, which reads only the ends of segments and what recovery reads. */
+  void simulate() throws IOException {
     NodeStart node = NodeStart.of(own, newDisks, cluster, request, notes);
     node.hazards().forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
     for (LogDirStart logDir : logDirs) {
@@ -126,9 +131,84 @@ final class BrokerStart {
     if (!node.hasWrongId()) {
       asLeader(served, accountForLogs());
     }
+  }
+
+  String name() {
+    return name;
+  }
+
+  /** The errors of the start itself, as far as they are known. */
+  List<Finding> harm(ComparedReplicas compared) {
+    return Stream.concat(
+            findings.values().stream().flatMap(List::stream),
+            compared.asFollower(nodeId()).stream())
+        .filter(finding -> finding.severity() == Severity.ERROR)
+        .toList();
+  }
+
+  private Stream<LoadedLog> servedLogs() {
+    return logs.stream()
+        .filter(log -> log.use() == LoadedLog.Use.SERVED)
+        .filter(log -> !log.partition().equals(PartitionStart.METADATA));
+  }
+
+  long servedBytes() {
+    return servedLogs()
+        .flatMap(log -> log.segments().stream())
+        .mapToLong(LoadedLog.LoadedSegment::keptBytes)
+        .sum();
+  }
+
+  /** Has every record read that the broker will serve. */
+  Map<Path, Examination.CheckedLog> read(Examination examination) {
+    return examination.read(
+        own.paths(),
+        servedLogs().map(log -> account.sourceOf(name, log.partition(), log.directory())).toList(),
+        metadata);
+  }
+
+  /** Whether the account shows that a replica of this broker lacks only intended offsets. */
+  boolean hasSettled(String partition, ReplicaSummary replica) {
+    return nodeId().equals(Optional.ofNullable(replica.nodeId()))
+        && accounts.values().stream()
+            .flatMap(accounted -> accounted.balance().stream())
+            .filter(balance -> balance.directory().endsWith(partition))
+            .anyMatch(
+                balance ->
+                    !balance.dropouts().isEmpty()
+                        && balance.dropouts().stream().allMatch(Entry::isIntended));
+  }
+
+  /**
+   * @param compared what the comparison says of its replicas
+   * @param checked by directory; empty if the records were not read
+   */
+  StartReport.StartedBroker report(
+      ComparedReplicas compared, Map<Path, Examination.CheckedLog> checked, StartFacts facts)
+      throws IOException {
+    Broker broker = new Broker(name, nodeId().orElse(null));
+    ServedReplicas served = new ServedReplicas(broker, compared, facts, notes);
+    for (LoadedLog log : servedLogs().toList()) {
+      served.add(
+          new ServedDamage(
+              log,
+              accounts.getOrDefault(log.directory(), AccountedLog.NOTHING).servedFromOffset(),
+              metadata.replicas(log.partition()).size() == 1),
+          Optional.ofNullable(checked.get(log.directory())),
+          hasSettled(log));
+    }
+    List<Balance> balances = new ArrayList<>();
+    for (AccountedLog accounted : accounts.values()) {
+      accounted
+          .balance()
+          .map(
+              balance ->
+                  compared.verified(balance.with(entry -> asFollower(balance, entry)), nodeId()))
+          .ifPresent(balances::add);
+    }
+    balances.forEach(this::requireFindings);
     List<Finding> all = new ArrayList<>(compared.asFollower(nodeId()));
-    findings.forEach((partition, found) -> facts.add(partition, brokerOf(found.get(0)), found));
-    findings.values().forEach(all::addAll);
+    all.addAll(served.join(findings, this::brokerOf));
     List<StartReport.StartedLogDir> started =
         logDirs.stream()
             .map(
@@ -137,7 +217,38 @@ final class BrokerStart {
                         logDir.path(), logDir.wasClean(), goesOffline(logDir)))
             .toList();
     return new StartReport.StartedBroker(
-        name, processStarts(), started, logs, all, compared.errorsOf(nodeId()), dropouts, absent);
+        name, processStarts(), started, logs, all, served.errors(), balances, absent);
+  }
+
+  private boolean hasSettled(LoadedLog log) {
+    return accounts.getOrDefault(log.directory(), AccountedLog.NOTHING).balance().stream()
+        .anyMatch(balance -> balance.dropouts().stream().allMatch(Entry::isIntended));
+  }
+
+  private Entry asFollower(Balance balance, Entry entry) {
+    return fetchedAgain.contains(balance.partition())
+            && (entry.reason() == Reason.END_MISSING || entry.reason() == Reason.END_UNKNOWN)
+        ? entry
+            .because(entry.reason(), "the broker fetches them from the leader")
+            .judged(Reason.Status.DISCARDED)
+        : entry;
+  }
+
+  /** Absent offsets rule out a green answer by themselves. A finding only has to name them. */
+  private void requireFindings(Balance balance) {
+    String partition = balance.partition().toString();
+    if (Stream.of(partition, balance.directory().getFileName().toString(), StartFindings.LOG_DIR)
+        .noneMatch(findings::containsKey)) {
+      balance.absent().stream()
+          .filter(entry -> entry.status().isOpen())
+          .limit(1)
+          .forEach(
+              entry ->
+                  tell(
+                      new Hazard(
+                          Hazard.Cause.NOT_LOADED, entry.directory(), entry.offsets(), entry.why()),
+                      partition));
+    }
   }
 
   /**
@@ -145,8 +256,8 @@ final class BrokerStart {
    *
    * @return the hazards of logs that have lost their end, which matter only if the broker can lead
    */
-  private Map<TopicPartition, Hazard> accountForLogs() throws IOException {
-    Map<TopicPartition, Hazard> missingEnds = new HashMap<>();
+  private Map<TopicPartition, List<Hazard>> accountForLogs() throws IOException {
+    Map<TopicPartition, List<Hazard>> missingEnds = new HashMap<>();
     List<BrokerAccount> beside =
         cluster.nodes().stream().filter(node -> node != own).map(cluster.accounts()::get).toList();
     for (LogDirStart logDir : logDirs) {
@@ -155,10 +266,11 @@ final class BrokerStart {
           continue;
         }
         AccountedLog accounted = logDir.account(log, account, beside, request.atMs());
-        dropouts.addAll(accounted.dropouts());
+        accounts.put(log.directory(), accounted);
         for (Hazard hazard : accounted.hazards()) {
-          if (hazard.cause() == Hazard.Cause.MISSING_END) {
-            missingEnds.put(log.partition(), hazard);
+          if (hazard.cause() == Hazard.Cause.MISSING_END
+              || hazard.cause() == Hazard.Cause.OLDER_THAN_METADATA) {
+            missingEnds.computeIfAbsent(log.partition(), any -> new ArrayList<>()).add(hazard);
           } else {
             tell(hazard, log.partition().toString());
           }
@@ -341,18 +453,29 @@ final class BrokerStart {
   }
 
   private void asLeader(
-      Map<TopicPartition, List<LoadedLog>> served, Map<TopicPartition, Hazard> missingEnds)
+      Map<TopicPartition, List<LoadedLog>> served, Map<TopicPartition, List<Hazard>> missingEnds)
       throws IOException {
     Set<TopicPartition> told = new HashSet<>(replacedByShorter);
     for (LoadedLog log : logs) {
-      if ((log.use() == LoadedLog.Use.RENAMED_TO_STRAY && !isEmptied(log))
+      if ((log.use() == LoadedLog.Use.RENAMED_TO_STRAY
+              && !isEmptied(log)
+              && !LogAccounting.isOfOtherTopic(log, metadata))
           || log.hazards().stream().anyMatch(Hazard::leavesLogEndInDoubt)) {
         told.add(log.partition());
       }
     }
+    List<BrokerLogDirs> others = cluster.nodes().stream().filter(node -> node != own).toList();
+    AssignedLogs assigned = new AssignedLogs(own, others, metadata, request.config());
+    for (LoadedLog log : logs) {
+      if (log.use() == LoadedLog.Use.FUTURE && own.inUse(log.partition()).isEmpty()) {
+        assigned
+            .ofUnfinishedMove(log)
+            .filter(any -> told.add(log.partition()))
+            .ifPresent(hazard -> tell(hazard, log.partition().toString()));
+      }
+    }
     Predicate<TopicPartition> isUnknown =
         logDirs.stream().map(LogDirStart::notReplayed).reduce(told::contains, Predicate::or);
-    List<BrokerLogDirs> others = cluster.nodes().stream().filter(node -> node != own).toList();
     ShortLogs rule = new ShortLogs(own, others, metadata, request.config());
     Set<TopicPartition> partitions = new TreeSet<>();
     cluster.nodes().forEach(node -> partitions.addAll(node.partitions()));
@@ -361,10 +484,7 @@ final class BrokerStart {
       rule.of(partition, served.getOrDefault(partition, List.of()).stream().findFirst())
           .ifPresent(hazard -> shortLogs.put(partition, hazard));
     }
-    againstAssignment(
-        new AssignedLogs(own, others, metadata, request.config()),
-        served,
-        isUnknown.or(shortLogs::containsKey));
+    againstAssignment(assigned, served, isUnknown.or(shortLogs::containsKey));
     judgeMissingEnds(missingEnds, shortLogs, rule);
     List<String> ofUnknownIsr =
         shortLogs.entrySet().stream()
@@ -420,20 +540,14 @@ final class BrokerStart {
       if (!isPartial && !served.containsKey(partition) && own.inUse(partition).isEmpty()) {
         absent.add(partition);
       }
-      if (isReported.test(partition)) {
+      if (isReported.test(partition) || served.containsKey(partition) || isPartial) {
         continue;
       }
-      Optional<Hazard> hazard = Optional.empty();
-      if (served.containsKey(partition)) {
-        hazard = assigned.ofLoaded(served.get(partition).get(0));
-      } else if (isPartial) {
-        continue;
-      } else if (logDirs.size() + newDisks.size() < configured) {
+      if (logDirs.size() + newDisks.size() < configured) {
         elsewhere.add(partition.toString());
       } else {
-        hazard = assigned.ofAbsent(partition);
+        assigned.ofAbsent(partition).ifPresent(found -> tell(found, partition.toString()));
       }
-      hazard.ifPresent(found -> tell(found, partition.toString()));
     }
     if (!elsewhere.isEmpty()) {
       notes.add(
@@ -446,31 +560,39 @@ final class BrokerStart {
     }
   }
 
-  /** A broker that cannot be elected fetches the end of its log again. */
+  /**
+   * A log that has lost its end is always reported. Whether the broker can be elected decides only
+   * how grave that is: a follower fetches the end again.
+   */
   private void judgeMissingEnds(
-      Map<TopicPartition, Hazard> missingEnds,
+      Map<TopicPartition, List<Hazard>> missingEnds,
       Map<TopicPartition, Hazard> shortLogs,
       ShortLogs rule) {
-    Set<TopicPartition> fetched = new HashSet<>();
     missingEnds.forEach(
-        (partition, hazard) -> {
+        (partition, found) -> {
           Hazard reported = shortLogs.get(partition);
+          boolean cannotLead =
+              rule.roles(partition)
+                  .filter(roles -> rule.whyItCanLead(partition, roles).isEmpty())
+                  .isPresent();
           if (reported != null
               ? reported.cause().result() != Hazard.Result.RECORDS_LOST
-              : rule.roles(partition)
-                  .filter(roles -> rule.whyItCanLead(partition, roles).isEmpty())
-                  .isPresent()) {
-            fetched.add(partition);
-          } else if (reported == null) {
-            tell(hazard, partition.toString());
+              : cannotLead) {
+            fetchedAgain.add(partition);
+          }
+          Hazard first = found.get(0);
+          if (reported == null) {
+            tell(
+                cannotLead
+                    ? new Hazard(
+                        Hazard.Cause.FETCHES_UP_TO_HIGH_WATERMARK,
+                        own.inUse(partition).orElse(first.path()),
+                        first.offsets(),
+                        first.seen())
+                    : first,
+                partition.toString());
           }
         });
-    dropouts.replaceAll(
-        dropout ->
-            fetched.contains(dropout.partition())
-                    && dropout.offsets().equals(missingEnds.get(dropout.partition()).offsets())
-                ? dropout.fetchedAgain()
-                : dropout);
   }
 
   private static boolean isOfEligibleLeader(Hazard hazard) {

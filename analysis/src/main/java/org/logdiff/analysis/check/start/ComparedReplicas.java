@@ -2,19 +2,27 @@ package org.logdiff.analysis.check.start;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.AbsentOffsets;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.TopicPartition;
@@ -26,11 +34,46 @@ record ComparedReplicas(
 
   List<Finding> asFollower(Optional<Integer> nodeId) {
     return select(
-            (partition, finding) ->
-                KindTable.of(finding).isOfFollowing() && concerns(partition, finding, nodeId))
+            (partition, finding) -> isOfFollowing(finding) && concerns(partition, finding, nodeId))
         .stream()
         .map(StartReport.ReplicaError::finding)
         .toList();
+  }
+
+  /** A follower joins the ISR with another partition's log, if the leader epochs happen to fit. */
+  private static boolean isOfFollowing(Finding finding) {
+    return KindTable.of(finding).isOfFollowing()
+        || finding.kind() == FindingKind.CONFLICTING_RECORD;
+  }
+
+  /** By partition, the findings that a node's replica is a copy of another partition. */
+  Map<String, List<Finding>> copiesOn(Optional<Integer> nodeId) {
+    return select(
+            (partition, finding) ->
+                finding.detail().has(Detail.Fact.IS_OTHER_PARTITIONS_LOG)
+                    && concerns(partition, finding, nodeId))
+        .stream()
+        .collect(
+            Collectors.groupingBy(
+                StartReport.ReplicaError::partition,
+                Collectors.mapping(StartReport.ReplicaError::finding, Collectors.toList())));
+  }
+
+  /** The balance of a node's replica, with the gaps that the comparison shows to be compacted. */
+  Balance verified(Balance balance, Optional<Integer> nodeId) {
+    if (balance.unverifiedGaps().isEmpty()) {
+      return balance;
+    }
+    String name = balance.partition().toString();
+    for (PartitionReport partition : partitions) {
+      for (ReplicaSummary replica :
+          partition.partition().equals(name) ? partition.replicas() : List.<ReplicaSummary>of()) {
+        if (nodeId.equals(Optional.ofNullable(replica.nodeId()))) {
+          return balance.verifiedBy(partition, replica);
+        }
+      }
+    }
+    return balance;
   }
 
   /** Without those of the start itself, which the replay tells. */
@@ -38,7 +81,7 @@ record ComparedReplicas(
     return select(
         (partition, finding) ->
             finding.severity() == Severity.ERROR
-                && !KindTable.of(finding).isOfFollowing()
+                && !isOfFollowing(finding)
                 && !finding.kind().isOfStart()
                 && concerns(partition, finding, nodeId));
   }
@@ -50,9 +93,13 @@ record ComparedReplicas(
                 && started.stream().noneMatch(nodeId -> concerns(partition, finding, nodeId)));
   }
 
-  /** What the comparison has left open, or had to do without. */
-  List<NotExamined> notes() {
-    return Stream.of(undetermined(), notGiven(), UnknownEvidence.note(coverage()))
+  /**
+   * What the comparison has left open, or had to do without.
+   *
+   * @param isSettled whether the account shows that a replica lacks only offsets that have expired
+   */
+  List<NotExamined> notes(BiPredicate<String, ReplicaSummary> isSettled) {
+    return Stream.of(undetermined(isSettled), notGiven(), UnknownEvidence.note(coverage()))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -79,13 +126,14 @@ record ComparedReplicas(
   }
 
   /** The partitions in which an error could hide. */
-  private Optional<NotExamined> undetermined() {
+  private Optional<NotExamined> undetermined(BiPredicate<String, ReplicaSummary> isSettled) {
     List<String> open =
         partitions.stream()
             .filter(partition -> partition.verdict() == Verdict.UNDETERMINED)
             .filter(
                 partition ->
                     partition.findings().stream().noneMatch(f -> f.severity() == Severity.ERROR))
+            .filter(partition -> !lacksOnlyExpired(partition, isSettled))
             .map(PartitionReport::partition)
             .toList();
     return open.isEmpty()
@@ -96,6 +144,28 @@ record ComparedReplicas(
                 "whether the replicas of " + Words.some(open, PARTITIONS_NAMED) + " agree",
                 "the comparison is undetermined; run logdiff compare on the same directories to see why",
                 true));
+  }
+
+  private static boolean lacksOnlyExpired(
+      PartitionReport partition, BiPredicate<String, ReplicaSummary> isSettled) {
+    Set<String> settled =
+        partition.replicas().stream()
+            .filter(replica -> isSettled.test(partition.partition(), replica))
+            .map(ReplicaSummary::name)
+            .collect(Collectors.toSet());
+    return !settled.isEmpty()
+        && VerdictRule.of(
+                partition.findings().stream()
+                    .filter(
+                        finding ->
+                            finding.kind() != FindingKind.MISSING_SEGMENT
+                                || !settled.contains(finding.replica()))
+                    .toList(),
+                partition.notExamined().stream()
+                    .filter(
+                        note -> !AbsentOffsets.isNote(note) || !settled.contains(note.replica()))
+                    .toList())
+            == Verdict.CONSISTENT;
   }
 
   private static boolean concerns(
@@ -110,15 +180,34 @@ record ComparedReplicas(
         .toList();
   }
 
+  /** An error that the check has found on one node. */
+  StartReport.ReplicaError errorOf(String partition, Finding finding, Integer nodeId) {
+    TopicPartition name = TopicPartition.parse(partition).orElseThrow();
+    // If another replica had the marker, the comparison would have reported this one.
+    boolean isOnAllReplicas =
+        finding.kind() == FindingKind.HANGING_TRANSACTION
+            && (!finding.detail().has(Detail.Fact.MARKER_WAS_WRITTEN)
+                || partitions.stream().anyMatch(each -> each.partition().equals(partition)));
+    return new StartReport.ReplicaError(
+        partition,
+        finding.withSummary(partition + ": " + finding.summary()),
+        metadata.replicas(name).size() != 1
+            && !isOnAllReplicas
+            && preferredLeader(name).filter(node -> node.equals(nodeId)).isPresent());
+  }
+
+  private Optional<Integer> preferredLeader(TopicPartition partition) {
+    return Stream.concat(
+            metadata.replicas(partition).stream(),
+            given.described(partition).stream().flatMap(now -> now.replicas().stream()))
+        .findFirst();
+  }
+
   private List<StartReport.ReplicaError> select(BiPredicate<PartitionReport, Finding> isWanted) {
     List<StartReport.ReplicaError> selected = new ArrayList<>();
     for (PartitionReport partition : partitions) {
-      TopicPartition name = new TopicPartition(partition.topic(), partition.number());
       Optional<Integer> preferred =
-          Stream.concat(
-                  metadata.replicas(name).stream(),
-                  given.described(name).stream().flatMap(now -> now.replicas().stream()))
-              .findFirst();
+          preferredLeader(new TopicPartition(partition.topic(), partition.number()));
       for (Finding finding : partition.findings()) {
         if (isWanted.test(partition, finding)) {
           selected.add(

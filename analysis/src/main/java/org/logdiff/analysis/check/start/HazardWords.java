@@ -8,6 +8,8 @@ final class HazardWords {
   private static final String NEVER_HAD =
       ". The metadata log has never had these topics: it was recreated, belongs to another cluster, or they were not migrated from ZooKeeper";
 
+  static final String FETCHES_AGAIN = "as a follower, the broker fetches them again";
+
   private HazardWords() {}
 
   private static String setAside(Hazard hazard) {
@@ -96,7 +98,7 @@ final class HazardWords {
               + offsets
               + ", which may have been committed. As the leader, this broker would use these offsets again";
       case FETCHES_UP_TO_HIGH_WATERMARK, FETCHES_UP_TO_RECOVERY_POINT ->
-          "the log has lost " + offsets + "; as a follower, the broker fetches them again";
+          "the log has lost " + offsets + "; " + FETCHES_AGAIN;
       case INDEX_HIDES_END ->
           "this index is wrong, so the broker does not see "
               + offsets
@@ -119,7 +121,7 @@ final class HazardWords {
       case LEADS_WITH_SHORT_LOG ->
           "the broker can be elected leader without "
               + offsets
-              + ", and the other replicas then truncate them";
+              + "; it then uses these offsets again, and any other replica truncates its records there";
       case SHORT_FUTURE_LOG ->
           "this -future directory replaces the longer replica, which loses " + offsets;
       case DELETE_DIRECTORY_HOLDS_RECORDS ->
@@ -153,6 +155,12 @@ final class HazardWords {
       case OLDER_THAN_METADATA ->
           hazard.seen()
               + ". It may be an old snapshot of the disk; any later records are lost, and their offsets are used again";
+      case OTHER_PARTITIONS_LOG ->
+          "the directory may hold another partition's log, which the broker would serve in place of this one: "
+              + hazard.seen();
+      case SOURCE_OF_MOVE_IS_GONE ->
+          "%s. The broker creates an empty log and serves it from offset 0. An unfinished move has left a copy of %s in %s"
+              .formatted(hazard.seen(), offsets, String.join(", ", hazard.details()));
       case PARTITIONS_NOT_GIVEN ->
           "the given log dirs lack "
               + hazard.seen()

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Location;
@@ -24,7 +25,7 @@ final class LogAccounting {
   private final BrokerAccount broker;
   private final LoadedLog log;
   private final ClusterMetadataLog metadata;
-  private final List<Dropout> dropouts = new ArrayList<>();
+  private final List<Entry> absent = new ArrayList<>();
   private final List<Hazard> hazards = new ArrayList<>();
 
   private LogAccounting(BrokerAccount broker, ClusterMetadataLog metadata, LoadedLog log) {
@@ -50,17 +51,20 @@ final class LogAccounting {
         || log.use() == LoadedLog.Use.NOT_LOADED) {
       return AccountedLog.NOTHING;
     }
-    LogAccounting accounting = new LogAccounting(broker, metadata, log);
-    accounting.addAll(broker.of(log.partition(), beside), atMs);
-    return new AccountedLog(accounting.dropouts, accounting.hazards);
+    return new LogAccounting(broker, metadata, log).of(broker.of(log.partition(), beside), atMs);
   }
 
-  private void addAll(PartitionAccount account, long atMs) throws IOException {
+  private AccountedLog of(PartitionAccount account, long atMs) throws IOException {
     boolean isServed = log.use() == LoadedLog.Use.SERVED;
+    int expired = (int) log.segments().stream().filter(LoadedLog.LoadedSegment::isExpired).count();
+    Optional<Entry> expiring =
+        isServed && expired > 0 && log.hazards().isEmpty()
+            ? broker.expiring(log.partition(), expired, atMs)
+            : Optional.empty();
+    Optional<Entry> certainlyExpiring =
+        expiring.filter(entry -> entry.isIntended() && broker.knowsRetention(log.partition()));
     List<OffsetRange> loaded =
-        isServed && log.logStartOffset() < log.logEndOffset()
-            ? List.of(new OffsetRange(log.logStartOffset(), log.logEndOffset() - 1))
-            : List.of();
+        isServed ? account.heldBetween(log.logStartOffset(), log.logEndOffset()) : List.of();
     for (Entry entry : account.dropouts(loaded)) {
       if (isHere(entry) && entry.location() == Location.LIVE_SEGMENTS) {
         addUnloaded(entry);
@@ -71,16 +75,46 @@ final class LogAccounting {
           && entry.location() != Location.LIVE_SEGMENTS
           && entry.status() != Reason.Status.SERVED
           && entry.reason() != Reason.SUPERSEDED
-          && entry.reason() != Reason.NOT_FETCHED) {
-        dropouts.add(Dropout.of(log.partition(), entry));
-        if (isServed) {
-          causeOf(entry).ifPresent(cause -> hazards.add(hazardOf(cause, entry)));
-        }
+          && entry.reason() != Reason.NOT_FETCHED
+          && certainlyExpiring.filter(gone -> isGapAmong(entry, gone)).isEmpty()) {
+        addAbsent(entry, isServed);
       }
     }
-    int expired = (int) log.segments().stream().filter(LoadedLog.LoadedSegment::isExpired).count();
-    if (isServed && expired > 0 && log.hazards().isEmpty()) {
-      broker.expiring(log.partition(), expired, atMs).ifPresent(this::addExpiring);
+    expiring.ifPresent(this::addExpiring);
+    boolean isInUse = log.directory().endsWith(log.partition().toString());
+    Balance balance =
+        Balance.of(
+            log.partition(),
+            log.directory(),
+            account.claim().filter(any -> isInUse),
+            loaded,
+            absent.stream().map(Entry::withoutFiles).toList(),
+            "the log that the broker loads lacks them");
+    return new AccountedLog(
+        Optional.of(balance),
+        hazards,
+        certainlyExpiring.map(gone -> gone.offsets().last() + 1).orElse(log.logStartOffset()));
+  }
+
+  /** Retention deletes the segments on both sides of such a gap. */
+  private static boolean isGapAmong(Entry entry, Entry expiring) {
+    return (entry.location() == Location.NOWHERE || entry.location() == Location.OTHER_REPLICA)
+        && entry.reason() != Reason.PERHAPS_OTHER_PARTITION
+        && !entry.isDeletedOnlyHere()
+        && entry.offsets().last() < expiring.offsets().last();
+  }
+
+  private void addAbsent(Entry entry, boolean isServed) {
+    // The controller has ordered the deletion, but that of a whole topic may be a mistake.
+    boolean isOfDeletedTopic =
+        entry.location() == Location.DELETE_DIRECTORY && entry.reason() == Reason.TOPIC_DELETED;
+    if (entry.status() == Reason.Status.UNVERIFIED && !isServed) {
+      absent.add(entry.because(Reason.COMPACTED, "the directory is not served any more"));
+    } else {
+      absent.add(isOfDeletedTopic ? entry.judged(Reason.Status.IN_DOUBT) : entry);
+    }
+    if (isServed) {
+      causeOf(entry).ifPresent(cause -> hazards.add(hazardOf(cause, entry)));
     }
   }
 
@@ -100,13 +134,11 @@ final class LogAccounting {
             : isServed
                 ? "the log that the broker loads lacks them"
                 : "the metadata does not assign this directory to the broker, which renames it to -stray";
-    dropouts.add(
-        new Dropout(
-            log.partition(),
-            log.directory(),
-            entry.offsets(),
-            entry.location(),
-            log.hazards().isEmpty() && !isServed && wasOnceAssigned(),
+    absent.add(
+        entry.because(
+            log.hazards().isEmpty() && !isServed && wasOnceAssigned()
+                ? Reason.REASSIGNED
+                : Reason.UNEXPLAINED,
             why));
     if (log.hazards().isEmpty() && isServed) {
       hazards.add(new Hazard(Hazard.Cause.NOT_LOADED, log.directory(), entry.offsets(), why));
@@ -117,11 +149,20 @@ final class LogAccounting {
     return metadata.isReadToTheEnd()
         && BrokerTexts.topicIdIfAny(log.directory())
             .filter(id -> !metadata.neverHad(log.partition().topic(), id))
-            .isPresent();
+            .isPresent()
+        && !isOfOtherTopic(log, metadata);
+  }
+
+  /** Whether the directory has the id of a topic with another name. */
+  static boolean isOfOtherTopic(LoadedLog log, ClusterMetadataLog metadata) throws IOException {
+    return BrokerTexts.topicIdIfAny(log.directory())
+        .flatMap(metadata::topic)
+        .filter(topic -> !topic.name().equals(log.partition().topic()))
+        .isPresent();
   }
 
   private void addExpiring(Entry entry) {
-    dropouts.add(Dropout.of(log.partition(), entry));
+    absent.add(entry);
     if (entry.status() != Reason.Status.DISCARDED) {
       hazards.add(
           new Hazard(
@@ -130,8 +171,11 @@ final class LogAccounting {
   }
 
   private Optional<Hazard.Cause> causeOf(Entry entry) {
-    if (entry.status() == Reason.Status.DISCARDED) {
+    if (!entry.status().isOpen()) {
       return Optional.empty();
+    }
+    if (entry.reason() == Reason.PERHAPS_OTHER_PARTITION) {
+      return Optional.of(Hazard.Cause.OTHER_PARTITIONS_LOG);
     }
     if (entry.location() == Location.DELETED_SEGMENTS) {
       return Optional.of(
@@ -147,6 +191,7 @@ final class LogAccounting {
                 hazard ->
                     hazard.leavesLogEndInDoubt()
                         && (entry.reason() == Reason.END_MISSING
+                            || entry.reason() == Reason.END_UNKNOWN
                             || hazard.offsets() == null
                             || hazard.offsets().contains(entry.offsets().first())));
     if (isReported) {
@@ -154,6 +199,9 @@ final class LogAccounting {
     }
     if (entry.reason() == Reason.END_MISSING) {
       return Optional.of(Hazard.Cause.MISSING_END);
+    }
+    if (entry.reason() == Reason.END_UNKNOWN) {
+      return Optional.of(Hazard.Cause.OLDER_THAN_METADATA);
     }
     boolean isHead = entry.offsets().last() < log.logStartOffset();
     return Optional.of(
@@ -166,6 +214,9 @@ final class LogAccounting {
 
   /** Its path is the first file that holds the offsets, or the one that should hold them. */
   private Hazard hazardOf(Hazard.Cause cause, Entry entry) {
+    if (cause == Hazard.Cause.OLDER_THAN_METADATA || cause == Hazard.Cause.OTHER_PARTITIONS_LOG) {
+      return new Hazard(cause, log.directory(), entry.why());
+    }
     List<Path> files = entry.segments().stream().map(segment -> segment.log().path()).toList();
     return new Hazard(
         cause,

@@ -124,10 +124,9 @@ public final class LogDirStart {
   AccountedLog account(LoadedLog log, BrokerAccount account, List<BrokerAccount> beside, long atMs)
       throws IOException {
     return quoted.isPresent()
-        ? quoted
-            .get()
-            .accounts()
-            .getOrDefault(log.directory().getFileName().toString(), AccountedLog.NOTHING)
+        ? Optional.ofNullable(quoted.get().accounts().get(log.directory().getFileName().toString()))
+            .map(stored -> stored.of(log))
+            .orElse(AccountedLog.NOTHING)
         : LogAccounting.of(account, beside, metadata, log, atMs);
   }
 

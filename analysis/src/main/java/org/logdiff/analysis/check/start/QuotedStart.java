@@ -28,24 +28,11 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * @param accounts likewise, of the directories from which records drop out
  */
 public record QuotedStart(
-    List<Hazard> hazards, Map<String, LoadedLog> logs, Map<String, AccountedLog> accounts) {
+    List<Hazard> hazards, Map<String, LoadedLog> logs, Map<String, QuotedAccount> accounts) {
   /** It is read from JSON, in which anything may be missing. */
   public QuotedStart {
     accounts = accounts == null ? Map.of() : accounts; // null in older slim copies
-    for (AccountedLog account : accounts.values()) {
-      account.hazards().forEach(QuotedStart::requireWhole);
-      account
-          .dropouts()
-          .forEach(
-              each ->
-                  Stream.of(
-                          each.partition().topic(),
-                          each.directory(),
-                          each.offsets(),
-                          each.location(),
-                          each.why())
-                      .forEach(Objects::requireNonNull));
-    }
+    accounts.values().forEach(account -> account.hazards().forEach(QuotedStart::requireWhole));
     hazards.forEach(QuotedStart::requireWhole);
     for (LoadedLog log : logs.values()) {
       Stream.of(log.partition().topic(), log.directory(), log.use())
@@ -79,15 +66,16 @@ public record QuotedStart(
             .ifPresent(log -> logs.put(name.name(), log));
       }
     }
-    Map<String, AccountedLog> accounts = new TreeMap<>();
+    Map<String, QuotedAccount> accounts = new TreeMap<>();
     for (Map.Entry<String, LoadedLog> log : logs.entrySet()) {
       try {
-        accounts.put(log.getKey(), logDir.account(log.getValue(), account, List.of(), atMs));
+        QuotedAccount.of(logDir.account(log.getValue(), account, List.of(), atMs))
+            .ifPresent(stored -> accounts.put(log.getKey(), stored));
       } catch (NoSuchFileException e) {
         continue; // a running broker has just deleted it
       }
     }
-    accounts.values().removeIf(AccountedLog.NOTHING::equals);
+
     return new QuotedStart(logDir.hazards(account), logs, accounts);
   }
 

@@ -8,6 +8,7 @@ import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -83,7 +84,7 @@ final class ShortLogs {
         log.isPresent()
             ? "its log ends at " + end
             : own.inUse(partition).isPresent()
-                ? "the directory is empty"
+                ? "the directory is empty or belongs to another topic"
                 : "the directory is not there";
     long committed =
         Stream.concat(Stream.of(own), others.stream())
@@ -145,15 +146,33 @@ final class ShortLogs {
 
   /**
    * Without the clean shutdown file, the controller takes a broker out of the ELR when it
-   * registers.
+   * registers. If that leaves nobody eligible, it elects the last known leader all the same ({@code
+   * PartitionChangeBuilder.canElectLastKnownLeader}, Kafka 4.4.0).
    */
   boolean isElectedFirst(Roles last) {
     return last.isr().equals(List.of(node))
-        || (last.eligibleLeaderReplicas().contains(node) && own.wasClean());
+        || (last.eligibleLeaderReplicas().contains(node)
+            && (own.wasClean() || eligible(last).isEmpty()));
+  }
+
+  /** Whether it is in the ELR, and so are only brokers that leave the ELR when they register. */
+  private boolean mayBeLastResort(Roles last) {
+    return last.isr().isEmpty()
+        && last.eligibleLeaderReplicas().contains(node)
+        && eligible(last).stream()
+            .allMatch(
+                id ->
+                    others.stream()
+                        .filter(other -> !FetchManifest.isIn(other.first()))
+                        .anyMatch(
+                            other -> other.nodeId().equals(Optional.of(id)) && !other.wasClean()));
   }
 
   Optional<String> whyItCanLead(TopicPartition partition, Roles last) {
-    if (last.isr().contains(node) || isElectedFirst(last) || eligible(last).isEmpty()) {
+    if (last.isr().contains(node)
+        || isElectedFirst(last)
+        || eligible(last).isEmpty()
+        || mayBeLastResort(last)) {
       return Optional.of("the metadata shows that this broker can be elected");
     }
     String topic = partition.topic();

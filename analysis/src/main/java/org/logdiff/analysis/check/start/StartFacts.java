@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
@@ -73,6 +75,23 @@ final class StartFacts {
             .withAboutToStart(started));
   }
 
+  /** An error of the check, which is reported under another summary than it was added with. */
+  void reportAs(Finding added, Finding reported) {
+    keys.put(reported, keys.get(added));
+  }
+
+  /** Leaves out findings of the comparison about segments that the broker will not serve. */
+  void drop(String partition, Predicate<Finding> isGone) {
+    ofComparison.computeIfPresent(
+        partition,
+        (name, facts) ->
+            facts.without(
+                facts.findings().stream()
+                    .filter(isGone)
+                    .map(Finding::fingerprint)
+                    .collect(Collectors.toSet())));
+  }
+
   /** The partitions with findings. */
   List<PartitionFacts> all() {
     return List.copyOf(byKey().values());
@@ -106,7 +125,18 @@ final class StartFacts {
       }
       replayed.forEach(
           (key, own) -> findings.addAll(ReleasedRecords.withRemedies(own, remedied.get(key))));
-      all.add(broker.with(findings, broker.replicaErrors()));
+      List<StartReport.ReplicaError> errors = new ArrayList<>();
+      for (StartReport.ReplicaError error : broker.replicaErrors()) {
+        List<Finding> planned = remedied.get(keys.get(error.finding()));
+        errors.add(
+            planned == null
+                ? error
+                : new StartReport.ReplicaError(
+                    error.partition(),
+                    ReleasedRecords.withRemedies(List.of(error.finding()), planned).get(0),
+                    error.isOfPreferredLeader()));
+      }
+      all.add(broker.with(findings, errors));
     }
     return all;
   }

@@ -3,6 +3,9 @@ package org.logdiff.analysis.check.start;
 import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.check.account.Balance;
+import org.logdiff.analysis.check.account.Conclusion;
+import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.MetadataCopy;
@@ -18,6 +21,7 @@ import org.logdiff.format.TopicPartition;
  * @param otherErrors what the comparison has found on the brokers beside
  * @param failures what was asked for and could not be done
  * @param partitions the partitions and log dirs that have findings
+ * @param areRecordsRead false if only the loading was simulated
  */
 public record StartReport(
     long atMs,
@@ -26,8 +30,8 @@ public record StartReport(
     List<ReplicaError> otherErrors,
     List<String> failures,
     List<NotExamined> notExamined,
-    List<PartitionFacts> partitions) {
-
+    List<PartitionFacts> partitions,
+    boolean areRecordsRead) {
   public StartReport {
     partitions = List.copyOf(partitions);
     brokers = List.copyOf(brokers);
@@ -50,7 +54,8 @@ public record StartReport(
    * @param logs as each would be loaded if the process lived that long
    * @param findings of the start, the gravest first
    * @param replicaErrors what is wrong with its replicas, whether it starts or not
-   * @param dropouts the offsets that it does not serve after the start, intended or not
+   * @param balances for each directory, the offsets that the broker serves after the start, and why
+   *     it does not serve the others
    * @param absent the partitions that are assigned to it, and for which it creates an empty log
    */
   public record StartedBroker(
@@ -60,21 +65,48 @@ public record StartReport(
       List<LoadedLog> logs,
       List<Finding> findings,
       List<ReplicaError> replicaErrors,
-      List<Dropout> dropouts,
+      List<Balance> balances,
       List<TopicPartition> absent) {
     public StartedBroker {
       logDirs = List.copyOf(logDirs);
       logs = List.copyOf(logs);
       findings = findings.stream().sorted(PartitionReport.ORDER).toList();
       replicaErrors = List.copyOf(replicaErrors);
-      dropouts = List.copyOf(dropouts);
+      balances = List.copyOf(balances);
       absent = List.copyOf(absent);
     }
 
     /** The same broker with other findings and errors. */
     public StartedBroker with(List<Finding> otherFindings, List<ReplicaError> otherErrors) {
       return new StartedBroker(
-          name, processStarts, logDirs, logs, otherFindings, otherErrors, dropouts, absent);
+          name, processStarts, logDirs, logs, otherFindings, otherErrors, balances, absent);
+    }
+
+    /**
+     * The same broker without its known findings. All offsets that rule out a green answer have a
+     * finding, so the remaining findings decide.
+     */
+    public StartedBroker accepting(List<Finding> otherFindings, List<ReplicaError> otherErrors) {
+      if (otherFindings.size() == findings.size() && otherErrors.size() == replicaErrors.size()) {
+        return this;
+      }
+      return new StartedBroker(
+          name,
+          processStarts,
+          logDirs,
+          logs,
+          otherFindings,
+          otherErrors,
+          balances.stream()
+              .map(
+                  balance ->
+                      balance.with(
+                          entry ->
+                              entry.status().isOpen()
+                                  ? entry.judged(Reason.Status.ACCEPTED)
+                                  : entry))
+              .toList(),
+          absent);
     }
 
     /** Whether records may drop out that the evidence does not account for. */
@@ -97,17 +129,23 @@ public record StartReport(
 
   /** The same report with other forms of its brokers. */
   StartReport with(List<StartedBroker> others) {
-    return new StartReport(atMs, others, quorum, otherErrors, failures, notExamined, partitions);
+    return new StartReport(
+        atMs, others, quorum, otherErrors, failures, notExamined, partitions, areRecordsRead);
   }
 
   public Answer answer() {
-    if (brokers.stream()
-        .anyMatch(broker -> broker.mustNotStart() || !broker.replicaErrors().isEmpty())) {
+    Conclusion conclusion =
+        Conclusion.of(
+            brokers.stream().flatMap(broker -> broker.balances().stream()).toList(),
+            notExamined,
+            brokers.stream()
+                .anyMatch(broker -> broker.mustNotStart() || !broker.replicaErrors().isEmpty()));
+    if (conclusion.hasError()) {
       return Answer.NOT_SAFE;
     }
-    return failures.isEmpty()
+    return conclusion.isGreen()
+            && failures.isEmpty()
             && brokers.stream().noneMatch(StartedBroker::hasUnaccountedRecords)
-            && notExamined.stream().noneMatch(NotExamined::leavesVerdictOpen)
         ? Answer.SAFE
         : Answer.UNDETERMINED;
   }

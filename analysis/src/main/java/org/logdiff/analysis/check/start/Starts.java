@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.check.account.BrokerAccount;
+import org.logdiff.analysis.check.account.ForeignLogs;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
@@ -26,9 +26,9 @@ import org.logdiff.analysis.replica.intake.SameNode;
 import org.logdiff.analysis.replica.request.DirectoryNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -55,10 +55,10 @@ public final class Starts {
    * Replays the starts, and plans for them. Bad input is in the report's failures, never an
    * exception.
    *
-   * @param comparison of all brokers; asked only if there are several
+   * @param examination empty to simulate only the loading
    */
-  public Result<StartReport> result(Supplier<ComparisonReport> comparison) {
-    StartReport report = replay(Optional.of(comparison));
+  public Result<StartReport> result(Optional<Examination> examination) {
+    StartReport report = replay(examination);
     List<PartitionResult> partitions = partitionsOf(report);
     return Results.of(
         partitions.isEmpty()
@@ -76,12 +76,12 @@ public final class Starts {
     return report.partitions().stream().map(Planner::resultOf).toList();
   }
 
-  /** Only replays the starts: the replicas are not compared, and the findings get no remedies. */
+  /** Only replays the starts: no records are read, and the findings get no remedies. */
   public StartReport replay() {
     return replay(Optional.empty());
   }
 
-  private StartReport replay(Optional<Supplier<ComparisonReport>> comparison) {
+  private StartReport replay(Optional<Examination> examination) {
     List<StartReport.StartedBroker> started = new ArrayList<>();
     List<MetadataCopy> copies = List.of();
     List<StartReport.ReplicaError> otherErrors = List.of();
@@ -101,8 +101,27 @@ public final class Starts {
       BrokerStart.Cluster cluster = cluster(all, all.subList(asked.size(), all.size()));
       copies = cluster.quorum().copies();
       boolean hasNewDisks = admitNewDisks(empty, brokers, cluster.metadata());
+      List<BrokerStart> starts = new ArrayList<>();
+      for (BrokerLogDirs broker : brokers) {
+        starts.add(
+            new BrokerStart(broker, hasNewDisks ? empty : List.of(), cluster, request, notes));
+      }
+      boolean isComparable = isComparable(cluster);
+      for (BrokerStart start : starts) {
+        start.simulate();
+      }
       ComparedReplicas compared =
-          new ComparedReplicas(compare(cluster, comparison), cluster.metadata(), request.config());
+          new ComparedReplicas(List.of(), cluster.metadata(), request.config());
+      if (examination.isPresent()) {
+        tellHarm(starts, compared, examination.get());
+      }
+      if (examination.isPresent() && isComparable) {
+        ComparisonReport comparison = examination.get().compare();
+        failures.addAll(comparison.failures());
+        compared =
+            new ComparedReplicas(comparison.partitions(), cluster.metadata(), request.config());
+        tellHarm(starts, compared, examination.get());
+      }
       facts =
           new StartFacts(
               compared,
@@ -110,14 +129,21 @@ public final class Starts {
               brokers.stream()
                   .map(each -> new Broker(each.name(), each.nodeId().orElse(null)))
                   .toList());
-      for (BrokerLogDirs broker : brokers) {
-        started.add(
-            new BrokerStart(broker, hasNewDisks ? empty : List.of(), cluster, request, notes)
-                .replay(compared, facts));
+      for (BrokerStart start : starts) {
+        Map<Path, Examination.CheckedLog> checked = examination.map(start::read).orElse(Map.of());
+        checked.values().stream()
+            .flatMap(log -> log.failures().stream())
+            .sorted()
+            .filter(failure -> !failures.contains(failure))
+            .forEachOrdered(failures::add);
+        started.add(start.report(compared, checked, facts));
       }
       partitions = facts.all();
       otherErrors = compared.errorsBeside(brokers.stream().map(BrokerLogDirs::nodeId).toList());
-      notes.addAll(compared.notes());
+      notes.addAll(
+          compared.notes(
+              (partition, replica) ->
+                  starts.stream().anyMatch(start -> start.hasSettled(partition, replica))));
       if (!started.isEmpty()
           && started.stream().noneMatch(StartReport.StartedBroker::mustNotStart)) {
         notes.add(NodeStart.unchecked(request.config()));
@@ -126,7 +152,25 @@ public final class Starts {
       failures.add(Unreadable.why(e));
     }
     return new StartReport(
-        request.atMs(), started, copies, otherErrors, failures, notes, partitions);
+        request.atMs(),
+        started,
+        copies,
+        otherErrors,
+        failures,
+        notes,
+        partitions,
+        examination.isPresent());
+  }
+
+  private static void tellHarm(
+      List<BrokerStart> starts, ComparedReplicas compared, Examination examination) {
+    long bytes = starts.stream().mapToLong(BrokerStart::servedBytes).sum();
+    for (BrokerStart start : starts) {
+      List<Finding> harm = start.harm(compared);
+      if (!harm.isEmpty()) {
+        examination.harmFound(start.name(), harm, bytes);
+      }
+    }
   }
 
   /** Takes the empty directories out, unless nothing else was given. */
@@ -259,8 +303,12 @@ public final class Starts {
     notes.addAll(metadata.notes());
     notes.addAll(quorum.doubts());
     Map<BrokerLogDirs, BrokerAccount> accounts = new HashMap<>();
+    List<Path> logDirs = all.stream().flatMap(node -> node.paths().stream()).toList();
+    ForeignLogs foreign = new ForeignLogs(logDirs, metadata);
     for (BrokerLogDirs node : all) {
-      accounts.put(node, new BrokerAccount(node.paths(), metadata, request.config()));
+      accounts.put(
+          node,
+          new BrokerAccount(node.paths(), metadata, request.config()).among(logDirs, foreign));
     }
     return new BrokerStart.Cluster(
         all, accounts, metadata, deciding.isPresent() && metadata.isReadToTheEnd(), quorum);
@@ -271,8 +319,8 @@ public final class Starts {
     return ClusterMetadataLog.readMatching(logDirs, topic -> true, isMigrating);
   }
 
-  private List<PartitionReport> compare(
-      BrokerStart.Cluster cluster, Optional<Supplier<ComparisonReport>> comparison) {
+  /** Notes what the given nodes leave open. */
+  private boolean isComparable(BrokerStart.Cluster cluster) {
     List<BrokerLogDirs> all = cluster.nodes();
     if (all.size() == 1) {
       notes.add(
@@ -282,7 +330,7 @@ public final class Starts {
                   + (cluster.quorum().copies().isEmpty() ? "" : ", and the KRaft quorum"),
               "give the other nodes' log dirs with --beside",
               false));
-      return List.of();
+      return false;
     }
     Quorum quorum = cluster.quorum();
     if (quorum.copies().size() == 1
@@ -299,14 +347,9 @@ public final class Starts {
       notes.add(
           new NotExamined(
               null, "the replicas of the topics", "the nodes do not agree on the cluster", true));
-      return List.of();
+      return false;
     }
-    if (comparison.isEmpty() || !failures.isEmpty() || !shareAPartition(all)) {
-      return List.of();
-    }
-    ComparisonReport report = comparison.orElseThrow().get();
-    failures.addAll(report.failures());
-    return report.partitions();
+    return failures.isEmpty() && shareAPartition(all);
   }
 
   private static boolean shareAPartition(List<BrokerLogDirs> all) {

@@ -106,7 +106,9 @@ public final class EvidenceScan implements AutoCloseable {
 
   private PartitionEvidence gather() throws IOException {
     survey();
-    Lineage lineage = new Lineage(survey, request.cluster().leadership(), request.statement());
+    Lineage lineage =
+        new Lineage(
+            survey, request.cluster().leadership(), request.statement(), request.originals());
     ranges = withMisplaced(lineage.ranges());
     coordinator =
         survey.hasTransactions()

@@ -3,9 +3,12 @@ package org.logdiff.analysis.compare.evidence;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.scan.Conflicts;
 import org.logdiff.analysis.compare.scan.EpochEntries;
@@ -16,6 +19,7 @@ import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.format.TopicPartition;
 
 /**
  * Where the lineages of replicas part (docs/semantics.md, 5.3 n and 5.4), and so within which
@@ -32,8 +36,19 @@ public final class Lineage {
    * @param offset the first at which they part
    * @param fate of the tail that the one will truncate when it follows the other; null if leader
    *     epochs do not say that it will
+   * @param original the partition of which the one is a copy; null unless that is proven
    */
-  public record Parting(int one, int other, boolean isSideKnown, long offset, TailFate fate) {
+  public record Parting(
+      int one,
+      int other,
+      boolean isSideKnown,
+      long offset,
+      TailFate fate,
+      TopicPartition original) {
+    Parting(int one, int other, boolean isSideKnown, long offset, TailFate fate) {
+      this(one, other, isSideKnown, offset, fate, null);
+    }
+
     /** Whether it is only a tail that was never committed. */
     public boolean isUncommitted() {
       return fate != null && fate.committed() == TailFate.Committed.NO;
@@ -55,10 +70,18 @@ public final class Lineage {
 
   private final int[] latestEpochs;
 
+  /** By replica, the partition of which it is a copy. */
+  private final Map<Integer, TopicPartition> copies = new HashMap<>();
+
   /** The replica with the latest leader epoch; of several, the longest. */
   private final int newest;
 
-  Lineage(Survey survey, Leadership leadership, OperatorStatement statement) throws IOException {
+  Lineage(
+      Survey survey,
+      Leadership leadership,
+      OperatorStatement statement,
+      ScanRequest.Originals originals)
+      throws IOException {
     this.statement = statement;
     this.survey = survey;
     this.leadership = leadership;
@@ -68,13 +91,6 @@ public final class Lineage {
     for (int r = 0; r < count; r++) {
       latestEpochs[r] = latestEpochOf(replicas.get(r));
     }
-    newest =
-        IntStream.range(0, count)
-            .boxed()
-            .max(
-                Comparator.comparingInt(this::latestEpoch)
-                    .thenComparingLong(r -> replicas.get(r).logEndOffset()))
-            .orElseThrow();
     partedAt = new long[count][count];
     for (int p = 0; p < count; p++) {
       partedAt[p][p] = NOWHERE;
@@ -83,7 +99,28 @@ public final class Lineage {
         partedAt[q][p] = partedAt[p][q];
       }
     }
+    for (int r = 0; r < count; r++) {
+      int replica = r;
+      if (LongStream.of(partedAt[r]).anyMatch(offset -> offset != NOWHERE)) {
+        originals.of(replicas.get(r)).ifPresent(original -> copies.put(replica, original));
+      }
+    }
+    if (copies.size() == count) {
+      copies.clear();
+    }
+    newest =
+        own()
+            .boxed()
+            .max(
+                Comparator.comparingInt(this::latestEpoch)
+                    .thenComparingLong(r -> replicas.get(r).logEndOffset()))
+            .orElseThrow();
     findPartings();
+  }
+
+  /** The replicas that are not known to be copies of another partition. */
+  private IntStream own() {
+    return IntStream.range(0, replicas.size()).filter(r -> !copies.containsKey(r));
   }
 
   public List<Parting> partings() {
@@ -121,12 +158,20 @@ public final class Lineage {
 
   private void findPartings() throws IOException {
     for (int p = 0; p < replicas.size(); p++) {
+      if (copies.containsKey(p)) {
+        long[] from = partedAt[p];
+        int other = own().boxed().min(Comparator.comparingLong(q -> from[q])).orElseThrow();
+        if (from[other] != NOWHERE) {
+          partings.add(new Parting(p, other, true, from[other], null, copies.get(p)));
+        }
+        continue;
+      }
       if (hasTail(p)) {
         partings.add(tailOf(p));
         continue;
       }
       for (int q = p + 1; q < replicas.size(); q++) {
-        if (!hasTail(q) && partedAt[p][q] != NOWHERE) {
+        if (!copies.containsKey(q) && !hasTail(q) && partedAt[p][q] != NOWHERE) {
           long offset = partedAt[p][q];
           partings.add(
               olderFrom(q, p) == offset
@@ -137,11 +182,21 @@ public final class Lineage {
     }
   }
 
-  /** Whether a replica has records that it will truncate when it follows the latest leader. */
+  /**
+   * Whether a replica has records that it will truncate when it follows the latest leader. A
+   * follower compares only leader epochs ({@code AbstractFetcherThread.getOffsetTruncationState},
+   * Kafka 4.4.0), so it keeps records that conflict within one epoch.
+   */
   private boolean hasTail(int r) {
     return partedAt[r][newest] != NOWHERE
         && latestEpoch(r) >= 0
-        && latestEpoch(r) < latestEpoch(newest);
+        && latestEpoch(r) < latestEpoch(newest)
+        && conflicts(r, newest)
+            .noneMatch(
+                conflict ->
+                    conflict.offset() == partedAt[r][newest]
+                        && conflict.epoch() >= 0
+                        && conflict.epoch() == conflict.otherEpoch());
   }
 
   /**
@@ -150,7 +205,7 @@ public final class Lineage {
    */
   private Parting tailOf(int r) throws IOException {
     int other =
-        IntStream.range(0, replicas.size())
+        own()
             .filter(q -> latestEpoch(q) > latestEpoch(r) && !hasTail(q))
             .boxed()
             .min(

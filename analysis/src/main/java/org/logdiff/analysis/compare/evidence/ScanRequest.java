@@ -1,6 +1,8 @@
 package org.logdiff.analysis.compare.evidence;
 
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -10,6 +12,7 @@ import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.ProducerProtocols;
 import org.logdiff.analysis.transaction.health.OutlookSource;
+import org.logdiff.format.TopicPartition;
 
 /**
  * What to scan, and with what.
@@ -20,6 +23,7 @@ import org.logdiff.analysis.transaction.health.OutlookSource;
  * @param transactionUse by the coordinators' logs; asked only if something is suspicious
  * @param siblings asked only about transactions that something suspicious depends on
  * @param outlooks asked only about transactions that are open on all replicas
+ * @param originals asked only about a replica that conflicts with another
  * @param mostKeys suspicious ones that are worked out
  * @param listsTransactions whether the report lists the latest transactions, or only counts them
  * @param progress gives, for the name of a pass, who takes the bytes that it reads
@@ -34,6 +38,7 @@ public record ScanRequest(
     CoordinatorWord siblings,
     OutlookSource outlooks,
     ClusterWord cluster,
+    Originals originals,
     OperatorStatement statement,
     Observations observations,
     int threads,
@@ -41,6 +46,11 @@ public record ScanRequest(
     int mostKeys,
     boolean listsTransactions,
     Function<String, LongConsumer> progress) {
+
+  /** Finds the partition of which a replica is proven to be a copy. */
+  public interface Originals {
+    Optional<TopicPartition> of(Replica replica) throws IOException;
+  }
 
   /** The same without what the operator says. */
   public ScanRequest withoutStatement() {
@@ -63,6 +73,7 @@ public record ScanRequest(
         siblings,
         outlooks,
         cluster,
+        originals,
         stated,
         observed,
         threads,

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.Lineage;
@@ -19,6 +20,7 @@ import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
@@ -53,7 +55,36 @@ public final class PartingFindings {
     return findings;
   }
 
+  private Finding copy(Lineage.Parting parting) throws IOException {
+    String name = context.name(parting.one());
+    return builder(
+            FindingKind.CONFLICTING_RECORD,
+            parting,
+            "%s has a copy of %s in place of this partition's records"
+                .formatted(name, parting.original()))
+        .confidence(Confidence.DERIVED)
+        .reasoning(
+            List.of(
+                seen(parting),
+                new Step(
+                    Confidence.OBSERVED,
+                    "its first and last batches are byte for byte those of " + parting.original(),
+                    "5.3 n")))
+        .effects(
+            List.of(
+                new Effect(
+                    name,
+                    null,
+                    "it can rejoin the ISR with these records, because a follower compares only leader epochs, and it serves them as the leader")))
+        .event(LifeEvent.UNKNOWN)
+        .detail(Detail.of(Detail.Fact.IS_OTHER_PARTITIONS_LOG))
+        .build();
+  }
+
   private Finding conflict(Lineage.Parting parting) throws IOException {
+    if (parting.original() != null) {
+      return copy(parting);
+    }
     String both = context.name(parting.one()) + " and " + context.name(parting.other());
     return builder(
             FindingKind.CONFLICTING_RECORD,

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.check.account.CompactedLogStart;
+import org.logdiff.analysis.check.account.ForeignLogs;
 import org.logdiff.analysis.check.start.ReplicaStarts;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.PartitionComparison;
@@ -192,6 +193,10 @@ public final class PartitionJob {
                 witnesses.siblings().wordFor(partition),
                 witnesses.outlooksOf(partition),
                 cluster,
+                replica ->
+                    new ForeignLogs(work.logDirs().keySet(), witnesses.metadata())
+                        .of(partition, replica)
+                        .flatMap(ForeignLogs.Suspicion::original),
                 request.statement(),
                 Observations.of(
                     () ->

@@ -197,6 +197,29 @@ record FileWords(Subject subject) {
                     + (mayHaveOtherReplicas() ? ", or let another replica lead first" : ""))
             .say(
                 "Put the directory or its missing files back, if they were moved away or are in a backup. If they are on a disk that was unmounted, replaced or taken out of log.dirs, bring that log dir back, and give it to logdiff too.");
+    if (subject.findings().stream()
+        .flatMap(finding -> Stream.ofNullable(finding.detail().hazard()))
+        .anyMatch(hazard -> hazard.cause() == Hazard.Cause.OTHER_PARTITIONS_LOG)) {
+      advice.say(
+          "Where a directory may hold another partition's log, look at its records with logdiff inspect first. If they are another partition's, move the directory out of the log dir and run logdiff start again: a follower does not replace such a log by itself.");
+    }
+    List<Command> exports =
+        subject.findings().stream()
+            .flatMap(finding -> Stream.ofNullable(finding.detail().hazard()))
+            .filter(hazard -> hazard.cause() == Hazard.Cause.SOURCE_OF_MOVE_IS_GONE)
+            .flatMap(hazard -> hazard.details().stream())
+            .map(
+                copy ->
+                    Command.of(
+                        "logdiff export " + BrokerFiles.LOG_DIR + "/" + Shell.word(copy),
+                        "--skip-open",
+                        "--out \"${BACKUP_DIR:?}\"/" + Shell.word(copy + ".jsonl")))
+            .toList();
+    if (!exports.isEmpty()) {
+      advice.say(
+          "If that log dir is lost, the -future directory may be the last copy of the first records. Export them from the log dir that has that directory.",
+          exports);
+    }
     if (mayHaveOtherReplicas()) {
       advice
           .say(

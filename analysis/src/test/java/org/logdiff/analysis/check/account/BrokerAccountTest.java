@@ -78,7 +78,7 @@ class BrokerAccountTest {
             new BrokerAccount(
                 own, ClusterMetadataLog.readMatching(own, topic -> true, false), GivenConfig.NONE);
         for (TopicPartition partition : account.partitions()) {
-          assertEquals(List.of(), account.of(partition).unaccounted(), broker::toString);
+          assertEquals(List.of(), unaccounted(account.of(partition)), broker::toString);
         }
       }
     }
@@ -193,7 +193,7 @@ class BrokerAccountTest {
         ReplicaOpener.openLean(source, new ArrayList<>(), new ArrayList<>()).orElseThrow()) {
       assertEquals(
           List.of("16-25 NOWHERE PERHAPS_MISSING"),
-          lines(lone.of(FOO, replica, List.of()).unaccounted()));
+          lines(unaccounted(lone.of(FOO, replica, List.of()))));
     }
   }
 
@@ -252,10 +252,14 @@ class BrokerAccountTest {
       }
     }
     rename(16);
+    String gap = "16-25 NOWHERE PERHAPS_COMPACTED";
     assertEquals(
-        List.of("16-25 DELETED_SEGMENTS " + (isNamed ? "SET_ASIDE" : "SUPERSEDED")), notServed());
+        isNamed
+            ? List.of("16-25 DELETED_SEGMENTS SET_ASIDE")
+            : List.of(gap, "16-25 DELETED_SEGMENTS SUPERSEDED"),
+        notServed());
     remove(16);
-    assertEquals(isNamed ? List.of("16-25 NOWHERE PERHAPS_MISSING") : List.of(), notServed());
+    assertEquals(isNamed ? List.of("16-25 NOWHERE PERHAPS_MISSING") : List.of(gap), notServed());
   }
 
   @ParameterizedTest
@@ -271,7 +275,7 @@ class BrokerAccountTest {
             ClusterMetadataLog.read(List.of(), Set.of()),
             GivenConfig.NONE);
     assertEquals(
-        Stream.ofNullable(entry).toList(), lines(account().of(FOO, List.of(other)).unaccounted()));
+        Stream.ofNullable(entry).toList(), lines(unaccounted(account().of(FOO, List.of(other)))));
   }
 
   private static ConfigRecord setting(String name, String value) {
@@ -352,5 +356,9 @@ class BrokerAccountTest {
     Path epochs = directory.resolve("leader-epoch-checkpoint");
     Files.writeString(epochs, "0\n1\n0 " + (last == 0 ? 6 : last + 10) + "\n");
     Files.setLastModifiedTime(epochs, FileTime.fromMillis(STOPPED_MS));
+  }
+
+  private static List<Entry> unaccounted(PartitionAccount account) {
+    return account.entries().stream().filter(entry -> entry.status().isOpen()).toList();
   }
 }

@@ -13,7 +13,6 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.rescue.ExportReport;
 import org.logdiff.analysis.rescue.Hole;
-import org.logdiff.analysis.rescue.Omission;
 import org.logdiff.analysis.rescue.SalvageReport;
 import org.logdiff.analysis.rescue.TopicExportReport;
 import org.logdiff.analysis.rescue.UnendedTransaction;
@@ -60,6 +59,7 @@ public final class RescueJson {
     json.put("keylessRecords", report.keylessRecords());
     json.put("compactedElsewhere", report.compactedElsewhere());
     json.put("topicState", Names.hyphenated(report.origin().topic()));
+    json.put("unverifiedGaps", report.balance().unverifiedGaps());
     return tail(json, report.holes(), report.omissions(), report.unended(), report.notExamined());
   }
 
@@ -98,6 +98,7 @@ public final class RescueJson {
     json.put("mayBeCompacted", report.mayBeCompacted());
     json.put("hasTransactions", report.hasTransactions());
     json.put("topicState", Names.hyphenated(report.replacement().topic()));
+    json.put("unverifiedGaps", report.balance().unverifiedGaps());
     tail(json, report.holes(), report.omissions(), report.open(), report.notExamined());
     json.put("stepsWithoutDowntime", withoutDowntime.stream().map(StepJson::of).toList());
     json.put("variablesWithoutDowntime", PlanWords.variables(PlanWords.of(withoutDowntime)));
@@ -120,7 +121,7 @@ public final class RescueJson {
   private static Map<String, Object> tail(
       Map<String, Object> json,
       List<Hole> holes,
-      List<Omission> omissions,
+      List<Entry> omissions,
       List<UnendedTransaction> unended,
       List<NotExamined> notes) {
     json.put("holes", holes.stream().map(HoleJson::of).toList());
@@ -145,25 +146,24 @@ public final class RescueJson {
   }
 
   /** For programs that look for everything that leaves the answer open in notExamined. */
-  private static NotExamined asNote(Omission omission) {
-    OffsetRange offsets = omission.entry().offsets();
+  private static NotExamined asNote(Entry omission) {
+    OffsetRange offsets = omission.offsets();
     return new NotExamined(
         null,
         "offsets " + offsets.first() + " to " + offsets.last(),
-        omission.entry().toString(),
+        omission.toString(),
         !omission.isIntended());
   }
 
   record LeftOutJson(
       OffsetRange offsets, String location, String directory, String why, boolean intended) {
-    static LeftOutJson of(Omission omission) {
-      Entry entry = omission.entry();
+    static LeftOutJson of(Entry entry) {
       return new LeftOutJson(
           entry.offsets(),
           Names.hyphenated(entry.location()),
           entry.directory().toString(),
           entry.toString(),
-          omission.isIntended());
+          entry.isIntended());
     }
   }
 

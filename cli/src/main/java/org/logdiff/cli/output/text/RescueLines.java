@@ -3,12 +3,12 @@ package org.logdiff.cli.output.text;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
+import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.rescue.Hole;
-import org.logdiff.analysis.rescue.Omission;
 import org.logdiff.analysis.rescue.UnendedTransaction;
 
 /** The lines that the reports of {@code export} and {@code salvage} have in common. */
@@ -61,19 +61,27 @@ public final class RescueLines {
   /**
    * @param advice how to get the offsets of an entry; empty if there is nothing to say
    */
-  public void omissions(List<Omission> omissions, Function<Entry, String> advice)
-      throws IOException {
-    for (Omission omission : omissions.subList(0, Math.min(omissions.size(), LISTED))) {
-      Entry entry = omission.entry();
+  public void omissions(List<Entry> omissions, Function<Entry, String> advice) throws IOException {
+    for (Entry entry : omissions.subList(0, Math.min(omissions.size(), LISTED))) {
       say(
           true,
-          ((omission.isIntended() ? "Left out: " : "LEFT OUT: ")
-                  + entry
-                  + ". "
-                  + advice.apply(entry))
+          ((entry.isIntended() ? "Left out: " : "LEFT OUT: ") + entry + ". " + advice.apply(entry))
               .strip());
     }
     more(omissions.size());
+  }
+
+  /**
+   * @param remedy how to give the other replicas
+   */
+  public void unverified(Balance balance, String remedy) throws IOException {
+    List<OffsetRange> gaps = balance.unverifiedGaps();
+    if (!gaps.isEmpty()) {
+      say(
+          true,
+          "No segment has %s. That looks like compaction, but so would a lost segment. %s"
+              .formatted(offsets(gaps), remedy));
+    }
   }
 
   public void notes(List<NotExamined> notes) throws IOException {

@@ -1,0 +1,79 @@
+package org.logdiff.analysis.check;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.check.start.Examination;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.replica.walk.WorkThreads;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.Internal;
+import org.logdiff.format.layout.PartitionDirectory;
+
+/** The check of the logs that a broker will serve, for {@code start}. */
+@Internal
+public final class RecordsToServe {
+  private RecordsToServe() {}
+
+  /** See {@link Examination#read}. */
+  @SuppressWarnings("exports")
+  public static Map<Path, Examination.CheckedLog> check(
+      List<Path> logDirs,
+      List<ReplicaSource> logs,
+      ClusterMetadataLog metadata,
+      GivenConfig config,
+      BrokerNames names,
+      Progress progress) {
+    CheckRequest request = CheckRequest.builder().config(config).build();
+    Coordinator coordinator = new Coordinator(logDirs, names);
+    List<ReplicaJob> jobs =
+        logs.stream()
+            .map(
+                source ->
+                    new CheckTarget(
+                        source,
+                        new StoredOffsets(
+                            source.logDir().path(),
+                            LogDir.entry(source.logDir().logStartOffsets(), source.partition()),
+                            source.logDir().isInUse()),
+                        Optional.empty()))
+            .map(
+                target ->
+                    new ReplicaJob(
+                        target, request, coordinator, metadata, Optional.empty(), progress))
+            .toList();
+    progress.planned(ReplicaJob.STEP, () -> logs.stream().mapToLong(RecordsToServe::bytes).sum());
+    WorkThreads.workOff(jobs, request.threads(), ReplicaJob::run);
+    Map<Path, Examination.CheckedLog> checked = new HashMap<>();
+    for (ReplicaJob job : jobs) {
+      checked.put(
+          job.source().directory(),
+          new Examination.CheckedLog(
+              job.checked().map(CheckedPartition::findings).orElse(List.of()),
+              job.checked()
+                  .filter(log -> log.replica() != null)
+                  .map(CheckedPartition::notExamined)
+                  .orElse(List.of()),
+              job.failures()));
+    }
+    return checked;
+  }
+
+  private static long bytes(ReplicaSource log) {
+    try {
+      return PartitionDirectory.list(log.directory()).stream()
+          .flatMap(listing -> listing.segments().stream())
+          .mapToLong(segment -> segment.log().sizeBytes())
+          .sum();
+    } catch (IOException e) {
+      return 0; // its job reports the cause
+    }
+  }
+}

@@ -1,0 +1,202 @@
+package org.logdiff.analysis.check.account;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.witness.BrokerEvent;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.format.batch.RecordBatchHeader;
+
+/**
+ * Holds a log against the leaders that the metadata log names for its partition. None of these
+ * checks depends on which broker will be elected next. Threads may share it.
+ */
+final class LeadershipClaims {
+  /** A broker may skip a leadership that ends this soon, as when a whole cluster shuts down. */
+  private static final long SKIPPED_MS = 500;
+
+  /** How far a broker's clock may move against the controller's between two of its starts. */
+  private static final long CLOCK_DRIFT_MS = 5_000;
+
+  /** Only so many of the latest epochs are timed, and so many offsets at each of their ends. */
+  private static final int TIMED_EPOCHS = 4;
+
+  private static final int TIMED_OFFSETS = 64;
+
+  private final ClusterMetadataLog metadata;
+  private final Map<Integer, List<BrokerEvent>> eventsByNode = new ConcurrentHashMap<>();
+
+  LeadershipClaims(ClusterMetadataLog metadata) {
+    this.metadata = metadata;
+  }
+
+  private List<BrokerEvent> eventsOf(int node) {
+    return eventsByNode.computeIfAbsent(node, metadata::brokerEvents);
+  }
+
+  /**
+   * Why the log is older than the metadata log, if it is. A leader notes its epoch at once. A start
+   * drops the epochs that have no records ({@code LogLoader.load}, Kafka 4.4.0), and so does a
+   * follower that truncates. So only an election counts after which the broker has neither
+   * registered again nor had another leader. The controller also elects a crashed broker until it
+   * fences it, so the broker must have shown later that it was alive.
+   *
+   * @param history of the replica's partition
+   */
+  Optional<String> whyOlder(Replica replica, int node, List<PartitionEvent> history)
+      throws IOException {
+    long registeredAtOffset = Long.MAX_VALUE;
+    long aliveUntilMs = -1;
+    for (BrokerEvent event : eventsOf(node)) {
+      switch (event.kind()) {
+        case REGISTERED -> registeredAtOffset = event.at().offset();
+        case UNFENCED -> aliveUntilMs = Math.max(aliveUntilMs, event.timestampMs());
+        case CONTROLLED_SHUTDOWN ->
+            aliveUntilMs = Math.max(aliveUntilMs, event.timestampMs() - SKIPPED_MS);
+        default -> {}
+      }
+    }
+    PartitionEvent led = null;
+    for (PartitionEvent event : history) {
+      if (event.leader() >= 0 && event.leader() != node) {
+        led = null;
+      } else if (event.leader() == node
+          && event.at().offset() > registeredAtOffset
+          && event.timestampMs() <= aliveUntilMs
+          && (led == null || led.leaderEpoch() < event.leaderEpoch())) {
+        led = event;
+      }
+    }
+    int noted = replica.leaderEpochs().latest().orElse(-1);
+    if (led == null || noted < 0 || noted >= led.leaderEpoch()) {
+      return Optional.empty();
+    }
+    int known =
+        new BatchLocator()
+            .holding(replica, replica.logEndOffset() - 1)
+            .map(batch -> Math.max(noted, batch.header().partitionLeaderEpoch()))
+            .orElse(noted);
+    return known >= led.leaderEpoch()
+        ? Optional.empty()
+        : Optional.of(
+            "the broker was its leader in epoch %d from %s on, but this directory knows only epoch %d and ends at offset %d"
+                .formatted(
+                    led.leaderEpoch(),
+                    Figures.time(led.timestampMs()),
+                    known,
+                    replica.logEndOffset()));
+  }
+
+  /** Why the leaders of this history cannot have written the log, if they cannot. */
+  Optional<String> whyOfOtherLeaders(Replica replica, List<PartitionEvent> history)
+      throws IOException {
+    List<LeaderEpochs.Entry> epochs = replica.leaderEpochs().entries();
+    Map<Integer, ClockOffset> clocks = new HashMap<>();
+    for (LeaderEpochs.Entry entry :
+        epochs.subList(Math.max(0, epochs.size() - TIMED_EPOCHS), epochs.size())) {
+      long first = Math.max(entry.startOffset(), replica.logStartOffset());
+      long end =
+          Math.min(
+              replica.leaderEpochs().nextStartAbove(entry.startOffset()), replica.logEndOffset());
+      Optional<PartitionEvent> election =
+          history.stream().filter(event -> event.leaderEpoch() == entry.epoch()).findFirst();
+      if (first >= end || election.isEmpty()) {
+        continue;
+      }
+      int leader = election.get().leader();
+      if (leader < 0) {
+        if (new BatchLocator()
+            .firstEndingAtOrAbove(replica, first)
+            .filter(batch -> batch.header().partitionLeaderEpoch() == entry.epoch())
+            .isPresent()) {
+          return Optional.of(
+              "it has records of leader epoch %d, in which the partition had no leader"
+                  .formatted(entry.epoch()));
+        }
+      } else if (election.get().kind() != PartitionEvent.Kind.SNAPSHOT) {
+        ClockOffset clock = clocks.computeIfAbsent(leader, any -> new ClockOffset());
+        long untilMs = restartAfter(election.get(), history);
+        for (long from : List.of(first, Math.max(first, end - TIMED_OFFSETS))) {
+          for (long timeMs : leaderTimes(replica, entry.epoch(), from, end)) {
+            clock.take(timeMs, election.get(), untilMs);
+          }
+        }
+        if (clock.isImpossible()) {
+          return Optional.of(
+              "by the timestamps that its leader has set, its leader epochs began at other times than the metadata log says");
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * A deposed leader can go on writing until it hears of its successor, but not after a restart.
+   */
+  private long restartAfter(PartitionEvent election, List<PartitionEvent> history) {
+    return history.stream()
+        .filter(event -> event.leaderEpoch() > election.leaderEpoch())
+        .limit(1)
+        .flatMap(
+            next ->
+                eventsOf(election.leader()).stream()
+                    .filter(event -> event.kind() == BrokerEvent.Kind.REGISTERED)
+                    .filter(event -> event.at().offset() > next.at().offset()))
+        .mapToLong(BrokerEvent::timestampMs)
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /**
+   * The leader sets the timestamp of a transaction marker ({@code
+   * KafkaApis.handleWriteTxnMarkersRequest}, Kafka 4.4.0) and of a batch with LogAppendTime.
+   */
+  private static List<Long> leaderTimes(Replica replica, int epoch, long from, long end)
+      throws IOException {
+    List<Long> times = new ArrayList<>();
+    BatchLocator locator = new BatchLocator();
+    for (long offset = from; offset < Math.min(end, from + TIMED_OFFSETS); ) {
+      Optional<BatchLocator.Located> batch = locator.firstEndingAtOrAbove(replica, offset);
+      if (batch.isEmpty()) {
+        break;
+      }
+      RecordBatchHeader header = batch.get().header();
+      if (header.partitionLeaderEpoch() == epoch
+          && (header.isControl() || header.isLogAppendTime())
+          && header.maxTimestamp() > 0) {
+        times.add(header.maxTimestamp());
+      }
+      offset = Math.max(offset + 1, header.nextOffset());
+    }
+    return times;
+  }
+
+  /** The bounds on how far one broker's clock is ahead of the controller's. */
+  private static final class ClockOffset {
+    private long atLeastMs = Long.MIN_VALUE / 2;
+    private long atMostMs = Long.MAX_VALUE / 2;
+
+    void take(long writtenMs, PartitionEvent election, long untilMs) {
+      // A salvaged log of a deleted topic has older records in the first epoch of the new topic.
+      if (election.leaderEpoch() > 0 || writtenMs >= election.timestampMs()) {
+        atMostMs = Math.min(atMostMs, writtenMs - election.timestampMs());
+      }
+      if (untilMs != Long.MAX_VALUE) {
+        atLeastMs = Math.max(atLeastMs, writtenMs - untilMs);
+      }
+    }
+
+    boolean isImpossible() {
+      return atLeastMs > atMostMs + CLOCK_DRIFT_MS;
+    }
+  }
+}
