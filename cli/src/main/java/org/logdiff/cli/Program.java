@@ -4,6 +4,7 @@ import java.util.function.Supplier;
 import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -52,7 +53,11 @@ public final class Program {
       Mishaps mishaps = new Mishaps(console);
       tree.setParameterExceptionHandler(mishaps);
       tree.setExecutionExceptionHandler(mishaps);
-      return ExitStatus.ofCode(tree.execute(arguments));
+      ExitStatus status = ExitStatus.ofCode(tree.execute(arguments));
+      if (status != ExitStatus.NOT_DONE) {
+        tree.getParseResult().asCommandLineList().forEach(ConfigOption::reportUnused);
+      }
+      return status;
     } catch (Throwable problem) { // the last stop for errors of the JVM too
       return Mishap.of(problem, console);
     }

@@ -231,6 +231,7 @@ public record KindTable(
           LINGERING_TOMBSTONES,
           FUTURE_TIMESTAMP,
           SPLIT_TRANSACTION,
+          SCHEMAS_TOPIC_NOT_COMPACTED,
           START_DISCARDS_DIRECTORY,
           VOTER_DISK_REPLACED ->
           new KindTable(

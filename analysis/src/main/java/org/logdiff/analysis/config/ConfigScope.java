@@ -11,6 +11,8 @@ record ConfigScope(Level level, String resource) implements Serializable {
 
   /** The strongest first. */
   enum Level {
+    /** {@code TOPIC:K=V}. */
+    TOPIC_OVERRIDE,
     /** {@code K=V} under the key's own name. */
     OVERRIDE,
     TOPIC,

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.config.ConfigScope.Level;
@@ -39,6 +40,10 @@ public final class GivenConfig implements Serializable {
   /** With a colon only if a blank follows, as people copy it from YAML. */
   private static final Pattern PAIR = Pattern.compile("([^=:]+)(?:=|:\\s)(.*)", Pattern.DOTALL);
 
+  /** A topic's name has no colon, and YAML has a blank after it. */
+  private static final Pattern OF_TOPIC =
+      Pattern.compile("([A-Za-z0-9._-]+):(?=[A-Za-z][^=:]*=)(.*)", Pattern.DOTALL);
+
   /** By name, each in its key's own unit; in the order in which they were given. */
   private final LinkedHashMap<ConfigScope, Map<String, String>> settings = new LinkedHashMap<>();
 
@@ -55,6 +60,9 @@ public final class GivenConfig implements Serializable {
 
   private final ArrayList<String> notes = new ArrayList<>();
 
+  /** The topics of {@code TOPIC:K=V} that nobody has asked for yet; copies share the set. */
+  private Set<String> unusedTopics = new ConcurrentSkipListSet<>();
+
   /** Null if no broker's file was given. */
   private ConfigScope firstFile;
 
@@ -66,7 +74,8 @@ public final class GivenConfig implements Serializable {
   /**
    * Reads what was given.
    *
-   * @param pairs {@code name=value} each, by a topic's or a broker's name
+   * @param pairs {@code name=value} each, by a topic's or a broker's name; or {@code
+   *     topic:name=value} for one topic
    * @throws InvalidConfigException if one of them has no such form, names nothing known, has no
    *     possible value or contradicts another
    */
@@ -85,13 +94,23 @@ public final class GivenConfig implements Serializable {
   public static GivenConfig of(Collection<String> pairs, Collection<String> texts)
       throws InvalidConfigException {
     Map<ConfigKey, ConfigValue> values = new EnumMap<>(ConfigKey.class);
+    Map<String, Map<ConfigKey, ConfigValue>> byTopic = new TreeMap<>();
     for (String argument : pairs) {
-      for (String pair : ConfigText.pairs(argument)) {
-        add(pair, values);
+      Matcher ofTopic = OF_TOPIC.matcher(argument);
+      boolean isOfTopic = ofTopic.matches();
+      for (String pair : ConfigText.pairs(isOfTopic ? ofTopic.group(2) : argument)) {
+        add(
+            pair,
+            isOfTopic
+                ? byTopic.computeIfAbsent(ofTopic.group(1), any -> new EnumMap<>(ConfigKey.class))
+                : values);
       }
     }
     checkLags(values);
     GivenConfig given = new GivenConfig();
+    for (Map.Entry<String, Map<ConfigKey, ConfigValue>> topic : byTopic.entrySet()) {
+      given.override(topic.getKey(), topic.getValue());
+    }
     values.forEach(
         (key, value) -> {
           boolean isOwnName =
@@ -104,6 +123,35 @@ public final class GivenConfig implements Serializable {
       given.add(ConfigText.read(text));
     }
     return given;
+  }
+
+  private void override(String topic, Map<ConfigKey, ConfigValue> values)
+      throws InvalidConfigException {
+    checkLags(values);
+    for (ConfigValue value : values.values()) {
+      List<String> names = value.key().topicNames();
+      if (!names.contains(value.setAs())) {
+        throw new InvalidConfigException(
+            value.setAs()
+                + " is not a setting of a topic"
+                + (names.isEmpty() ? "" : "; there it is called " + names.get(0)));
+      }
+      of(new ConfigScope(Level.TOPIC_OVERRIDE, topic)).put(value.setAs(), value.text());
+    }
+    unusedTopics.add(topic);
+  }
+
+  /** What {@code TOPIC:K=V} sets for a topic, or else {@code K=V} for every topic. */
+  Optional<ConfigValue> override(String topic, ConfigKey key) {
+    unusedTopics.remove(topic);
+    return value(new ConfigScope(Level.TOPIC_OVERRIDE, topic), key, key.topicNames())
+        .or(() -> value(ConfigScope.all(Level.OVERRIDE), key, key.names()));
+  }
+
+  /** The topics of {@code TOPIC:K=V} whose settings were not needed so far, as after a typo. */
+  @Internal
+  public List<String> unusedTopics() {
+    return List.copyOf(unusedTopics);
   }
 
   /** With what running brokers have reported, which replaces descriptions that were given. */
@@ -158,6 +206,7 @@ public final class GivenConfig implements Serializable {
     all.partitions.putAll(partitions);
     all.notes.addAll(notes);
     all.firstFile = firstFile;
+    all.unusedTopics = unusedTopics;
     all.ofStrimzi.addAll(ofStrimzi);
     return all;
   }

@@ -21,7 +21,7 @@ import org.logdiff.format.Internal;
  * ({@code LogConfig.fromProps} over {@code DynamicBrokerConfig}). The strongest first:
  *
  * <ol>
- *   <li>{@code K=V} under the topic's name for it
+ *   <li>{@code TOPIC:K=V}, then {@code K=V} under the topic's name for it
  *   <li>the topic's own setting: by the metadata, by a description of it, as Kafka creates it, or
  *       in a file that names no topic
  *   <li>the dynamic setting of the broker, then of all brokers
@@ -182,7 +182,7 @@ public final class TopicConfiguration {
   public boolean mayHaveChangedUnseen(ConfigKey key, Optional<Integer> nodeId, long afterMs) {
     ConfigValue value = last(nodeId).value(key);
     return switch (value.origin()) {
-      case GIVEN -> given.value(ConfigScope.all(Level.OVERRIDE), key, key.names()).isEmpty();
+      case GIVEN -> given.override(name, key).isEmpty();
       case TOPIC, BROKER, CLUSTER ->
           value
               .setting()
@@ -220,10 +220,7 @@ public final class TopicConfiguration {
   }
 
   private ConfigValue valueAt(ConfigKey key, Optional<Integer> nodeId, long timeMs) {
-    Optional<ConfigValue> own =
-        given
-            .value(ConfigScope.all(Level.OVERRIDE), key, key.names())
-            .or(() -> ofTopic(key, timeMs));
+    Optional<ConfigValue> own = given.override(name, key).or(() -> ofTopic(key, timeMs));
     if (own.isPresent()) {
       return own.get();
     }

@@ -76,7 +76,8 @@ public enum FindingKind {
   QUORUM_HAS_NO_LEADER("quorum-has-no-leader", Severity.ERROR),
   START_DISCARDS_DIRECTORY("start-discards-directory", Severity.WARNING),
   UNACCOUNTED_RECORDS("unaccounted-records", Severity.WARNING),
-  VOTER_DISK_REPLACED("voter-disk-replaced", Severity.WARNING);
+  VOTER_DISK_REPLACED("voter-disk-replaced", Severity.WARNING),
+  SCHEMAS_TOPIC_NOT_COMPACTED("schemas-topic-not-compacted", Severity.WARNING);
 
   private final String id;
   private final Severity severity;

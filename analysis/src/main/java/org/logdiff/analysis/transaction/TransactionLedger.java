@@ -676,7 +676,7 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       long first = data.get(0).lastTimestamp();
       long last = data.get(data.size() - 1).lastTimestamp();
       Optional<CoordinatorWord.Decision> decision =
-          coordinator
+          (isSettled(lastOffset, end) ? CoordinatorWord.SILENT : coordinator)
               .decision(producerId, epoch, first, last)
               .filter(said -> !isOverruled(said, lastOffset, end));
       if (decision.isPresent() && decision.get().confidence() != Confidence.INFERRED) {
@@ -715,6 +715,17 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
           proof,
           proof == null ? decision : Optional.<CoordinatorWord.Decision>empty(),
           nextOffset);
+    }
+
+    /**
+     * Whether several replicas all have the marker, with no offset missing before it. The
+     * coordinator's log cannot change that outcome, so a healthy comparison need not read it.
+     */
+    private boolean isSettled(long lastOffset, Optional<TransactionEnd> end) {
+      return ranges.size() > 1
+          && end.isPresent()
+          && Integer.bitCount(end.get().fullMask()) == ranges.size()
+          && !hidesEnd(lastOffset, end.get().offset());
     }
 
     /**

@@ -26,8 +26,29 @@ public final class ConfigOption {
           "A topic or broker setting, such as cleanup.policy=compact or segment.ms=24h; or a"
               + " file: server.properties, the output of kafka-configs.sh or kafka-topics.sh"
               + " --describe, or KafkaTopic resources. Only K=V with a topic-level name overrides"
-              + " the topic's own setting. May be repeated.")
+              + " the topic's own setting, and TOPIC:K=V does so for one topic. May be repeated.")
   private List<String> config = new ArrayList<>();
+
+  /** Empty until {@link #given} is called, which may be several times. */
+  private final List<GivenConfig> handedOut = new ArrayList<>();
+
+  /** After a command has run, names each {@code TOPIC:K=V} that it had no use for. */
+  public static void reportUnused(CommandLine command) {
+    for (Object mixin : command.getMixins().values()) {
+      if (mixin instanceof ConfigOption option && !option.handedOut.isEmpty()) {
+        List<String> unused = new ArrayList<>(option.handedOut.get(0).unusedTopics());
+        option.handedOut.forEach(given -> unused.retainAll(given.unusedTopics()));
+        for (String topic : unused) {
+          command
+              .getErr()
+              .println(
+                  "logdiff: --config: the settings for topic "
+                      + topic
+                      + " were not used; check the topic's name");
+        }
+      }
+    }
+  }
 
   /**
    * What was given.
@@ -36,7 +57,10 @@ public final class ConfigOption {
    */
   public GivenConfig given(CommandLine command) {
     // The names in the notes have only letters, digits and punctuation.
-    return read(config, command, note -> command.getErr().println("logdiff: --config: " + note));
+    GivenConfig given =
+        read(config, command, note -> command.getErr().println("logdiff: --config: " + note));
+    handedOut.add(given);
+    return given;
   }
 
   /** The same for values of the option that a report has recorded. */

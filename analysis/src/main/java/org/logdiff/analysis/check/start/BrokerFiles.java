@@ -11,7 +11,6 @@ import java.util.TreeSet;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogFileName;
 
 /**
@@ -27,9 +26,10 @@ final class BrokerFiles {
 
   private final CleanerProfile version;
 
-  BrokerFiles(Path directory, CleanerProfile version) throws IOException, LoadFailure {
+  BrokerFiles(List<DirectoryEntry> entries, CleanerProfile version)
+      throws IOException, LoadFailure {
     this.version = version;
-    ReadOnlyFile.list(directory).stream()
+    entries.stream()
         .filter(
             entry ->
                 !entry.isDirectory() && !entry.isBrokenLink() && !entry.name().endsWith(".deleted"))

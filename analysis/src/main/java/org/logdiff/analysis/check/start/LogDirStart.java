@@ -211,6 +211,7 @@ public final class LogDirStart {
     }
     return start.of(
         directory,
+        ReadOnlyFile.list(directory),
         name,
         wasClean,
         stored(OffsetCheckpoint.Kind.RECOVERY_POINT).getOrDefault(name.partition(), 0L),

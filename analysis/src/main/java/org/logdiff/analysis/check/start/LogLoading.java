@@ -48,11 +48,12 @@ final class LogLoading {
   /**
    * @param hazards takes what is lost, also before a failure
    */
-  LogLoading(Path directory, Given given, List<Hazard> hazards) throws IOException, LoadFailure {
+  LogLoading(Path directory, List<DirectoryEntry> entries, Given given, List<Hazard> hazards)
+      throws IOException, LoadFailure {
     this.given = given;
     this.hazards = hazards;
     BrokerTexts.readLeaderEpochs(directory.resolve(LeaderEpochCheckpoint.FILE_NAME));
-    files = new BrokerFiles(directory, given.version());
+    files = new BrokerFiles(entries, given.version());
     snapshots = new BrokerSnapshots(files, segments);
     loadSegments();
     if (!given.wasClean()) {

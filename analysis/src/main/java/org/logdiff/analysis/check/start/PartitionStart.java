@@ -23,6 +23,8 @@ import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -72,11 +74,21 @@ public record PartitionStart(
   public static List<Hazard> hazardsOf(
       ReplicaSource source, ClusterMetadataLog metadata, GivenConfig given, boolean isIntact)
       throws IOException {
-    return of(source, metadata, given, isIntact).map(LoadedLog::hazards).orElse(List.of());
+    return of(source, Optional.empty(), metadata, given, isIntact)
+        .map(LoadedLog::hazards)
+        .orElse(List.of());
   }
 
+  /**
+   * @param listing of the directory, if the caller has one. It is used only if the broker has
+   *     stopped, since a running broker changes the files
+   */
   static Optional<LoadedLog> of(
-      ReplicaSource source, ClusterMetadataLog metadata, GivenConfig given, boolean isIntact)
+      ReplicaSource source,
+      Optional<PartitionDirectory> listing,
+      ClusterMetadataLog metadata,
+      GivenConfig given,
+      boolean isIntact)
       throws IOException {
     LogDir logDir = source.logDir();
     String topic = source.partition().topic();
@@ -98,6 +110,9 @@ public record PartitionStart(
                         System.currentTimeMillis())
                     .of(
                         source.directory(),
+                        listing.isPresent() && logDir.stoppedCleanly().orElse(false)
+                            ? listing.get().entries()
+                            : ReadOnlyFile.list(source.directory()),
                         PartitionDirectoryName.parse(source.partition().toString()).orElseThrow(),
                         logDir.stoppedCleanly().orElse(false),
                         LogDir.entry(logDir.recoveryPoints(), source.partition()).orElse(0),
@@ -119,6 +134,7 @@ public record PartitionStart(
             new PartitionStart(meta, metadata, GivenConfig.NONE, topic -> false, 0)
                 .of(
                     directory,
+                    ReadOnlyFile.list(directory),
                     PartitionDirectoryName.parse(METADATA.toString()).orElseThrow(),
                     false,
                     0,
@@ -155,6 +171,7 @@ public record PartitionStart(
 
   LoadedLog of(
       Path directory,
+      List<DirectoryEntry> entries,
       PartitionDirectoryName name,
       boolean wasClean,
       long recoveryPoint,
@@ -177,6 +194,7 @@ public record PartitionStart(
       LogLoading log =
           new LogLoading(
               directory,
+              entries,
               new LogLoading.Given(
                   wasClean && !isMetadata,
                   recoveryPoint,

@@ -10,6 +10,7 @@ import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
  * What a broker does with a partition directory that is not in a log dir yet, both after a clean
@@ -61,6 +62,7 @@ public record ReplacementStart(
       throws IOException, LoadFailure {
     return new LogLoading(
         directory,
+        ReadOnlyFile.list(directory),
         new LogLoading.Given(
             wasClean,
             0,

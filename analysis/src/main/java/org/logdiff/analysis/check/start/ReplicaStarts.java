@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,6 +19,7 @@ import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.layout.PartitionDirectory;
 
 /**
  * What goes wrong when the brokers of a compared partition start.
@@ -26,6 +28,7 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
  */
 public record ReplicaStarts(
     List<ReplicaSource> sources,
+    Map<ReplicaSource, PartitionDirectory> listings,
     ClusterMetadataLog metadata,
     GivenConfig given,
     List<String> failures) {
@@ -125,7 +128,13 @@ public record ReplicaStarts(
       return Optional.empty(); // its broker is running, on other files than these
     }
     try {
-      return PartitionStart.of(sourceOf(replica), metadata, given, replica.damagedBytes() == 0);
+      ReplicaSource source = sourceOf(replica);
+      return PartitionStart.of(
+          source,
+          Optional.ofNullable(listings.get(source)),
+          metadata,
+          given,
+          replica.damagedBytes() == 0);
     } catch (IOException e) {
       String failure = replica.name() + ": " + Unreadable.why(e);
       if (!failures.contains(failure)) {

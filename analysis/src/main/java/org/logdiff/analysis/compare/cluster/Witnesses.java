@@ -175,10 +175,23 @@ public final class Witnesses {
     return metadata;
   }
 
-  /** The transaction coordinators' word on the transactions of a partition. */
-  public synchronized CoordinatorWord coordinatorOf(
-      TopicPartition partition, ProducerProtocols protocols) {
-    return new CoordinatorOfPartition(coordinator().forOneTask(), partition, protocols);
+  /**
+   * The transaction coordinators' word on the transactions of a partition. Their logs are read at
+   * the first question, which a healthy partition without open transactions never asks.
+   */
+  public CoordinatorWord coordinatorOf(TopicPartition partition, ProducerProtocols protocols) {
+    return new CoordinatorOfPartition(new LogOfTask(), partition, protocols);
+  }
+
+  private final class LogOfTask {
+    private TransactionCoordinatorLog log;
+
+    synchronized TransactionCoordinatorLog get() {
+      if (log == null) {
+        log = coordinator().forOneTask();
+      }
+      return log;
+    }
   }
 
   /** Judges the transactions that are open on a partition's replicas, as {@code txns} does. */
@@ -206,12 +219,13 @@ public final class Witnesses {
   }
 
   private record CoordinatorOfPartition(
-      TransactionCoordinatorLog log, TopicPartition partition, ProducerProtocols protocols)
+      LogOfTask log, TopicPartition partition, ProducerProtocols protocols)
       implements CoordinatorWord {
     @Override
     public Optional<Decision> decision(
         long producerId, short dataEpoch, long firstMs, long lastMs) {
-      return log.outcomeOf(
+      return log.get()
+          .outcomeOf(
               producerId,
               dataEpoch,
               firstMs,
@@ -224,10 +238,11 @@ public final class Witnesses {
     /** Under the older protocol the epoch may stay: then the last entry tells, by the clocks. */
     @Override
     public Optional<Ended> ended(long producerId, short dataEpoch, long lastMs) {
-      return log.endOfEpoch(producerId, dataEpoch)
+      return log.get()
+          .endOfEpoch(producerId, dataEpoch)
           .or(
               () ->
-                  log.of(producerId).stream()
+                  log.get().of(producerId).stream()
                       .reduce((earlier, later) -> later)
                       .filter(
                           last ->

@@ -161,7 +161,7 @@ public final class PartitionJob {
       boolean isLarge =
           replicas.stream().anyMatch(replica -> replica.sizeBytes() > work.chunkBytes());
       try (Capacity.Share share = work.capacity().take(isLarge)) {
-        draft = compare(replicas, topicId, new SeparateLogs(placed, ids), share);
+        draft = compare(replicas, listings, topicId, new SeparateLogs(placed, ids), share);
       }
     } catch (IOException e) {
       failures.add(partition + ": " + Unreadable.why(e));
@@ -173,7 +173,11 @@ public final class PartitionJob {
   }
 
   private PartitionDraft compare(
-      List<Replica> replicas, String topicId, SeparateLogs separate, Capacity.Share share)
+      List<Replica> replicas,
+      Map<ReplicaSource, PartitionDirectory> listings,
+      String topicId,
+      SeparateLogs separate,
+      Capacity.Share share)
       throws IOException {
     JobRequest request = work.request();
     Witnesses witnesses = work.witnesses();
@@ -212,7 +216,7 @@ public final class PartitionJob {
             work.chunkBytes(),
             notes)) {
       PartitionDraft compared = comparison.run(refutation);
-      addStarts(compared);
+      addStarts(compared, listings);
       Optional<NotExamined> ofTwoLogs = separate.insteadOf(compared, replicas);
       if (ofTwoLogs.isPresent()) {
         notes.add(0, ofTwoLogs.get());
@@ -247,9 +251,10 @@ public final class PartitionJob {
     }
   }
 
-  private void addStarts(PartitionDraft compared) {
+  private void addStarts(PartitionDraft compared, Map<ReplicaSource, PartitionDirectory> listings) {
     ReplicaStarts.Found starts =
-        new ReplicaStarts(sources, work.witnesses().metadata(), work.request().config(), failures)
+        new ReplicaStarts(
+                sources, listings, work.witnesses().metadata(), work.request().config(), failures)
             .of(
                 compared.partition(),
                 compared.replicas(),

@@ -18,22 +18,36 @@ import org.logdiff.format.layout.LogFileName;
  * index that cannot be read tells no time.
  */
 final class TimeIndexTimes implements SegmentTimes {
+  private final List<Replica> replicas;
+
+  /** A replica's row is null until somebody asks about that replica. */
   private final long[][] latestMs;
 
-  private TimeIndexTimes(long[][] latestMs) {
-    this.latestMs = latestMs;
+  private TimeIndexTimes(List<Replica> replicas) {
+    this.replicas = replicas;
+    latestMs = new long[replicas.size()][];
   }
 
   static TimeIndexTimes read(List<Replica> replicas) {
-    long[][] latestMs = new long[replicas.size()][];
-    for (int r = 0; r < latestMs.length; r++) {
+    return new TimeIndexTimes(replicas);
+  }
+
+  private long[] of(int r) {
+    if (latestMs[r] == null) {
       Replica replica = replicas.get(r);
-      latestMs[r] = new long[replica.segments().size()];
-      for (int s = 0; s < latestMs[r].length; s++) {
-        latestMs[r][s] = lastTimestamp(replica.directory(), replica.segments().get(s));
-      }
+      latestMs[r] =
+          replica.segments().stream()
+              .mapToLong(
+                  segment ->
+                      // A closed segment's entry was read when the segment was opened.
+                      segment
+                          .extent()
+                          .lastTimed()
+                          .map(TimeIndexEntry::timestamp)
+                          .orElseGet(() -> lastTimestamp(replica.directory(), segment)))
+              .toArray();
     }
-    return new TimeIndexTimes(latestMs);
+    return latestMs[r];
   }
 
   private static long lastTimestamp(Path directory, Segment segment) {
@@ -57,11 +71,11 @@ final class TimeIndexTimes implements SegmentTimes {
 
   @Override
   public long latestMs(int replica, int segment) {
-    return latestMs[replica][segment];
+    return of(replica)[segment];
   }
 
   @Override
   public long latestMs(int replica) {
-    return Arrays.stream(latestMs[replica]).max().orElse(NO_TIMESTAMP);
+    return Arrays.stream(of(replica)).max().orElse(NO_TIMESTAMP);
   }
 }

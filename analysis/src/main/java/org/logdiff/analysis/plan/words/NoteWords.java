@@ -1,6 +1,7 @@
 package org.logdiff.analysis.plan.words;
 
 import java.util.List;
+import java.util.Map;
 import org.logdiff.analysis.plan.Note;
 
 /** The words for what is only to be looked at or found out. */
@@ -158,6 +159,15 @@ record NoteWords(Subject subject) {
           note(
               "If the records without a key in " + partitions + " matter, export them",
               "The cleaner removes them with its next pass. logdiff export reads them.");
+      case COMPACT_SCHEMAS_TOPIC ->
+          new AdviceBuilder("Set cleanup.policy=compact on " + subject.topics())
+              .say(
+                  "If the topic belongs to a Schema Registry, retention must not apply to it.",
+                  KafkaTools.WITH_VARIABLES.alterConfig(
+                      subject.topicNames(), Map.of("cleanup.policy", "compact"), List.of()))
+              .say(
+                  "If its first offsets are gone, export the schemas through the registry's REST API before you restart any instance.")
+              .build();
       case CORRECT_PRODUCER_CLOCK ->
           note(
               "Correct the clock of the producer that writes to " + partitions,

@@ -36,7 +36,7 @@ final class SpaceWords {
       "Do not delete segments by hand: the broker may hold their only copy, and may become the leader without them.";
   private static final String DELETED_FOR_GOOD = "The expired records are deleted for good.";
   private static final String CHECK_START =
-      "Check the start of the whole broker, with the same files after --config and --beside, and follow the plan that this prints. Leave out a --config K=V that was meant for one topic, because it applies to all.";
+      "Check the start of the whole broker, with the same files after --config and --beside, and follow the plan that this prints. Give a setting that is meant for one topic as --config TOPIC:K=V, because K=V applies to all.";
 
   private final Subject subject;
 
