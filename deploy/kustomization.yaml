@@ -4,9 +4,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - state.yaml
-  - metrics.yaml
-  - compare-cronjob.yaml
-  - risk-cronjob.yaml
+  - watch.yaml
 images:
   # The image that you have built from the Containerfile.
   - name: logdiff
@@ -16,5 +14,9 @@ configMapGenerator:
   - name: logdiff
     literals:
       - BOOTSTRAP_SERVER=my-cluster-kafka-bootstrap:9092
-      # How many bytes of replicas one night's comparison may fetch.
+      # How many bytes of replicas one comparison may fetch.
       - BUDGET=200G
+      # When the daily comparison begins, in UTC.
+      - COMPARE_AT=01:00
+      # The label "run" of all metrics. Give each Kafka cluster its own.
+      - RUN_NAME=my-cluster

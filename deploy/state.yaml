@@ -1,5 +1,4 @@
-# The state file and the metrics files. Both CronJobs and the metrics exporter mount this volume.
-# Their pods run on one node, so ReadWriteOnce is enough.
+# The state file, and the last reports beside it.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -31,6 +31,7 @@ import org.logdiff.cli.start.StartCommand;
 import org.logdiff.cli.txns.TxnsCommand;
 import org.logdiff.cli.usage.UsageCommand;
 import org.logdiff.cli.verify.VerifyEvidenceCommand;
+import org.logdiff.cli.watch.WatchCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IExecutionStrategy;
@@ -84,6 +85,10 @@ final class CommandTree {
         "collect",
         "How do I get a small copy of a broker to compare elsewhere?",
         CollectCommand::new);
+    add(
+        "watch",
+        "How do I monitor a running cluster with Prometheus?",
+        console -> new WatchCommand(console, new RunsForWatch()));
     add("fleet", "Are all of our clusters consistent?", FleetCommand::new);
     add("verify-evidence", "Does this JSON report match the files?", VerifyEvidenceCommand::new);
     add("schema", "Which fields does the JSON have?", SchemaCommand::new);

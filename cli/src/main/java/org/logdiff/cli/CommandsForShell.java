@@ -35,7 +35,7 @@ final class CommandsForShell implements CommandLineCommands {
     List<String> names = new ArrayList<>(CommandTree.names());
     names.add(1, CommandTree.COMPARISON.get(1));
     // The shell has an export of its own, of the session.
-    names.removeAll(List.of(shell.name(), "collect", "fleet", "export", "salvage"));
+    names.removeAll(List.of(shell.name(), "collect", "fleet", "watch", "export", "salvage"));
     return names;
   }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Prometheus' own {@code promtool} evaluates the alert rules of docs/monitoring.md on the metrics
+ * Prometheus' own {@code promtool} evaluates the alert rules of deploy/alerts.yaml on the metrics
  * of real runs.
  */
 class AlertRulesTest {
@@ -128,9 +128,33 @@ class AlertRulesTest {
     try (WatchedCluster cluster = new WatchedCluster(folder, 3)) {
       cluster.loseTombstone(0);
       cluster.compare("--partition=orders-0");
-      String metrics = checked(cluster.compare("--budget=3300").metrics());
+      cluster.compare("--partition=orders-1", "--partition=orders-2");
+      String metrics = checked(cluster.compare("--budget=3300", "--max-age=0s").metrics());
       assertFiring("KafkaReplicaIsWrong KafkaPartitionsHaveNoVerdict", 1, metrics);
     }
+  }
+
+  /** The next daily comparison takes a new partition, so only a second day without it counts. */
+  @ParameterizedTest
+  @CsvSource({"24, ''", "37, KafkaPartitionsWaitForComparison LogdiffHasNotRun"})
+  void partitionsThatWereNeverCompared(int hours, String alerts) throws Exception {
+    try (WatchedCluster cluster = new WatchedCluster(folder, 3)) {
+      assertFiring(alerts, hours, checked(cluster.compare("--budget=3300").metrics()));
+    }
+  }
+
+  /** The series end after an hour, as when the exporter is gone. */
+  @ParameterizedTest
+  @CsvSource({"70m, ''", "2h, LogdiffMetricsAreAbsent LogdiffHasNotRun"})
+  void metricsThatDisappear(String time, String alerts) throws Exception {
+    String metrics = metrics(HEALTHY, "orders") + metrics("risk " + HEALTHY, "orders");
+    assertFiring(alerts, time, 1, metrics);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, ''", "37, LogdiffHasNotRun"})
+  void theFirstComparisonOfWatchTakesHours(int hours, String alert) throws Exception {
+    assertFiring(alert, hours, "logdiff_watch_start_timestamp_seconds{run=\"orders\"} 0\n");
   }
 
   private String besideAComparison(WatchedCluster.Run run) throws Exception {
@@ -168,8 +192,6 @@ class AlertRulesTest {
       String value = name.contains("last_run_timestamp") ? "0" : line.substring(name.length() + 1);
       series.add(Map.of("series", name, "values", value + "+0x" + hoursLater * 60));
     }
-    String page = Files.readString(Path.of("docs/monitoring.md"));
-    Files.writeString(folder.resolve("rules.yml"), page.split("```(yaml)?\n")[1]);
     Map<String, Object> expectation =
         Map.of(
             "expr",
@@ -187,7 +209,7 @@ class AlertRulesTest {
             test.toFile(),
             Map.of(
                 "rule_files",
-                List.of("rules.yml"),
+                List.of(Path.of("deploy/alerts.yaml").toAbsolutePath().toString()),
                 "evaluation_interval",
                 "5m",
                 "tests",

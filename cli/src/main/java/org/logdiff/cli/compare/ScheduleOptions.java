@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
 /** How much one comparison with a state file takes, and for how long a verdict counts. */
-final class ScheduleOptions {
+public final class ScheduleOptions {
   private static final long DAY_MS = 86_400_000;
 
   @Option(
@@ -36,7 +36,7 @@ final class ScheduleOptions {
   /**
    * @throws ParameterException if one of them is given without a state file
    */
-  StateSchedule.Limits given(CommandLine command, boolean hasState) {
+  public StateSchedule.Limits given(CommandLine command, boolean hasState) {
     if (!hasState && (budgetBytes != null || maxAgeMs != null)) {
       throw new ParameterException(
           command,
@@ -61,7 +61,7 @@ final class ScheduleOptions {
   }
 
   /** A length of time in milliseconds, from a number with a unit. */
-  static final class Age implements ITypeConverter<Long> {
+  public static final class Age implements ITypeConverter<Long> {
     private static final Pattern AGE = Pattern.compile("([0-9]{1,9})([smhdw])");
     private static final Map<String, Long> UNITS_MS =
         Map.of("s", 1000L, "m", 60_000L, "h", 3_600_000L, "d", DAY_MS, "w", 7 * DAY_MS);

@@ -145,7 +145,8 @@ public final class Metrics {
     };
   }
 
-  private static Metrics ofComparison(String clusterId, String run, Appendable out) {
+  /** A writer of gauges with the names and the labels of the comparison. */
+  public static Metrics ofComparison(String clusterId, String run, Appendable out) {
     return new Metrics(
         out,
         "logdiff_",
@@ -264,7 +265,7 @@ public final class Metrics {
         Map.of("", (long) exitStatus));
   }
 
-  private void failures(long count) throws IOException {
+  public void failures(long count) throws IOException {
     gauge("failures", "Things that were asked for and could not be done.", Map.of("", count));
   }
 

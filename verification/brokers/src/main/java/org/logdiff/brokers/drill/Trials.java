@@ -11,6 +11,7 @@ import org.logdiff.brokers.capture.RepairTrial;
 import org.logdiff.brokers.capture.SecuredRepairTrial;
 import org.logdiff.brokers.capture.StateTrial;
 import org.logdiff.brokers.capture.TransactionTrial;
+import org.logdiff.brokers.capture.WatchTrial;
 import org.logdiff.brokers.capture.WholeQuorums;
 import org.logdiff.brokers.capture.WholeStarts;
 
@@ -40,6 +41,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "watches an outage with a state file: the warning, a budget, a killed run and the first plan",
               StateTrial::main),
+          new Trial(
+              "watch",
+              "[MINUTES [3.9.1]]",
+              "runs logdiff watch under the prometheus on the PATH, through restarts, a loss and its repair",
+              WatchTrial::main),
           new Trial(
               "many-partitions",
               "",

@@ -1,0 +1,109 @@
+package org.logdiff.cli.watch;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
+import org.logdiff.cli.file.OutputFile;
+
+/**
+ * The directory {@code STATE_FILE.watch}, with the last reports and the times of the comparisons.
+ * Findings and verdicts are in the state file, so nothing but time is lost with this directory.
+ */
+final class WatchDirectory implements AutoCloseable {
+  private static final ObjectMapper JSON =
+      new ObjectMapper()
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+
+  private final Path path;
+  private final FileChannel lock;
+
+  private WatchDirectory(Path path, FileChannel lock) {
+    this.path = path;
+    this.lock = lock;
+  }
+
+  /**
+   * @throws IOException if it cannot be written, or another process watches with this state file
+   */
+  static WatchDirectory beside(Path stateFile) throws IOException {
+    Path path = Path.of(stateFile + ".watch").toAbsolutePath();
+    FileChannel lock;
+    boolean isLocked;
+    try {
+      Files.createDirectories(path);
+      lock =
+          FileChannel.open(
+              path.resolve("lock"),
+              StandardOpenOption.CREATE,
+              StandardOpenOption.WRITE,
+              LinkOption.NOFOLLOW_LINKS);
+    } catch (IOException e) {
+      throw new IOException("cannot keep the reports in " + path + ": " + OutputFile.reason(e), e);
+    }
+    try {
+      isLocked = lock.tryLock() != null;
+    } catch (OverlappingFileLockException e) {
+      isLocked = false;
+    } catch (IOException e) {
+      lock.close();
+      throw new IOException(
+          "cannot lock " + path + "; put the state file on a file system that has POSIX locks", e);
+    }
+    if (!isLocked) {
+      lock.close();
+      throw new IOException(
+          "another logdiff watch uses " + stateFile + ". One is enough for a cluster");
+    }
+    return new WatchDirectory(path, lock);
+  }
+
+  Path file(ComparisonKind kind, String extension) {
+    return path.resolve(kind.id() + "." + extension);
+  }
+
+  Path metricsOfObservation() {
+    return path.resolve("observation.metrics");
+  }
+
+  Path report(ComparisonKind kind) {
+    return file(kind, "html");
+  }
+
+  ComparisonRecord read(ComparisonKind kind, Consumer<String> complaints) {
+    Path file = file(kind, "json");
+    if (Files.exists(file)) {
+      try {
+        ComparisonRecord stored = JSON.readValue(file.toFile(), ComparisonRecord.class);
+        if (stored != null) {
+          return stored;
+        }
+      } catch (IOException e) {
+        complaints.accept(
+            file + " cannot be read, so the time of the last " + kind.id() + " comparison is lost");
+      }
+    }
+    return ComparisonRecord.NONE;
+  }
+
+  void write(ComparisonKind kind, ComparisonRecord record, Consumer<String> complaints) {
+    String file = file(kind, "json").toString();
+    try {
+      OutputFile.at(file).write(out -> out.write(JSON.writeValueAsString(record)));
+    } catch (IOException e) {
+      complaints.accept("cannot write " + file + ": " + OutputFile.reason(e));
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    lock.close();
+  }
+}

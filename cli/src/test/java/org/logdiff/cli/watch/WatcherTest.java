@@ -1,0 +1,364 @@
+package org.logdiff.cli.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.cli.Program;
+import org.logdiff.cli.TestConsole;
+import org.logdiff.cli.WatchedCluster;
+import org.logdiff.cli.console.Console;
+import org.logdiff.samples.Effort;
+import picocli.CommandLine;
+
+/**
+ * The rounds of {@code watch} on a mock of the brokers. The comparisons are real, but run in this
+ * process; {@code WatchIT} has real processes.
+ */
+@Tag(Effort.SLOW)
+class WatcherTest implements Runs {
+  private static final String ERRORS = "logdiff_findings.*severity=\"error\"";
+  private static final String RUNNING = "logdiff_watch_running_comparisons";
+
+  @TempDir Path folder;
+  private WatchedCluster cluster;
+  private Watcher watcher;
+  private final TestConsole log = TestConsole.pipe();
+  private final List<List<String>> comparisons = new ArrayList<>();
+
+  /** Shell commands that stand in for the next comparisons. */
+  private final Queue<String> mishaps = new ArrayDeque<>();
+
+  @Override
+  public int inThisProcess(Console console, List<String> arguments) {
+    return Program.run(console, arguments.toArray(String[]::new));
+  }
+
+  @Override
+  public List<String> inOwnProcess(List<String> arguments) {
+    comparisons.add(arguments);
+    if (!mishaps.isEmpty()) {
+      return List.of("sh", "-c", mishaps.remove());
+    }
+    TestConsole test = TestConsole.pipe();
+    inThisProcess(test.console, arguments);
+    return List.of("printf", "%s", test.out());
+  }
+
+  @BeforeEach
+  void startCluster() throws IOException {
+    cluster = new WatchedCluster(folder, 3);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    if (watcher != null) {
+      watcher.close();
+    }
+    cluster.close();
+  }
+
+  @Test
+  void aHealthyClusterIsComparedOnceAndHasTheMetricsOfBothRuns() throws Exception {
+    start();
+    settle();
+    settle();
+    assertEquals(1, comparisons.size());
+    assertEquals(0, value("logdiff_exit_status\\{cluster_id=\"cluster-a\",run=\"orders\"}"));
+    assertEquals(3, value("logdiff_state_partitions.*\"consistent\""));
+    for (String alone : List.of(cluster.compare().metrics(), cluster.watch().metrics())) {
+      alone
+          .lines()
+          .filter(line -> !line.matches("logdiff_\\w*(timestamp|oldest_verdict_age)_seconds.*"))
+          .map(line -> line.replace("run=\"run\"", "run=\"orders\""))
+          .forEach(line -> assertTrue(metrics().contains(line + "\n"), line));
+    }
+    List<String> names = metrics().lines().filter(line -> line.startsWith("# TYPE")).toList();
+    assertEquals(names.stream().distinct().toList(), names);
+  }
+
+  @Test
+  void onlyThePartitionsOfALongOutageAreComparedOnceItHasEnded() throws Exception {
+    cluster.orders.settings().put("delete.retention.ms", "0");
+    start();
+    settle();
+    cluster.orders.partitions().get(1).setIsr(1, 3);
+    settle();
+    cluster.loseTombstone(1);
+    settle();
+    assertEquals(1, comparisons.size());
+
+    cluster.orders.partitions().get(1).setIsr(1, 2, 3);
+    roundsUntil(() -> value(ERRORS) > 0);
+    settle();
+    assertEquals(2, comparisons.size());
+    assertEquals(
+        List.of("--partition=orders-1"),
+        comparisons.get(1).stream().filter(word -> word.startsWith("--partition")).toList());
+    assertEquals(1, value("logdiff_exit_status"));
+  }
+
+  @Test
+  void aFollowUpDoesNotWaitForTheScheduledComparison() throws Exception {
+    cluster.orders.settings().put("delete.retention.ms", "0");
+    mishaps.add("exec cat");
+    start();
+    watcher.round();
+    cluster.orders.partitions().get(1).setIsr(1, 3);
+    watcher.round();
+    cluster.loseTombstone(1);
+    cluster.orders.partitions().get(1).setIsr(1, 2, 3);
+    roundsUntil(() -> value(ERRORS) > 0);
+    assertEquals(1, value(RUNNING + ".*scheduled"));
+  }
+
+  @Test
+  void aRepairThatAnotherRunHasProvenEndsTheAlertWithoutAComparison() throws Exception {
+    startWithLoss();
+    repair();
+    assertEquals(0, cluster.compare("--partition=orders-0").status());
+    watcher.round();
+    assertEquals(0, value(ERRORS));
+    assertEquals(0, value("logdiff_exit_status"));
+    assertEquals(1, comparisons.size());
+  }
+
+  @Test
+  void aRepairThatNobodyHasReportedIsFoundByARepeatedFollowUp() throws Exception {
+    startWithLoss("--compare-every=48s");
+    repair();
+    roundsUntil(() -> value(ERRORS) == 0);
+    assertTrue(comparisons.get(1).contains("--partition=orders-0"), comparisons::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "exec sleep 600, no progress for 1 s",
+    "kill -9 $$, lack of memory",
+    "echo 'logdiff: out of memory' >&2; exit 2, out of memory",
+    "exit 1, ended with status 1"
+  })
+  void aComparisonThatFailsHidesNoFindingAndStopsNoObservation(String mishap, String said)
+      throws Exception {
+    cluster.loseTombstone(0);
+    cluster.compare();
+    mishaps.add(mishap);
+    start("--stall-limit=1s");
+    roundsUntil(() -> value("logdiff_watch_failed_comparisons") == 1);
+    assertEquals(1, value(ERRORS));
+    assertEquals(1, value("logdiff_failures"));
+    assertTrue(log.err().contains(said), log::err);
+    assertTrue(watcher.pages().status().contains(said));
+
+    cluster.orders.partitions().get(1).setIsr(1, 3);
+    watcher.round();
+    assertEquals(1, value("logdiff_risk_outages"));
+    assertEquals(1, comparisons.size());
+  }
+
+  @Test
+  void aWarningOutlastsALostConnection() throws Exception {
+    cluster.brokerIsDownFor(Duration.ofHours(18));
+    start();
+    settle();
+    List.of(1, 3).forEach(cluster.brokers::stop);
+    watcher.round();
+    assertEquals(2, value("logdiff_risk_exit_status"));
+    assertEquals(3, value("logdiff_risk_outages.*due"));
+    assertTrue(watcher.isHealthy());
+
+    cluster.brokers.startAll();
+    watcher.round();
+    assertEquals(0, value("logdiff_risk_outages"));
+  }
+
+  @Test
+  void aFindingOutlastsARestartAndADamagedStateFile() throws Exception {
+    startWithLoss();
+    long endedSeconds = value("logdiff_last_run_timestamp_seconds");
+    watcher.close();
+    start();
+    assertEquals(1, value(ERRORS));
+    assertEquals(endedSeconds, value("logdiff_last_run_timestamp_seconds"));
+    settle();
+    assertEquals(1, comparisons.size());
+
+    Files.writeString(folder.resolve("orders.state"), "{");
+    watcher.round();
+    assertEquals(1, value(ERRORS));
+    assertEquals(2, value("logdiff_risk_exit_status"));
+    watcher.close();
+    assertTrue(assertThrows(IOException.class, this::start).getMessage().contains("damaged"));
+  }
+
+  @Test
+  void anInterruptedComparisonGoesOnAfterARestart() throws Exception {
+    mishaps.add("exec cat");
+    start();
+    watcher.round();
+    watcher.close();
+    start();
+    assertEquals(0, value("logdiff_watch_failed_comparisons"));
+    settle();
+    assertEquals(3, value("logdiff_state_partitions.*\"consistent\""));
+  }
+
+  @Test
+  void theFileOfKnownFindingsIsReadAgain() throws Exception {
+    Path known = Files.writeString(folder.resolve("known"), "# nothing yet\n");
+    startWithLoss("--known=" + known);
+    Files.writeString(known, cluster.compare().out());
+    watcher.round();
+    assertEquals(0, value(ERRORS));
+    Files.delete(known);
+    watcher.round();
+    assertEquals(1, value(ERRORS));
+  }
+
+  @Test
+  void theServerAnswersOnlyGetAndShowsNoRecord() throws Exception {
+    startWithLoss();
+    try (WatchServer server = new WatchServer(new ListenAddress().convert("0"), watcher)) {
+      assertTrue(server.url().startsWith("http://127.0.0.1:"), server.url());
+      for (String page : List.of("", "metrics", "report", "report-scheduled")) {
+        HttpResponse<String> answer = request("GET", server.url() + page);
+        assertEquals(200, answer.statusCode(), page);
+        assertTrue(answer.body().contains("lost-tombstone"), page);
+        // The key and the value begin with "secret", which is 73 65 63 in a hex dump.
+        assertFalse(answer.body().matches("(?s).*(secret-|73 ?65 ?63 ?72|c2VjcmV0).*"), page);
+      }
+      assertEquals("ok\n", request("GET", server.url() + "healthz").body());
+      for (String page : List.of("report-follow-up", "orders.state", "report/../../orders.state")) {
+        assertEquals(404, request("GET", server.url() + page).statusCode(), page);
+      }
+      for (String method : List.of("POST", "PUT", "DELETE", "HEAD")) {
+        assertEquals(405, request(method, server.url() + "metrics").statusCode(), method);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--listen=:9404, is not an address",
+    "--listen=127.0.0.1:65536, is not an address",
+    "--observe-every=0s, at least 1s",
+    "--compare-at=24:00, is not a time of day",
+    "--command-config=/dev/stdin, must be a regular file",
+    "--command-config=absent, there is no absent",
+    "--known=absent, there is no absent",
+    "--threads=0, at least 1",
+    "--show-keys, Unknown option"
+  })
+  void aMistakeEndsTheCommandAtOnce(String option, String complaint) {
+    List<String> words = new ArrayList<>(List.of("watch"));
+    words.addAll(arguments(option));
+    assertEquals(2, inThisProcess(log.console, words));
+    assertTrue(log.err().contains(complaint), log::err);
+  }
+
+  @Test
+  void eachOptionReachesTheRunsThatTakeIt() throws Exception {
+    cluster.brokers.createTopic("other", 1);
+    start(
+        "--topic=o*",
+        "--topic=orders",
+        "--exclude-topic=other",
+        "--budget=1G",
+        "--max-age=2d",
+        "--no-coordinators",
+        "--threads=1",
+        "--memory=64m",
+        "--config=segment.ms=1h",
+        "--run-name=east",
+        "--compare-at=1:30");
+    settle();
+    assertEquals(3, value("logdiff_risk_observed_partitions\\{run=\"east\""));
+    assertEquals(3, value("logdiff_state_partitions.*run=\"east\""));
+    assertEquals(2 * 86_400, value("logdiff_max_verdict_age_seconds"));
+    assertEquals(0, value("logdiff(_risk)?_exit_status"), log::err);
+    assertTrue(comparisons.get(0).containsAll(List.of("--budget=1G", "--no-coordinators")));
+  }
+
+  private void startWithLoss(String... options) throws Exception {
+    cluster.loseTombstone(0);
+    start(options);
+    settle();
+    assertEquals(1, value(ERRORS));
+  }
+
+  private void repair() {
+    cluster.orders.partitions().get(0).append("secret-key", null);
+  }
+
+  private List<String> arguments(String... options) {
+    List<String> words = new ArrayList<>(List.of(options));
+    words.add("--bootstrap-server=" + cluster.brokers.address());
+    words.add("--state=" + folder.resolve("orders.state"));
+    return words;
+  }
+
+  private void start(String... options) throws IOException {
+    WatchCommand command = new WatchCommand(log.console, this);
+    new CommandLine(command).parseArgs(arguments(options).toArray(String[]::new));
+    watcher = command.watcher(new WatchLog(log.console));
+  }
+
+  private void settle() throws Exception {
+    roundsUntil(() -> value(RUNNING) == 0);
+  }
+
+  private void roundsUntil(BooleanSupplier isReached) throws Exception {
+    long giveUpNanos = System.nanoTime() + Duration.ofMinutes(3).toNanos();
+    watcher.round();
+    while (!isReached.getAsBoolean()) {
+      assertTrue(System.nanoTime() < giveUpNanos, () -> log.out() + log.err() + metrics());
+      Thread.sleep(200);
+      watcher.round();
+    }
+  }
+
+  private String metrics() {
+    return watcher.pages().metrics();
+  }
+
+  /** The sum of the series whose line begins with this pattern. */
+  private long value(String series) {
+    return metrics()
+        .lines()
+        .filter(line -> line.matches(series + ".*"))
+        .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
+        .sum();
+  }
+
+  private static HttpResponse<String> request(String method, String url) throws Exception {
+    return HttpClient.newBuilder()
+        .proxy(HttpClient.Builder.NO_PROXY)
+        .build()
+        .send(
+            HttpRequest.newBuilder(URI.create(url))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+  }
+}

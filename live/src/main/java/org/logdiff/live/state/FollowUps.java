@@ -1,0 +1,97 @@
+package org.logdiff.live.state;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.live.Scope;
+
+/**
+ * The partitions that {@code watch} compares without waiting for the scheduled comparison. A new
+ * replica or an election alone is no reason: a rebalance would have the whole cluster read.
+ *
+ * @param due each partition with the time of the event that makes it due
+ * @param areAllInSync whether all replicas of the observed partitions are in the ISR
+ */
+public record FollowUps(SortedMap<TopicPartition, Long> due, boolean areAllInSync) {
+  /**
+   * @param seenSinceMs when the last observation began; no comparison can read what it has not seen
+   * @param repeatBeforeMs a partition with an error or without a verdict is due again if it was
+   *     last tried before this time
+   */
+  public static FollowUps of(
+      ClusterState state, Scope scope, Set<String> known, long seenSinceMs, long repeatBeforeMs) {
+    SortedMap<TopicPartition, Long> due = new TreeMap<>();
+    Cadence cadence = state.cadence();
+    boolean areAllInSync = true;
+    for (TopicPartition name : state.partitions.keySet()) {
+      PartitionState partition = state.partitions.get(name);
+      ObservedPeriod now = partition.history().last();
+      if (!scope.takes(name)
+          || !StateSummary.counts(name, partition, scope, known)
+          || now.lastMs() < seenSinceMs
+          || now.replicas().size() < 2) {
+        continue;
+      }
+      if (now.isr().containsAll(now.replicas())) {
+        eventMs(partition, cadence, known, repeatBeforeMs).ifPresent(ms -> due.put(name, ms));
+      } else {
+        areAllInSync = false;
+      }
+    }
+    return new FollowUps(due, areAllInSync);
+  }
+
+  private static OptionalLong eventMs(
+      PartitionState partition, Cadence cadence, Set<String> known, long repeatMs) {
+    long changedMs = changedMs(partition.history().periods());
+    if (!Recheck.outagesSinceRead(partition).isEmpty()
+        || Gap.sinceRead(partition, cadence).isPresent()) {
+      return OptionalLong.of(Math.max(changedMs, repeatedMs(partition, repeatMs)));
+    }
+    Standing standing = Standing.of(partition, cadence, Long.MIN_VALUE, known);
+    // A repair pauses compaction, and the end of the pause is a change.
+    if ((standing != Standing.INCONSISTENT && standing != Standing.UNDETERMINED)
+        || partition.history().last().isPaused()) {
+      return OptionalLong.empty();
+    }
+    long triedMs = partition.verdict().triedAtMs();
+    long eventMs = Math.max(changedMs, foundMs(partition));
+    return eventMs > triedMs || triedMs < repeatMs
+        ? OptionalLong.of(Math.max(eventMs, repeatedMs(partition, repeatMs)))
+        : OptionalLong.empty();
+  }
+
+  /** An attempt that has grown old counts as a new event. */
+  private static long repeatedMs(PartitionState partition, long repeatBeforeMs) {
+    long triedMs = partition.verdict().triedAtMs();
+    return triedMs < repeatBeforeMs ? triedMs : StoredVerdict.NEVER;
+  }
+
+  /** An observation can add a finding, such as a stuck transaction. */
+  private static long foundMs(PartitionState partition) {
+    return partition.verdict().findings().stream()
+        .mapToLong(StoredVerdict.StoredFindings::foundAtMs)
+        .max()
+        .orElse(StoredVerdict.NEVER);
+  }
+
+  /** Since when the leader epoch, the ISR and the pause have been as they are now. */
+  private static long changedMs(List<ObservedPeriod> periods) {
+    ObservedPeriod now = periods.get(periods.size() - 1);
+    long sinceMs = now.firstMs();
+    for (int i = periods.size() - 2; i >= 0; i--) {
+      ObservedPeriod before = periods.get(i);
+      if (before.leaderEpoch() != now.leaderEpoch()
+          || before.isPaused() != now.isPaused()
+          || !Set.copyOf(before.isr()).equals(Set.copyOf(now.isr()))) {
+        break;
+      }
+      sinceMs = before.firstMs();
+    }
+    return sinceMs;
+  }
+}
