@@ -14,10 +14,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.plan.SpacePlanner;
+import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
@@ -68,6 +73,25 @@ class OneResultTest {
     assertEquals(
         Set.of("ReleasedRecords"),
         callersInAnalysis(PartitionReport.class, "with|withNotes|withBackground|judgedBy"));
+  }
+
+  @Test
+  void onlyThePackagePlanMakesSteps() {
+    assertEquals(
+        List.of(),
+        ProgramClasses.ALL.stream()
+            .filter(
+                type ->
+                    Stream.of(Advice.class, Action.class, Operation.class, RescueStep.class)
+                        .anyMatch(type::isAssignableTo))
+            .flatMap(type -> type.getConstructorCallsToSelf().stream())
+            .filter(
+                call ->
+                    !call.getOriginOwner()
+                        .getPackageName()
+                        .startsWith(Planner.class.getPackageName()))
+            .map(JavaAccess::getDescription)
+            .toList());
   }
 
   @Test
