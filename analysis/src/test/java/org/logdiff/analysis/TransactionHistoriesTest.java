@@ -64,6 +64,21 @@ class TransactionHistoriesTest {
     assertNull(report.replicas().get(0).beyondStable());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "brokers 4 | "})
+  void twoLostMarkersAreNotPutAtOneOffset(String coordinator) {
+    PartitionReport report =
+        ComparedHistory.report(
+            History.history(
+                    coordinator
+                        + "x=1 | p1: begin a=1 | p2: begin b=1 | away 2 | p2: commit | p1: abort"
+                        + " | p2: begin b=2 commit | b=3 | y=1 | clean 1 3 | back 2")
+                .replay());
+    assertEquals(
+        List.of("lost-abort-marker on kafka2 at 4", "lost-end-marker on kafka2 at 3"),
+        findings(report));
+  }
+
   /** A late follower has copied a half-cleaned aborted transaction. */
   @Test
   void anIndexEntryThatBeginsLaterAloneIsHealthy() {

@@ -132,6 +132,21 @@ class ClusterStreamTest {
         .report();
   }
 
+  @Test
+  void postponedCoordinatorsAreReadAfterTheData() throws IOException {
+    write("foo-0", "a=1");
+    write("__transaction_state-0", "id=1");
+    selection = new PartitionSelection(List.of("foo-0"), List.of());
+    ClusterFetch fetch = newFetch();
+    fetch.postponeTransactionState();
+    stream = new ClusterStream(fetch, schedule, partitionsInPart);
+    assertEquals(List.of(named("foo-0")), stream.next());
+    assertEquals(List.of(), stream.next());
+    assertEquals(Set.of(named("foo-0")), brokers.fetchedBytes.keySet());
+    fetch.fetchTransactionState();
+    assertEquals(List.of(1, 2, 3), fetch.copies().nodesOf(named("__transaction_state-0")));
+  }
+
   private long bytesOnDisk() {
     try (Stream<Path> files = Files.walk(folder.resolve("fetched"))) {
       return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();

@@ -2,15 +2,20 @@ package org.logdiff.analysis.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.CopyTimes;
+import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.analysis.transaction.survey.Outlooks;
@@ -25,6 +30,7 @@ final class Coordinator {
   private final List<Path> logDirs;
   private final BrokerNames names;
   private final CopyTimes copyTimes;
+  private final Queue<NotExamined> undecided = new ConcurrentLinkedQueue<>();
   private Outlooks outlooks;
 
   Coordinator(List<Path> logDirs, BrokerNames names) {
@@ -35,6 +41,41 @@ final class Coordinator {
 
   /** Judges the open transactions that may hang. Only for them is the log read a second time. */
   List<Outlooks.Judged> judge(
+      ReplicaSource source,
+      Replica replica,
+      ClusterMetadataLog metadata,
+      List<ProducerReplay.State> open,
+      ProducerReplay replay)
+      throws IOException {
+    List<Outlooks.Judged> judged = judgeSuspects(source, replica, metadata, open, replay);
+    for (ProducerReplay.State producer : open) {
+      boolean isDecided =
+          judged.stream()
+              .map(Outlooks.Judged::outlook)
+              .anyMatch(
+                  each ->
+                      each.data().producerId() == producer.producerId
+                          && each.waiting() == Outlook.Waiting.DOES_NOT_HELP);
+      if (producer.openFirstOffset < replica.logStartOffset() && !isDecided) {
+        undecided.add(belowLogStart(source, replica, producer));
+      }
+    }
+    return judged;
+  }
+
+  /** Nobody who looks at the records can see such a transaction. */
+  private static NotExamined belowLogStart(
+      ReplicaSource source, Replica replica, ProducerReplay.State producer) {
+    return new NotExamined(
+        source.name(),
+        "whether the open transaction of producer %d in %s will end"
+            .formatted(producer.producerId, source.partition()),
+        "it begins at offset %d, below the log start, and holds the last stable offset at %d; see logdiff txns --open with the log dirs of all brokers"
+            .formatted(producer.openFirstOffset, replica.logStartOffset()),
+        false);
+  }
+
+  private List<Outlooks.Judged> judgeSuspects(
       ReplicaSource source,
       Replica replica,
       ClusterMetadataLog metadata,
@@ -76,8 +117,11 @@ final class Coordinator {
     return outlooks;
   }
 
-  /** What of it could not be read. */
+  /** What of it could not be read, and what it has left open. */
   synchronized List<NotExamined> notes() {
-    return outlooks == null ? List.of() : outlooks.coordinator().notes();
+    return Stream.concat(
+            outlooks == null ? Stream.empty() : outlooks.coordinator().notes().stream(),
+            undecided.stream().sorted(Comparator.comparing(NotExamined::what)))
+        .toList();
   }
 }

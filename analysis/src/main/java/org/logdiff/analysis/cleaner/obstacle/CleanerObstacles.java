@@ -142,9 +142,9 @@ public final class CleanerObstacles {
             bytes,
             "The open transaction of producer id %d at offset %d blocks %s."
                 .formatted(open.producerId(), open.firstOffset(), blocked),
-            "Its last record is from "
+            "Its last record has the timestamp "
                 + Figures.time(open.lastTimestampMs())
-                + ". Only its marker lifts the block, but do not abort it before logdiff txns --open has shown whether it was committed.")
+                + ". Only its marker lifts the block, but abort it only if the plan of logdiff txns --open says so.")
         .at(open.firstOffset());
   }
 

@@ -272,6 +272,25 @@ class TransactionSurveyTest {
   }
 
   @Test
+  void aTransactionBelowTheLogStartStaysOpen() throws IOException {
+    WrittenBroker broker = ended(false).data(0, 13).deleteRecords().goesOn(14);
+    assertEquals(5, survey(broker).blocked().get(0).lastStableOffset());
+    assertTrue(
+        Checkup.run(
+                CheckRequest.builder().broker(write(broker).get(0).get(0)).build(), Progress.NONE)
+            .notExamined()
+            .stream()
+            .anyMatch(note -> note.why().startsWith("it begins at offset 3, below the log start")));
+    broker.expires(300);
+    assertEquals(
+        3, assertOutlook(Reason.LATE_DATA, COMPARE_AND_ABORT, broker).data().firstOffset());
+    assertTrue(hangsByCheck(broker));
+    assertEquals(
+        FindingKind.OPEN_ON_ALL_REPLICAS,
+        compare(broker).partitions().get(0).findings().get(0).kind());
+  }
+
+  @Test
   void aWriteAfterSeveralCommitsWasNeverCommitted() throws IOException {
     WrittenBroker broker = ended(true);
     for (int seconds = 13; seconds < 15; seconds++) {

@@ -36,6 +36,7 @@ final class WrittenBroker {
   private long nextOffset;
   private long nextStateOffset;
   private long cleanedTo;
+  private long logStartOffset;
   private int version;
   private int timeoutMs = 60_000;
   private double startSeconds;
@@ -129,6 +130,12 @@ final class WrittenBroker {
     return this;
   }
 
+  /** DeleteRecords moves the log start to the log end. */
+  WrittenBroker deleteRecords() {
+    logStartOffset = nextOffset;
+    return this;
+  }
+
   WrittenBroker newLeader() {
     leaderEpochs = "0\n2\n0 0\n1 " + nextOffset + "\n";
     leaderEpoch = 1;
@@ -196,7 +203,8 @@ final class WrittenBroker {
     Files.writeString(
         logDir.resolve("cleaner-offset-checkpoint"),
         cleanedTo == 0 ? "0\n0\n" : "0\n1\nfoo 0 " + cleanedTo + "\n");
-    Files.writeString(logDir.resolve("log-start-offset-checkpoint"), "0\n0\n");
+    Files.writeString(
+        logDir.resolve("log-start-offset-checkpoint"), "0\n1\nfoo 0 " + logStartOffset + "\n");
     for (String name :
         List.of("recovery-point-offset-checkpoint", "replication-offset-checkpoint")) {
       Files.writeString(logDir.resolve(name), "0\n1\nfoo 0 " + nextOffset + "\n");

@@ -239,6 +239,12 @@ public final class TransactionTrial implements AutoCloseable {
         .get();
     begun("short", SHORT_TIMEOUT_MS, 0, 1);
     begun("long", LONG_TIMEOUT_MS, 1);
+    // In the files, only this checkpoint shows that the coordinators' logs are newer than the data.
+    Path checkpoint = node.logDir.resolve("replication-offset-checkpoint");
+    Waiting.until(
+        "the checkpoint",
+        Server.WAIT_MS,
+        () -> Files.readAllLines(checkpoint).contains("stray 0 2"));
   }
 
   private LogdiffRun txns(String... words) throws Exception {

@@ -2,6 +2,7 @@ package org.logdiff.brokers.drill;
 
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.brokers.capture.AbortTrial;
 import org.logdiff.brokers.capture.AccidentTrial;
 import org.logdiff.brokers.capture.FullDisk;
 import org.logdiff.brokers.capture.LargeClusterTrial;
@@ -76,6 +77,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "holds txns against Kafka's tools, a timeout and a known schedule",
               TransactionTrial::main),
+          new Trial(
+              "aborts",
+              "[4.4.0] [3.9.1]",
+              "carries out the plans of txns with a coordinator that is hidden or down, and after a late write",
+              AbortTrial::main),
           new Trial(
               "large-cluster",
               "SCALE SMALL_VOLUME",
