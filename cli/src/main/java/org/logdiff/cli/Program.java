@@ -53,6 +53,7 @@ public final class Program {
       Mishaps mishaps = new Mishaps(console);
       tree.setParameterExceptionHandler(mishaps);
       tree.setExecutionExceptionHandler(mishaps);
+      tree.setExecutionStrategy(new BriefHelp.Strategy(tree.getExecutionStrategy()));
       ExitStatus status = ExitStatus.ofCode(tree.execute(arguments));
       if (status != ExitStatus.NOT_DONE) {
         tree.getParseResult().asCommandLineList().forEach(ConfigOption::reportUnused);

@@ -33,7 +33,7 @@ record ProgramHelp(Map<String, String> questions) implements IHelpSectionRendere
         + """
 
         Example: logdiff /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0
-        Its options: logdiff help compare. logdiff never writes to a log dir.
+        Its options: logdiff compare -h. logdiff never writes to a log dir.
         Exit status: 0 OK, 1 an error was found, 2 could not be done, 3 undetermined.
         """;
   }

@@ -102,6 +102,19 @@ class ManyFindingsTest {
     assertEquals(75, suite.getElementsByTagName("failure").getLength());
   }
 
+  @Test
+  void manyPartitionsGetATableAndThenThePlan() throws IOException {
+    for (int i = 0; i < 12; i++) {
+      write(cluster, "topic_" + i / 3 + "-" + i % 3, i % 2 * 3);
+    }
+    TestConsole test = TestConsole.screen();
+    assertEquals(1, Program.run(test.console, cluster.toString()));
+    assertTrue(
+        test.out().matches("(?s).*\n  broker 2 +18 tombstones +6  possibly now\n.*"), test::out);
+    assertTrue(test.out().lines().count() <= 24, test::out);
+    assertTrue(run(1).contains("missed 18 tombstones in 6 partitions."));
+  }
+
   @ParameterizedTest
   @CsvSource({"2999-01-01, 0", "2020-01-01, 1", "soon, 2"})
   void aKnownFindingHoldsUntilItsDay(String day, int status) throws IOException {

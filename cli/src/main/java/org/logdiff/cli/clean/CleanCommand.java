@@ -85,7 +85,7 @@ public final class CleanCommand extends ConsoleCommand {
   @Mixin private ConfigOption config;
 
   @Option(
-      names = "--profile",
+      names = {"--release", "--profile"},
       paramLabel = "VERSION",
       description =
           "The Kafka version whose cleaner to simulate, such as 3.9 or 4.2. Default: the"
@@ -119,7 +119,7 @@ public final class CleanCommand extends ConsoleCommand {
   private Long explained;
 
   @Option(
-      names = "--write",
+      names = {"--out", "--write"},
       paramLabel = "DIR",
       description =
           "Write the cleaned segments and their indexes to this new directory, which must be"

@@ -68,7 +68,7 @@ public final class CollectCommand extends ConsoleCommand {
   @Mixin private ClusterOptions cluster;
 
   @Option(
-      names = "--to",
+      names = {"--out", "--to"},
       paramLabel = "FILE",
       description =
           "Write the archive to FILE. Default: to standard output. With --bootstrap-server: a new directory.")

@@ -21,6 +21,7 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.LossTable;
 import org.logdiff.cli.output.text.NotExaminedLines;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.QuorumLines;
@@ -96,8 +97,21 @@ public final class ComparisonSummary {
    * @param keys for names that were read from keys; null to leave out the sentences that have any
    */
   public Summary screen(KeyLine keys) {
-    List<Paragraph> paragraphs =
-        new ArrayList<>(causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()));
+    return screen(causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()), keys);
+  }
+
+  /** For many findings; empty if {@link #screen} is short enough. */
+  public Optional<LossTable> table() {
+    return causes.table();
+  }
+
+  /** The first screen without what {@link #table} says, and without the effects on applications. */
+  public Summary screenBesideTable() {
+    return screen(causes.paragraphsBesideTable(), null);
+  }
+
+  private Summary screen(List<Paragraph> ofCauses, KeyLine keys) {
+    List<Paragraph> paragraphs = new ArrayList<>(ofCauses);
     ReaderLines.inShort(unwell).map(Paragraph::new).ifPresent(paragraphs::add);
     if (keys != null) {
       impacts(keys).ifPresent(paragraphs::add);

@@ -24,6 +24,7 @@ import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.LossTable;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
@@ -68,6 +69,11 @@ public final class TextRenderer {
     KeyLine keyLine = new KeyLine(printable, keys);
     SummaryText screen = new SummaryText(page, detail);
     ComparisonSummary summary = new ComparisonSummary(result);
+    Optional<LossTable> table = summary.table();
+    if (table.isPresent() && (detail == Detail.SUMMARY || detail == Detail.PLAN)) {
+      screen.render(summary.screenBesideTable(), table.get(), result.plan());
+      return;
+    }
     screen.render(summary.screen(keyLine), result.plan(), true);
     if (detail != Detail.VERBOSE) {
       return;

@@ -97,6 +97,19 @@ public final class Causes {
     return paragraphs;
   }
 
+  /** Empty if the findings are few enough for paragraphs. */
+  public Optional<LossTable> table() {
+    return LossTable.of(causes);
+  }
+
+  /** The paragraphs of the causes that {@link #table} does not have. */
+  public List<Paragraph> paragraphsBesideTable() {
+    return told().stream()
+        .filter(cause -> !LossTable.takes(cause))
+        .map(cause -> cause.paragraph(true, false))
+        .toList();
+  }
+
   /** The findings of one cause, and the cause in words. */
   public record Group(Paragraph paragraph, List<PlacedFinding> findings) {}
 

@@ -106,11 +106,19 @@ final class MissedRecords implements Cause {
     if (symptom == Symptom.NONE_SEEN) {
       return Optional.of(broker + " " + probably + "lacks a transaction marker.");
     }
-    if (gravest.isOnLeader()) {
+    if (isOnlyProbable) {
       return Optional.of(
-          (isOnlyProbable ? "Probably happening now: " : "Happening now: ")
-              + symptom.words()
+          broker
+              + " is probably wrong"
+              + (gravest.isOnLeader()
+                  ? ", and is the leader: " + symptom.words()
+                  : isLeaderKnown(gravest)
+                      ? ". If it becomes the leader, " + symptom.future()
+                      : ". If it is the leader, " + symptom.words())
               + ".");
+    }
+    if (gravest.isOnLeader()) {
+      return Optional.of("Happening now: " + symptom.words() + ".");
     }
     String when =
         gravest.assessment() == null
@@ -120,7 +128,6 @@ final class MissedRecords implements Cause {
                 : "Possibly happening now: if %s is the leader, ";
     return Optional.of(
         when.formatted(broker)
-            + (isOnlyProbable ? "most likely " : "")
             + (isLeaderKnown(gravest) ? symptom.future() : symptom.words())
             + ".");
   }
@@ -199,7 +206,7 @@ final class MissedRecords implements Cause {
                 choices
                     .apply(finding)
                     .ifPresentOrElse(
-                        choice -> byChoice.merge(choice + mostLikely(finding), 1L, Long::sum),
+                        choice -> byChoice.merge(choice, 1L, Long::sum),
                         () -> byName.merge(name(finding.kind()), 1L, Long::sum)));
     List<String> counts = new ArrayList<>();
     byName.forEach(
@@ -212,19 +219,20 @@ final class MissedRecords implements Cause {
     byChoice.forEach(
         (choice, count) ->
             counts.add(
-                Phrases.count(count, "record that may be", "records that may each be")
-                    + " a "
-                    + choice));
-    boolean areMore =
-        findings.stream()
-            .anyMatch(
-                placed -> placed.assessment() != null && placed.assessment().hasUnlistedFindings());
-    return (areMore ? "at least " : "") + Words.and(counts);
+                count == 1
+                    ? "1 record (a " + choice + ")"
+                    : Phrases.count(count, "record", "records")
+                        + " ("
+                        + choice.replace("tombstone ", "tombstones ")
+                        + "s)"));
+    return (areUnlistedAmong(findings) ? "at least " : "") + Words.and(counts);
   }
 
-  private static String mostLikely(Finding finding) {
-    String name = name(finding.kind());
-    return " (most likely " + (name.startsWith("A") ? "an " : "a ") + name + ")";
+  /** Whether the partitions of these findings have more findings than the report lists. */
+  static boolean areUnlistedAmong(List<PlacedFinding> findings) {
+    return findings.stream()
+        .anyMatch(
+            placed -> placed.assessment() != null && placed.assessment().hasUnlistedFindings());
   }
 
   private static String name(FindingKind kind) {
@@ -321,7 +329,7 @@ final class MissedRecords implements Cause {
         .reduce((one, other) -> one + " and " + other);
   }
 
-  private String whoIsCorrect() {
+  String whoIsCorrect() {
     List<Assessment> assessments = assessments();
     if (assessments.isEmpty()) {
       return "";
@@ -395,7 +403,15 @@ final class MissedRecords implements Cause {
         .toList();
   }
 
-  private static boolean isLeaderKnown(PlacedFinding placed) {
+  /** When the evidence last showed the leaders; empty if it does not show them. */
+  Optional<Long> leadersAsOfMs() {
+    return assessments().stream()
+        .map(each -> each.placement().asOfMs())
+        .filter(Objects::nonNull)
+        .max(Comparator.naturalOrder());
+  }
+
+  static boolean isLeaderKnown(PlacedFinding placed) {
     return placed.replica().filter(own -> own.broker().nodeId() != null).isPresent()
         && placed.assessment().placement().isKnown();
   }
@@ -413,13 +429,7 @@ final class MissedRecords implements Cause {
     }
     int led = count(PlacedFinding::isOnLeader);
     int preferred = count(placed -> !placed.isOnLeader() && placed.isOnPreferredLeader());
-    String asOf =
-        assessments.stream()
-            .map(each -> each.placement().asOfMs())
-            .filter(Objects::nonNull)
-            .max(Comparator.naturalOrder())
-            .map(ms -> " (as of " + Times.readable(ms) + ")")
-            .orElse("");
+    String asOf = leadersAsOfMs().map(ms -> " (as of " + Times.readable(ms) + ")").orElse("");
     if (assessments.stream()
         .allMatch(each -> each.placement().isKnown() && each.placement().leader() < 0)) {
       return Optional.of(

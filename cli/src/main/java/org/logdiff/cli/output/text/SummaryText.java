@@ -50,19 +50,48 @@ public final class SummaryText {
     }
   }
 
+  /**
+   * A table in place of the picture and of the paragraphs on lost tombstones and markers.
+   *
+   * @param summary without those paragraphs
+   */
+  public void render(Summary summary, LossTable table, Plan plan) throws IOException {
+    verdict(summary);
+    page.blank();
+    table.render(page);
+    paragraphs(summary, false);
+    new PlanSection(page).render(plan, detail);
+    page.blank();
+    unfinished(summary, 0);
+    Optional<String> certainty = summary.causes().certainty();
+    if (certainty.isPresent()) {
+      page.paragraph(2, "How sure: " + certainty.get() + ".");
+    }
+    page.heading(
+        2, Style.FAINT, "Causes, times, effects on applications and the proof: --verbose.");
+    fingerprints(summary.causes().fingerprints());
+  }
+
   /** What comes before the plan. */
   public void head(Summary summary) throws IOException {
-    page.heading(0, summary.style(), summary.verdict());
-    if (detail == Detail.QUIET) {
-      return;
+    verdict(summary);
+    if (detail != Detail.QUIET) {
+      paragraphs(summary, true);
     }
-    if (!summary.coverage().isEmpty()) {
+  }
+
+  private void verdict(Summary summary) throws IOException {
+    page.heading(0, summary.style(), summary.verdict());
+    if (detail != Detail.QUIET && !summary.coverage().isEmpty()) {
       page.paragraph(2, String.join(" ", summary.coverage()));
     }
+  }
+
+  private void paragraphs(Summary summary, boolean isFirstApart) throws IOException {
     boolean isLong =
         summary.paragraphs().stream().anyMatch(each -> !each.points().isEmpty())
             || summary.causes().hasErrorsOrWarnings();
-    boolean isApart = true;
+    boolean isApart = isFirstApart;
     for (Paragraph paragraph : summary.paragraphs()) {
       if (isLong && (isApart || !paragraph.points().isEmpty())) {
         page.blank();
@@ -87,12 +116,7 @@ public final class SummaryText {
     if (!isShort && detail != Detail.QUIET) {
       page.blank();
     }
-    Optional<String> rest = causes.rest();
-    if (rest.isPresent() && detail != Detail.QUIET) {
-      page.paragraph(2, rest.get());
-    }
-    failures(summary.failures());
-    new NotExaminedSection(page).render(summary.notExamined(), detail, room);
+    unfinished(summary, room);
     if (!causes.hasErrorsOrWarnings() || detail == Detail.QUIET) {
       return;
     }
@@ -113,6 +137,16 @@ public final class SummaryText {
                 ? ""
                 : " (also " + String.join(", ", ids.subList(1, ids.size())) + ")"));
     fingerprints(causes.fingerprints());
+  }
+
+  /** The findings without a paragraph, and what was not done or not examined. */
+  private void unfinished(Summary summary, int room) throws IOException {
+    Optional<String> rest = summary.causes().rest();
+    if (rest.isPresent() && detail != Detail.QUIET) {
+      page.paragraph(2, rest.get());
+    }
+    failures(summary.failures());
+    new NotExaminedSection(page).render(summary.notExamined(), detail, room);
   }
 
   /** They have gone to standard error too, but a stored report must not lack them. */
