@@ -392,7 +392,6 @@ public final class Salvage {
         given.replica().directory(),
         destination.topicId(),
         writer.endOffset,
-        writer.keptBatches,
         writer.keptRecords,
         writer.kept.toList(),
         holes,

@@ -32,7 +32,6 @@ public record SalvageReport(
     Path source,
     Optional<KafkaUuid> topicId,
     long logEndOffset,
-    long keptBatches,
     long keptRecords,
     List<OffsetRange> kept,
     List<Hole> holes,

@@ -55,11 +55,6 @@ public final class ClusterState {
     return Cadence.of(watchTimesMs);
   }
 
-  /** Why the partition's verdict no longer counts; empty if it does, or if there is none. */
-  public Optional<Recheck> recheckOf(TopicPartition partition) {
-    return of(partition).flatMap(state -> Recheck.of(state, cadence()));
-  }
-
   /** The topics that every run observes, whatever it selects. */
   Set<String> topics() {
     return partitions.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.start.MetadataVersions;
@@ -51,6 +52,6 @@ public final class Nodes {
                 0,
                 MetadataVersions.any(),
                 BrokerNames.STORED))
-        .replay(() -> null);
+        .replay(Optional.empty());
   }
 }

@@ -35,10 +35,6 @@ public record PartitionAccount(
             .toList();
   }
 
-  public List<Entry> in(Location location) {
-    return entries.stream().filter(entry -> entry.location() == location).toList();
-  }
-
   /** The offsets in live segments and in tiered storage. */
   public List<OffsetRange> served() {
     return entries.stream()
