@@ -6,6 +6,8 @@ import java.util.Arrays;
 /** An immutable sequence of bytes with value equality: a key, a value, a header's value. */
 public final class Bytes {
   private static final Bytes EMPTY = new Bytes(new byte[0]);
+  private static final String HEX_DIGITS = "0123456789abcdef";
+
   private final byte[] array;
 
   private Bytes(byte[] array) {
@@ -51,14 +53,19 @@ public final class Bytes {
   /** The bytes as escaped text: printable ASCII as it is, the rest as {@code \xNN}. */
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder();
+    // A search escapes every binary value of a log, so this uses no formatter.
+    byte[] text = new byte[Math.multiplyExact(4, array.length)];
+    int length = 0;
     for (byte b : array) {
       if (b >= 0x20 && b < 0x7f && b != '\\') {
-        text.append((char) b);
+        text[length++] = b;
       } else {
-        text.append(String.format("\\x%02x", b & 0xff));
+        text[length++] = '\\';
+        text[length++] = 'x';
+        text[length++] = (byte) HEX_DIGITS.charAt((b >> 4) & 0xf);
+        text[length++] = (byte) HEX_DIGITS.charAt(b & 0xf);
       }
     }
-    return text.toString();
+    return new String(text, 0, length, StandardCharsets.ISO_8859_1);
   }
 }
