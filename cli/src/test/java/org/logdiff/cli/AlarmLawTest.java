@@ -89,6 +89,8 @@ class AlarmLawTest {
         next(TOPICS.get(random.nextInt(TOPICS.size())));
       }
       restore();
+      topics.values().forEach(each -> each.settings().put("cleanup.policy", "compact"));
+      TOPICS.forEach(topic -> assign(topic, BROKERS));
       List.copyOf(losses).forEach(this::mend);
       Run last = compare();
       assertEquals(0, last.gauge("logdiff_exit_status"), () -> describe(last));
@@ -160,6 +162,9 @@ class AlarmLawTest {
       log.append("later-" + events.size(), "1");
       cluster.brokers.startAll();
       losses.add(loss);
+      if (random.nextInt(3) > 0) {
+        compare();
+      }
     }
 
     private void toggleOutage() {
@@ -255,9 +260,6 @@ class AlarmLawTest {
       cluster.brokers.startAll();
       hidden.forEach(topic -> cluster.brokers.setHidden(topic, false));
       hidden.clear();
-      if (events.size() > EVENTS) {
-        topics.values().forEach(each -> each.settings().put("cleanup.policy", "compact"));
-      }
     }
 
     private Run compare(String... options) throws IOException {

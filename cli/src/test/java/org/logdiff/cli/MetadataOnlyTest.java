@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +69,26 @@ class MetadataOnlyTest {
         run.metrics());
   }
 
+  @Test
+  void thePauseNamesItsPermissionAndTakesTheMostUrgentTopicsFirst() throws IOException {
+    cluster.brokers.createTopic("visits", 1).settings().put("delete.retention.ms", "3600000");
+    cluster.brokers.createTopic("audit", 1).settings().put("delete.retention.ms", "100000000");
+    cluster.brokerIsDownFor(ofHours(18));
+    Path properties = Files.writeString(folder.resolve("monitor.properties"), "client.id=monitor");
+    Run run = cluster.watch("--command-config=" + properties);
+    assertSays(
+        run,
+        1,
+        "AlterConfigs permission",
+        "COMMAND_CONFIG=admin.properties",
+        "printf '%s\\n' visits orders audit | xargs -L 1 -P 4 kafka-configs.sh");
+    assertFalse(run.out().contains("monitor.properties"), run.out());
+    assertEquals("pause-compaction", run.json().at("/plan/steps/0/actions/0/type").asText());
+
+    cluster.orders.settings().put("min.compaction.lag.ms", "5");
+    assertSays(cluster.watch(), 1, "'orders --add-config min.compaction.lag.ms=100000000000005,");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "11, 0, early, It cannot miss anything before",
@@ -108,7 +129,12 @@ class MetadataOnlyTest {
     cluster.orders.settings().put("min.compaction.lag.ms", PAUSED);
     cluster.observed(ofHours(20));
     Run run = cluster.watch();
-    assertSays(run, 0, "paused in time", "--add-config min.compaction.lag.ms=59999");
+    assertSays(
+        run,
+        0,
+        "paused in time",
+        "Check that all replicas are in the ISR",
+        "--add-config min.compaction.lag.ms=59999");
     assertFalse(run.metrics().contains("logdiff_risk_seconds_left{"));
 
     cluster.brokers.startAll();
@@ -145,8 +171,10 @@ class MetadataOnlyTest {
   @Test
   void aTransactionOnAllReplicasIsDatedByItsTimestampOnlyAtTheFirstRun() throws IOException {
     cluster.orders.partitions().get(3).openTransaction(0, 1, 2, 3);
-    assertSays(cluster.watch(), 3, "may be hanging", "logdiff txns");
-    assertSays(cluster.watch(), 3, "may be hanging");
+    assertSays(cluster.watch(), 3, "may be hanging", "has the timestamp", "logdiff txns");
+    assertSays(cluster.watch(), 0);
+    cluster.idleFor(ofHours(1));
+    assertSays(cluster.watch(), 3, "may be hanging", "at offset 0, since");
     cluster.orders.partitions().get(3).openTransaction(1, 1, 2, 3);
     assertSays(cluster.watch(), 0);
   }

@@ -172,6 +172,11 @@ class QuietRunsTest {
         large.partitions().get(number).append("key-" + record, "v".repeat(4000));
       }
     }
+    expect(
+        0,
+        cluster.compare("--estimate"),
+        "Traffic: about 13.4 MiB",
+        "estimated from small samples");
     Run run = null;
     for (int night = 0; night < 6; night++) {
       long sentBytes = cluster.brokers.sentBytes();

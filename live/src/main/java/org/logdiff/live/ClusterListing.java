@@ -14,7 +14,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
  * @param settings as one broker reports them, without the topics whose settings may not be read.
  *     They are only asked for if they decide the selection.
  * @param assumedCompacted the topics that are only selected because their settings may not be read
- * @param whyNoSizes a sentence, if the size of some replica that would be fetched is not known
+ * @param whyNoSizes a sentence, if the size of some replica that would be fetched is not reported
  */
 public record ClusterListing(
     String clusterId,

@@ -3,6 +3,7 @@ package org.logdiff.live;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a fetch will cost. Replicas whose sizes are not known count as empty.
@@ -35,6 +36,14 @@ public record FetchEstimate(
   /** Whether the size of every replica is known. */
   public boolean hasAllSizes() {
     return listing.whyNoSizes().isEmpty();
+  }
+
+  /** Whether every size is there, although some are only estimated from samples. */
+  public boolean isSampled() {
+    return !hasAllSizes()
+        && !partitions.isEmpty()
+        && Stream.concat(listing.selected().stream(), listing.coordinators().stream())
+            .allMatch(each -> each.fetchBytes().isPresent());
   }
 
   /** Empty if no size is known. */

@@ -12,13 +12,28 @@ import org.logdiff.format.TopicPartition;
  * @param isWanted narrows the selection
  * @param replicas which replicas of each selected partition
  * @param withCoordinators whether their internal topics are fetched too
+ * @param samplesSizes whether the sizes that the brokers do not report are estimated from samples
  */
 public record FetchPlan(
     PartitionSelection selection,
     Predicate<TopicPartition> isWanted,
     Replicas replicas,
     boolean withCoordinators,
-    Pace pace) {
+    Pace pace,
+    boolean samplesSizes) {
+  public FetchPlan(
+      PartitionSelection selection,
+      Predicate<TopicPartition> isWanted,
+      Replicas replicas,
+      boolean withCoordinators,
+      Pace pace) {
+    this(selection, isWanted, replicas, withCoordinators, pace, false);
+  }
+
+  public FetchPlan withSampledSizes() {
+    return new FetchPlan(selection, isWanted, replicas, withCoordinators, pace, true);
+  }
+
   /** Chooses by node id. */
   public interface Replicas {
     Replicas ALL = (partition, node, leader) -> true;

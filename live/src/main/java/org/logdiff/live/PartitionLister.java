@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,7 +23,7 @@ import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
-/** Finds the partitions that a plan asks for, and their sizes. It reads no record. */
+/** Finds the partitions that a plan asks for, and their sizes. It stores no record. */
 final class PartitionLister {
   /** The settings of one topic take about 2 KiB in a response. */
   private static final int TOPICS_PER_REQUEST = 500;
@@ -29,9 +31,10 @@ final class PartitionLister {
   private final Brokers brokers;
   private final FetchPlan plan;
   private final Omissions omissions;
-  private final Map<TopicPartition, Map<Integer, Long>> sizes = new HashMap<>();
+  private final Map<TopicPartition, Map<Integer, Long>> sizes = new ConcurrentHashMap<>();
   private Brokers.Cluster cluster;
   private String whyNoSizes;
+  private volatile boolean areSizesSampled;
 
   PartitionLister(Brokers brokers, FetchPlan plan, Omissions omissions) {
     this.brokers = brokers;
@@ -73,7 +76,12 @@ final class PartitionLister {
             .filter(each -> plan.withCoordinators() && !selected.isEmpty())
             .toList();
     if (withSizes) {
-      askForSizes(Stream.concat(selected.stream(), coordinators.stream()).distinct().toList());
+      List<Brokers.Partition> all =
+          Stream.concat(selected.stream(), coordinators.stream()).distinct().toList();
+      askForSizes(all);
+      if (plan.samplesSizes() && whyNoSizes != null) {
+        sampleSizes(all);
+      }
     }
     List<ListedPartition> listed =
         selected.stream().map(each -> listed(each, plan.replicas())).toList();
@@ -92,8 +100,9 @@ final class PartitionLister {
             .filter(topic -> selection.takesAll() && !settings.containsKey(topic))
             .filter(topic -> !CoordinatorTopics.ALL.contains(topic))
             .toList(),
-        Stream.concat(listed.stream(), evidence.stream())
-                .allMatch(each -> each.fetchBytes().isPresent())
+        !areSizesSampled
+                && Stream.concat(listed.stream(), evidence.stream())
+                    .allMatch(each -> each.fetchBytes().isPresent())
             ? Optional.empty()
             : Optional.of(
                 whyNoSizes == null ? "the brokers have not reported all sizes" : whyNoSizes));
@@ -227,6 +236,30 @@ final class PartitionLister {
         whyNoSizes = "broker " + node + " " + e.getMessage();
       }
     }
+  }
+
+  /** The leader's replica stands for the others. */
+  private void sampleSizes(List<Brokers.Partition> partitions) throws IOException {
+    Set<String> forbidden = ConcurrentHashMap.newKeySet();
+    Parallel.forEach(
+        partitions.stream().filter(each -> !sizes.containsKey(each.name())).toList(),
+        ClusterFetch.PARTITIONS_AT_ONCE,
+        partition -> {
+          try {
+            if (!forbidden.contains(partition.name().topic())) {
+              long bytes = SizeSample.bytesOf(brokers, partition.leader(), partition);
+              sizes.put(
+                  partition.name(),
+                  partition.replicas().stream()
+                      .collect(Collectors.toMap(node -> node, node -> bytes)));
+              areSizesSampled = true;
+            }
+          } catch (Refusal e) {
+            if (e.kind() == Refusal.Kind.NOT_AUTHORIZED) {
+              forbidden.add(partition.name().topic());
+            }
+          }
+        });
   }
 
   private ListedPartition listed(Brokers.Partition partition, FetchPlan.Replicas wanted) {

@@ -67,7 +67,7 @@ public record PartitionFacts(
    */
   public record OfCommand(
       List<RecordAtRisk> needed, List<Broker> aboutToStart, List<OpenTransaction> open) {
-    static final OfCommand NONE = new OfCommand(List.of(), List.of(), List.of());
+    public static final OfCommand NONE = new OfCommand(List.of(), List.of(), List.of());
   }
 
   /**

@@ -63,7 +63,7 @@ public final class ClusterOptions {
   @Option(
       names = "--estimate",
       description =
-          "Only show how many partitions and bytes would be fetched, and the scratch space. Reads no log.")
+          "Only show how many partitions and bytes would be fetched, and the scratch space.")
   private boolean wantsEstimate;
 
   /**

@@ -3,14 +3,18 @@ package org.logdiff.cli.risk;
 import java.util.List;
 import org.logdiff.analysis.fetched.ObservedAbsence;
 import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.cli.output.json.EarlierFindingsJson;
 import org.logdiff.cli.output.json.GapJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.NotExaminedJson;
+import org.logdiff.cli.output.json.PlanJson;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.live.OpenTransactions.Transaction;
-import org.logdiff.live.state.ForecastAdvice;
 import org.logdiff.live.state.OutageForecast;
 
 /** The result of {@code risk --metadata-only} as data for programs. The schema has the meanings. */
@@ -33,7 +37,8 @@ record ForecastJson(
     List<String> hiddenPartitions,
     List<String> topicsWithoutWarning,
     List<EarlierFindingsJson> earlierFindings,
-    int known) {
+    int known,
+    PlanJson plan) {
   /** Changes when a reader of the old shape would misunderstand the new one. */
   private static final String SCHEMA = "logdiff-outages/1";
 
@@ -89,8 +94,8 @@ record ForecastJson(
     }
   }
 
-  static ForecastJson of(OutageForecast forecast, ToolJson tool) {
-    ForecastAdvice advice = ForecastAdvice.of(forecast);
+  static ForecastJson of(Result<OutageForecast> result, ToolJson tool) {
+    OutageForecast forecast = result.report();
     return new ForecastJson(
         SCHEMA,
         tool,
@@ -110,13 +115,24 @@ record ForecastJson(
                         each.transaction(), each.sinceMs(), List.of(each.fingerprint())))
             .toList(),
         forecast.pausedTopics(),
-        advice.pause().stream().map(Command::text).toList(),
-        advice.resumeInForce().stream().map(Command::text).toList(),
+        commands(result.plan(), ClusterAction.PAUSE_COMPACTION),
+        commands(result.plan(), ClusterAction.RESUME_COMPACTION),
         forecast.notExamined().stream().map(NotExaminedJson::of).toList(),
         GapJson.of(forecast.gaps()),
         forecast.hidden().stream().map(Object::toString).toList(),
         forecast.shortTopics(),
         forecast.errors().stream().map(each -> EarlierFindingsJson.of(each, true)).toList(),
-        forecast.known());
+        forecast.known(),
+        PlanJson.of(result.plan()));
+  }
+
+  /** Those of the last instruction, which makes the change. */
+  private static List<String> commands(Plan plan, ClusterAction type) {
+    return plan.actions().stream()
+        .filter(action -> action.type() == type)
+        .map(action -> PlanWords.of(action).instructions())
+        .flatMap(all -> all.get(all.size() - 1).commands().stream())
+        .map(Command::text)
+        .toList();
   }
 }

@@ -4,8 +4,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.analysis.report.Words;
@@ -18,13 +22,11 @@ import org.logdiff.cli.output.text.RememberedText;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.OpenTransactions.Transaction;
-import org.logdiff.live.state.ForecastAdvice;
 import org.logdiff.live.state.OutageForecast;
 import org.logdiff.live.state.OutageForecast.LongOpen;
 import org.logdiff.live.state.OutageForecast.Stage;
 import org.logdiff.live.state.OutageForecast.Stuck;
 import org.logdiff.live.state.StateSummary;
-import org.logdiff.live.state.StoredVerdict.Doubt;
 
 /** The result of {@code risk --metadata-only} for people. */
 final class ForecastRenderer {
@@ -54,7 +56,8 @@ final class ForecastRenderer {
     this.given = given;
   }
 
-  void render(OutageForecast forecast) throws IOException {
+  void render(Result<OutageForecast> result) throws IOException {
+    OutageForecast forecast = result.report();
     List<OutageWords> outages = OutageWords.of(forecast);
     page.heading(0, style(forecast.answer()), verdict(forecast, outages));
     if (detail != Detail.QUIET) {
@@ -62,7 +65,7 @@ final class ForecastRenderer {
       transactions(forecast);
       gaps(forecast);
       new RememberedText(page, detail, true).findings(forecast.errors());
-      advice(forecast, ForecastAdvice.of(forecast));
+      advice(forecast, result.plan());
       remarks(forecast);
       if (given.stateFile().isEmpty()) {
         page.blank();
@@ -175,7 +178,10 @@ final class ForecastRenderer {
       page.blank();
       page.paragraph(
           2,
-          "Open on all replicas for more than 15 minutes, which holds back read_committed consumers and compaction:");
+          (forecast.longOpen().get(0).isByTimestamp()
+                  ? "Open on all replicas, and possibly"
+                  : "Open on all replicas")
+              + " for more than 15 minutes, which holds back read_committed consumers and compaction:");
       for (LongOpen each : shown(forecast.longOpen(), MOST_TRANSACTIONS)) {
         page.item(2, "- ", line(each));
       }
@@ -231,7 +237,7 @@ final class ForecastRenderer {
 
   static String line(LongOpen open) {
     return name(open.transaction())
-        + ", since "
+        + (open.isByTimestamp() ? ", whose last record has the timestamp " : ", since ")
         + Times.readable(open.sinceMs())
         + "."
         + fingerprints(List.of(open.fingerprint()));
@@ -247,27 +253,12 @@ final class ForecastRenderer {
         + Words.and(nodes.stream().map(Object::toString).toList());
   }
 
-  private void advice(OutageForecast forecast, ForecastAdvice advice) throws IOException {
-    if (!advice.pause().isEmpty()) {
-      page.blank();
-      page.paragraph(
-          2,
-          "To pause compaction of "
-              + Words.some(advice.topicsToPause(), 3)
-              + " (the logs grow meanwhile"
-              + (advice.noteDown().isEmpty()
-                  ? ""
-                  : "; note down any compaction lags that the first command shows")
-              + "):");
-      commands(advice.noteDown(), advice.pause());
+  private void advice(OutageForecast forecast, Plan plan) throws IOException {
+    List<Action> urgent = plan.actions().stream().filter(each -> each.phase().isUrgent()).toList();
+    steps(urgent);
+    if (!urgent.isEmpty()) {
       page.paragraph(
           2, "While compaction is paused, logdiff risk --metadata-only shows how to resume it.");
-      if (forecast.observation().addresses().values().stream()
-          .anyMatch(address -> FetchManifest.STRIMZI.equals(FetchManifest.operatorOf(address)))) {
-        page.paragraph(
-            2,
-            "Strimzi's Topic Operator reverts such settings. First annotate each KafkaTopic with strimzi.io/pause-reconciliation=true.");
-      }
     }
     comparison(forecast);
     if (!forecast.longOpen().isEmpty()) {
@@ -275,14 +266,46 @@ final class ForecastRenderer {
       page.paragraph(2, "To learn whether the coordinator will end such a transaction:");
       page.command(4, logdiff("logdiff txns").and("--open"));
     }
-    if (!advice.resumeInForce().isEmpty()) {
+    if (!forecast.pausedTopics().isEmpty()) {
       page.blank();
       page.paragraph(
           2,
           "Compaction of "
               + Words.some(forecast.pausedTopics(), 3)
-              + " is paused, so the logs grow. Once all replicas are in the ISR and a comparison finds them consistent, resume it:");
-      commands(List.of(), advice.resumeInForce());
+              + " is paused, so the logs grow.");
+    }
+    steps(plan.actions().stream().filter(each -> !each.phase().isUrgent()).toList());
+  }
+
+  /** The credentials of this run need only read, so the commands do not repeat them. */
+  private void steps(List<Action> actions) throws IOException {
+    if (actions.isEmpty()) {
+      return;
+    }
+    page.blank();
+    Command variables = Command.of("BOOTSTRAP_SERVER=" + Shell.word(given.bootstrapServer()));
+    if (given.commandConfig().isEmpty()) {
+      page.paragraph(2, "For the following commands, set:");
+      page.command(4, variables);
+    } else {
+      page.paragraph(
+          2,
+          "For the following commands, replace admin.properties with the file of a client that has the AlterConfigs permission on the topics:");
+      page.command(4, variables.and("COMMAND_CONFIG=admin.properties"));
+    }
+    for (Action action : actions) {
+      Advice advice = PlanWords.of(action);
+      String lead = advice.title() + ". ";
+      for (Advice.Instruction instruction : advice.instructions()) {
+        page.paragraph(2, lead + instruction.text());
+        lead = "";
+        for (Command command : instruction.commands()) {
+          page.command(4, command);
+        }
+      }
+      if (advice.risk() != null) {
+        page.paragraph(2, "Risk: " + advice.risk());
+      }
     }
   }
 
@@ -292,7 +315,7 @@ final class ForecastRenderer {
                 forecast.stuck().stream().map(each -> each.transaction().partition()),
                 forecast.gaps().keySet().stream(),
                 forecast.errors().stream()
-                    .filter(each -> each.stored().doubt() == Doubt.NONE)
+                    .filter(StateSummary.Remembered::canBeShown)
                     .map(StateSummary.Remembered::partition),
                 forecast.outages().stream()
                     .filter(each -> each.stage() == Stage.RETURNED)
@@ -321,21 +344,6 @@ final class ForecastRenderer {
         logdiff("logdiff")
             .and(option("--state", given.stateFile()))
             .and(isShort ? selection : List.of()));
-  }
-
-  private void commands(List<Command> first, List<Command> rest) throws IOException {
-    Command variables = Command.of("BOOTSTRAP_SERVER=" + Shell.word(given.bootstrapServer()));
-    page.command(
-        4,
-        variables.and(
-            given.commandConfig().stream()
-                .map(file -> "COMMAND_CONFIG=" + Shell.word(file))
-                .toList()));
-    for (List<Command> commands : List.of(first, rest)) {
-      for (Command command : commands) {
-        page.command(4, command);
-      }
-    }
   }
 
   private Command logdiff(String command) {

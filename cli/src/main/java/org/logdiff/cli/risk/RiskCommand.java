@@ -47,6 +47,7 @@ import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.live.FetchSchedule;
 import org.logdiff.live.Scope;
+import org.logdiff.live.state.ForecastResults;
 import org.logdiff.live.state.OutageForecast;
 import org.logdiff.live.state.StateFile;
 import org.logdiff.live.state.StateObserver;
@@ -245,18 +246,19 @@ public final class RiskCommand extends ConsoleCommand {
       return refuse(Unreadable.why(e));
     }
     OutageForecast forecast = OutageForecast.of(watched, scope, fingerprints);
+    Result<OutageForecast> result = ForecastResults.of(forecast);
     ExitStatus status = ExitStatus.of(forecast.answer());
     boolean written =
         output.write(
             console,
             json ->
-                JsonDocument.write(ForecastJson.of(forecast, tool()), console.brokerNames(), json),
+                JsonDocument.write(ForecastJson.of(result, tool()), console.brokerNames(), json),
             text ->
                 new ForecastRenderer(
                         new Page(text, output.paint(console), console.printable()),
                         detail,
                         MetadataRisk.repeated(command))
-                    .render(forecast));
+                    .render(result));
     written &=
         monitoring.write(
             console,

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -343,6 +344,8 @@ class ReleasedTest {
       cluster.brokers.stop(3);
       cluster.orders.partitions().get(1).openTransaction(0, 2);
       cluster.orders.partitions().get(2).openTransaction(0, 1, 2);
+      cluster.watch();
+      cluster.idleFor(Duration.ofHours(1));
       WatchedCluster.Run outages = cluster.watch();
       assertKept(released.resolveSibling("state-risk.prom"), outages.metrics(), folder);
       Set<String> gone =

@@ -119,9 +119,9 @@ record Clearance(
   }
 
   /**
-   * Whether a replica that no finding blames was assigned at each observation since. Without keys
-   * to look for, a wrong replica must not have become the leader by unobserved changes either,
-   * because the others can have been removed and copied from it.
+   * Whether a replica that no finding blames was assigned at each observation since. Without
+   * symptoms to look for, a wrong replica must not have become the leader by unobserved changes
+   * either, because the others can have been removed and copied from it.
    */
   private boolean keepsCorrectReplica(StoredFindings loss) {
     List<ObservedPeriod> periods = periodsSince(loss);
@@ -130,7 +130,7 @@ record Clearance(
         && replicas.stream()
             .filter(node -> !isBlamed(node))
             .anyMatch(node -> periods.stream().allMatch(each -> each.replicas().contains(node)))
-        && (!loss.symptoms().keys().isEmpty()
+        && (!loss.symptoms().isEmpty()
             || afterUnseenChanges(periods).stream().noneMatch(this::mayHaveWrongLeader));
   }
 

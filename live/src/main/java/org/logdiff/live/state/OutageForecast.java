@@ -125,10 +125,12 @@ public record OutageForecast(
   public record Stuck(Transaction transaction, List<String> fingerprints) {}
 
   /**
-   * @param sinceMs when a run first saw it, or the timestamp of its last record if it was already
-   *     open at the first run
+   * @param sinceMs when a run first saw it
+   * @param isByTimestamp whether no earlier run has looked, and {@code sinceMs} is the timestamp of
+   *     its last record. That is a reason to look closer, and proves nothing
    */
-  public record LongOpen(Transaction transaction, long sinceMs, String fingerprint) {}
+  public record LongOpen(
+      Transaction transaction, long sinceMs, boolean isByTimestamp, String fingerprint) {}
 
   /**
    * Of the partitions that a run selects.
@@ -214,7 +216,7 @@ public record OutageForecast(
           int count = each.countWithout(known);
           muted += each.count() - count;
           if (count > 0 && !(each.isOfProbe() && ofStuck.contains(each.fingerprint()))) {
-            errors.add(new Remembered(name, each, count));
+            errors.add(Remembered.of(name, own, each, count));
           }
         }
       }
@@ -241,11 +243,15 @@ public record OutageForecast(
       List<LongOpen> all = new ArrayList<>();
       for (Transaction each : open.openOnAll()) {
         PartitionState own = state.of(each.partition()).orElseThrow();
-        long sinceMs = TransactionRecords.since(each, own, observation.atMs()).sinceMs();
+        boolean isByTimestamp = state.watchTimesMs.size() == 1 && each.lastTimestampMs() >= 0;
+        long sinceMs =
+            isByTimestamp
+                ? each.lastTimestampMs()
+                : TransactionRecords.since(each, own, observation.atMs()).sinceMs();
         String fingerprint =
             TransactionRecords.fingerprint(FindingKind.OPEN_ON_ALL_REPLICAS, each, "all", own);
         if (observation.atMs() - sinceMs > LONG_OPEN_MS && !mutes(fingerprint)) {
-          all.add(new LongOpen(each, sinceMs, fingerprint));
+          all.add(new LongOpen(each, sinceMs, isByTimestamp, fingerprint));
         }
       }
       all.sort(Comparator.comparingLong(LongOpen::sinceMs));

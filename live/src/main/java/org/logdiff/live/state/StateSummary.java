@@ -77,7 +77,17 @@ public record StateSummary(
    * @param count without those that {@code --known} mutes
    */
   public record Remembered(
-      TopicPartition partition, StoredVerdict.StoredFindings stored, int count) {}
+      TopicPartition partition, StoredVerdict.StoredFindings stored, int count, boolean isHidden) {
+    static Remembered of(
+        TopicPartition name, PartitionState state, StoredVerdict.StoredFindings stored, int count) {
+      return new Remembered(name, stored, count, state.presence() == Presence.HIDDEN);
+    }
+
+    /** Whether a comparison of its partition can give the proof and a plan. */
+    public boolean canBeShown() {
+      return !isHidden && stored.doubt() == StoredVerdict.Doubt.NONE;
+    }
+  }
 
   private static final String ERROR_COUNTS =
       "the error counts until a comparison proves the repair";
@@ -136,7 +146,7 @@ public record StateSummary(
           int count = each.countWithout(known);
           knownFindings += each.count() - count;
           if (count > 0) {
-            findings.add(new Remembered(name, each, count));
+            findings.add(Remembered.of(name, own, each, count));
           }
         }
       }

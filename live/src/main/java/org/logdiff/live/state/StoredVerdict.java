@@ -104,7 +104,7 @@ public record StoredVerdict(
     }
 
     /** A transaction that one replica of the ISR has open, and that has ended on another. */
-    static StoredFindings ofStuck(String fingerprint, int node, long firstOffset, long atMs) {
+    static StoredFindings ofStuck(String fingerprint, int node, Symptoms symptoms, long atMs) {
       return new StoredFindings(
           FindingKind.LOST_END_MARKER.id(),
           FindingKind.LOST_END_MARKER.severity(),
@@ -113,7 +113,7 @@ public record StoredVerdict(
           fingerprint,
           List.of(),
           atMs,
-          Symptoms.ofStuckTransaction(firstOffset),
+          symptoms,
           Doubt.NONE);
     }
 

@@ -52,8 +52,15 @@ public record Symptoms(List<Key> keys, long stuckOffset, long newFromOffset, boo
     return KeyHash.of(bytes, at, length).low();
   }
 
-  static Symptoms ofStuckTransaction(long firstOffset) {
-    return new Symptoms(List.of(), firstOffset, Long.MAX_VALUE, false);
+  /**
+   * @param highWatermark which the lost marker lies below; negative if it is unknown
+   */
+  static Symptoms ofStuckTransaction(long firstOffset, long highWatermark) {
+    return new Symptoms(
+        List.of(),
+        firstOffset,
+        highWatermark > firstOffset ? highWatermark : Long.MAX_VALUE,
+        false);
   }
 
   /** Of a group of the report's findings. */

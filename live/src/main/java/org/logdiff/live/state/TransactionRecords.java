@@ -44,31 +44,32 @@ final class TransactionRecords {
                             .toList())));
       }
     }
-    for (Transaction stuck : open.stuck()) {
-      state.change(stuck.partition(), before -> withStuck(before, stuck, observation.atMs()));
+    Map<TopicPartition, List<Transaction>> stuck =
+        open.stuck().stream().collect(Collectors.groupingBy(Transaction::partition));
+    for (Observation.Partition partition : observation.partitions()) {
+      for (Transaction each : stuck.getOrDefault(partition.name(), List.of())) {
+        state.change(
+            partition.name(),
+            before -> withStuck(before, each, partition.highWatermark(), observation.atMs()));
+      }
     }
   }
 
-  /** A producer's timestamps can be anything, so they count only if no earlier run has looked. */
+  /** When a run first saw a transaction open. A producer's timestamps can be anything. */
   static OpenSince since(Transaction transaction, PartitionState state, long nowMs) {
-    boolean goesByTimestamp =
-        state.openTransactions().isEmpty() && transaction.lastTimestampMs() >= 0;
     return state.openTransactions().orElse(List.of()).stream()
         .filter(each -> each.firstOffset() == transaction.firstOffset())
         .filter(each -> each.producerId() == transaction.producerId())
         .findFirst()
-        .orElse(
-            new OpenSince(
-                transaction.producerId(),
-                transaction.firstOffset(),
-                goesByTimestamp ? Math.min(nowMs, transaction.lastTimestampMs()) : nowMs));
+        .orElse(new OpenSince(transaction.producerId(), transaction.firstOffset(), nowMs));
   }
 
   /**
    * A stuck transaction is stored as a finding, which only a comparison ends. The producer's next
    * marker ends the transaction, rightly or wrongly, and no later run would see it.
    */
-  private static PartitionState withStuck(PartitionState before, Transaction stuck, long atMs) {
+  private static PartitionState withStuck(
+      PartitionState before, Transaction stuck, long highWatermark, long atMs) {
     if (atMs < before.verdict().readAtMs()) {
       return before; // a comparison has read the replicas later
     }
@@ -79,7 +80,7 @@ final class TransactionRecords {
             StoredFindings.ofStuck(
                 fingerprint(FindingKind.LOST_END_MARKER, stuck, "stuck on node " + node, before),
                 node,
-                stuck.firstOffset(),
+                Symptoms.ofStuckTransaction(stuck.firstOffset(), highWatermark),
                 atMs));
       }
     }

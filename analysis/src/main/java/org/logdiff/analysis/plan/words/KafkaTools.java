@@ -20,6 +20,9 @@ public final class KafkaTools {
   private static final List<String> LAGS =
       List.of(CompactionPause.MIN_LAG, CompactionPause.MAX_LAG);
 
+  /** Each is a JVM with a heap of up to 256 MiB. */
+  private static final int TOOLS_AT_ONCE = 4;
+
   private final String server;
   private final String properties;
 
@@ -66,6 +69,37 @@ public final class KafkaTools {
    */
   public Command pauseCompaction(Collection<String> topics, Map<String, String> before) {
     return alterConfig(topics, CompactionPause.settings(before), List.of());
+  }
+
+  /**
+   * kafka-configs.sh takes one topic, and seconds to start, so several run side by side.
+   *
+   * @param before by topic, the most urgent first, those of the two lags that the topic has
+   */
+  Command pauseCompactionQuickly(Map<String, Map<String, String>> before) {
+    List<Map<String, String>> lags = before.values().stream().distinct().toList();
+    if (before.size() == 1) {
+      return pauseCompaction(before.keySet(), lags.get(0));
+    }
+    boolean areAlike = lags.size() == 1;
+    Command alter = tool("kafka-configs").and("--alter", "--entity-type topics");
+    List<String> rows = new ArrayList<>();
+    before.forEach(
+        (topic, own) -> rows.add(Shell.word(areAlike ? topic : topic + " " + addPause(own))));
+    return Command.of("printf '%s\\n'")
+        .and(rows)
+        .and("| xargs -L 1 -P " + TOOLS_AT_ONCE)
+        .and(alter.parts())
+        .and(areAlike ? List.of(addPause(lags.get(0))) : List.of())
+        .and("--entity-name");
+  }
+
+  /** The names and the numbers need no quotes. */
+  private static String addPause(Map<String, String> before) {
+    return "--add-config "
+        + CompactionPause.settings(before).entrySet().stream()
+            .map(Object::toString)
+            .collect(Collectors.joining(","));
   }
 
   /**

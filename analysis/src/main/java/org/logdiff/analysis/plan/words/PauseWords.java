@@ -19,6 +19,9 @@ record PauseWords(Subject subject) {
   private static final String KUBECTL = "kubectl -n \"${TOPIC_NAMESPACE:?}\"";
 
   Advice pause() {
+    if (partitions().stream().allMatch(each -> each.replicas().isEmpty())) {
+      return pauseBeforeLoss();
+    }
     boolean hasLags = partitions().stream().anyMatch(each -> !each.lagsBeforePause().isEmpty());
     return new AdviceBuilder(
             "Pause compaction of " + subject.topics() + " (by min.compaction.lag.ms)")
@@ -30,6 +33,28 @@ record PauseWords(Subject subject) {
                     : "")
                 + " Raising delete.retention.ms is too late for tombstones that the cleaner has already marked for deletion.",
             byLags(partitions(), TOOLS::pauseCompaction))
+        .risk("The logs grow while compaction is paused.");
+  }
+
+  /** No replica was read, so this is the warning of an outage, and each second counts. */
+  private Advice pauseBeforeLoss() {
+    Map<String, Map<String, String>> lags = new LinkedHashMap<>();
+    partitions().forEach(each -> lags.putIfAbsent(each.topic(), each.lagsBeforePause()));
+    List<String> unread =
+        partitions().stream()
+            .filter(Assessment::hasGaps)
+            .map(Assessment::topic)
+            .distinct()
+            .toList();
+    return new AdviceBuilder("Pause compaction of " + subject.topics())
+        .say(
+            unread.isEmpty() ? "" : "Note down any compaction lags that these topics have now.",
+            unread.isEmpty() ? List.of() : List.of(TOOLS.describeConfig(unread)))
+        .say(
+            "Set both compaction lags"
+                + (lags.size() == 1 ? "" : ", for the most urgent topics first")
+                + ". This needs a client with the AlterConfigs permission on the topics, which logdiff itself does not need.",
+            TOOLS.pauseCompactionQuickly(lags))
         .risk("The logs grow while compaction is paused.");
   }
 

@@ -13,7 +13,6 @@ import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.Standing;
 import org.logdiff.live.state.StateSummary;
-import org.logdiff.live.state.StoredVerdict.Doubt;
 
 /** What the state file adds to a comparison: earlier findings, and the age of the verdicts. */
 public final class StateText {
@@ -139,7 +138,7 @@ public final class StateText {
   private void findings(List<StateSummary.Remembered> all) throws IOException {
     new RememberedText(page, detail, showsNames).findings(all);
     Optional<StateSummary.Remembered> first =
-        all.stream().filter(each -> each.stored().doubt() == Doubt.NONE).findFirst();
+        all.stream().filter(StateSummary.Remembered::canBeShown).findFirst();
     if (first.isPresent()) {
       page.paragraph(
           2,

@@ -109,11 +109,12 @@ record EstimateText(Path folder, ScratchSpace scratch) {
         row(
             "To fetch",
             partitions(estimate) + " in " + Figures.count(topics.size(), "topic", "topics")));
-    if (estimate.hasAllSizes()) {
+    if (estimate.hasAllSizes() || estimate.isSampled()) {
       lines.add(
           row(
               "Traffic",
-              Figures.bytes(estimate.bytes())
+              (estimate.isSampled() ? "about " : "")
+                  + Figures.bytes(estimate.bytes())
                   + (estimate.evidenceBytes() > 0
                       ? ", including "
                           + Figures.bytes(estimate.evidenceBytes())
@@ -132,6 +133,12 @@ record EstimateText(Path folder, ScratchSpace scratch) {
       lines.add(row("Scratch space", "in " + folder));
     }
     lines.add(row("Limit", scratch.limit()));
+    if (estimate.isSampled()) {
+      lines.add("");
+      lines.add(
+          "The sizes are estimated from small samples of each leader's log, because "
+              + estimate.listing().whyNoSizes().orElseThrow());
+    }
     for (String warning : warnings(estimate)) {
       lines.addAll(List.of("", warning));
     }

@@ -202,7 +202,12 @@ public final class FetchedEvidence implements AutoCloseable {
             System::nanoTime);
     fetch =
         ClusterFetch.of(
-            options.brokers(command), options.controllers(command), plan, root, scratch, reporter);
+            options.brokers(command),
+            options.controllers(command),
+            options.wantsEstimate() ? plan.withSampledSizes() : plan,
+            root,
+            scratch,
+            reporter);
   }
 
   private boolean isGiven(String option) {

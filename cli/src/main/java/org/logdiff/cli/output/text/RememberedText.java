@@ -26,7 +26,7 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
   /** The longest of some gaps, as a clause that follows the names of their partitions. */
   public static String unobserved(Map<TopicPartition, Gap> gaps) {
     Gap gap = gaps.values().stream().max(Comparator.comparingLong(Gap::lengthMs)).orElseThrow();
-    return "for %s between %s and %s, and the cleaners need keep a tombstone for only %s"
+    return "for %s between %s and %s, and the cleaners can remove a tombstone after %s"
         .formatted(
             Times.span(gap.lengthMs()),
             Times.readable(gap.fromMs()),
@@ -47,7 +47,9 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
         + Times.readable(stored.foundAtMs())
         + (showsNames ? ", fingerprint " + stored.fingerprint() : "")
         + ")"
-        + doubt(stored);
+        + (findings.isHidden()
+            ? ". The partition is hidden from this client; the ACL is: --operation Read --topic NAME"
+            : doubt(stored));
   }
 
   private static String doubt(StoredFindings stored) {
@@ -88,7 +90,7 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
     if (all.stream().anyMatch(each -> each.stored().doubt() != Doubt.NONE)) {
       page.paragraph(
           2,
-          "Where no correct replica is left, a rebuild repairs nothing. Have the application write or delete the affected keys again; logdiff inspect T-P --offsets OFFSET --show-keys shows the key at an offset. Or accept the finding: put its fingerprint into the file of --known.");
+          "Where no correct replica is left, a rebuild repairs nothing. Have the application write or delete the affected keys again; logdiff inspect T-P --bootstrap-server HOST:PORT --offsets OFFSET --show-keys shows the key at an offset. Or accept the finding: put its fingerprint into the file of --known.");
     }
   }
 }

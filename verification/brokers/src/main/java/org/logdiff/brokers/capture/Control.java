@@ -26,7 +26,9 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
@@ -152,9 +154,23 @@ final class Control {
     admin.createAcls(List.of(new AclBinding(resource, entry))).all().get();
   }
 
+  /** Deletes all ACLs of a user for one topic. */
+  void forbid(String user, String topic) throws Exception {
+    AclBindingFilter all =
+        new AclBindingFilter(
+            new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL).toFilter(),
+            new AccessControlEntryFilter(
+                "User:" + user, null, AclOperation.ANY, AclPermissionType.ANY));
+    admin.deleteAcls(List.of(all)).all().get();
+  }
+
+  void deleteTopic(String topic) throws Exception {
+    admin.deleteTopics(Set.of(topic)).all().get();
+  }
+
   /** Deletes a topic, and creates an empty one of the same name. */
   void createAgain(String topic) throws Exception {
-    admin.deleteTopics(Set.of(topic)).all().get();
+    deleteTopic(topic);
     Waiting.until(
         topic + " is created again",
         WAIT_MS,
@@ -242,6 +258,11 @@ final class Control {
   void prefer(TopicPartition partition, int broker) throws Exception {
     List<Integer> replicas = new ArrayList<>(List.of(broker));
     Cluster.BROKERS.stream().filter(other -> other != broker).forEach(replicas::add);
+    assign(partition, replicas);
+  }
+
+  /** Reassigns a partition, and waits until that is over. */
+  void assign(TopicPartition partition, List<Integer> replicas) throws Exception {
     admin
         .alterPartitionReassignments(
             Map.of(partition, Optional.of(new NewPartitionReassignment(replicas))))

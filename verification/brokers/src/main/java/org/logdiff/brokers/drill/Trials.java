@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.brokers.capture.AbortTrial;
 import org.logdiff.brokers.capture.AccidentTrial;
+import org.logdiff.brokers.capture.AlarmTrial;
 import org.logdiff.brokers.capture.FullDisk;
 import org.logdiff.brokers.capture.LargeClusterTrial;
 import org.logdiff.brokers.capture.ManyPartitionsTrial;
@@ -42,6 +43,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "watches an outage with a state file: the warning, a budget, a killed run and the first plan",
               StateTrial::main),
+          new Trial(
+              "alarms",
+              "[4.4.0] [3.9.1]",
+              "sees what ends a stored finding, and tries the pause and a budget with a monitor's ACLs",
+              AlarmTrial::main),
           new Trial(
               "watch",
               "[MINUTES [3.9.1]]",
