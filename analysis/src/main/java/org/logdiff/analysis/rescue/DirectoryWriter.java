@@ -69,7 +69,6 @@ final class DirectoryWriter {
   final OffsetRanges kept = OffsetRanges.firstOf(Integer.MAX_VALUE);
   final Map<String, OffsetRanges> filled = new LinkedHashMap<>();
   final List<Long> repairedMarkers = new ArrayList<>();
-
   long keptRecords;
   long filledRecords;
   long resetEpochs;
@@ -201,7 +200,6 @@ final class DirectoryWriter {
       repairedMarkers.add(batch.firstOffset());
     } else {
       kept.add(wasKeeping ? kept.last(kept.count() - 1) : batch.firstOffset(), batch.lastOffset());
-
       keptRecords += data;
     }
   }

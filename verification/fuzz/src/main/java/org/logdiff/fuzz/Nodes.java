@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.start.MetadataVersions;
@@ -52,6 +51,6 @@ public final class Nodes {
                 0,
                 MetadataVersions.any(),
                 BrokerNames.STORED))
-        .replay(Optional.empty());
+        .replay();
   }
 }

@@ -96,7 +96,7 @@ public final class Slim {
                   0,
                   MetadataVersions.any(),
                   BrokerNames.STORED))
-          .replay(Optional.empty());
+          .replay();
     }
   }
 
