@@ -52,7 +52,7 @@ public record ExportReport(
 
   /** Whether records that were asked for could not be read, or not be written. */
   public boolean hasLoss() {
-    return !holes.isEmpty()
+    return holes.stream().anyMatch(Hole::isLoss)
         || !refused.isEmpty()
         || unended.stream().anyMatch(transaction -> transaction.outcome() == Outcome.UNKNOWN);
   }

@@ -9,6 +9,7 @@ import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.Damage;
+import org.logdiff.format.DamageKind;
 import org.logdiff.format.FormatLimits;
 import org.logdiff.format.batch.Compression;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -36,6 +37,12 @@ final class LogWalk implements Piece.Source {
   private long zerosAtEndBytes;
   private Piece pending;
   private Trouble trouble;
+
+  /** The first segment that begins with batches from below its base offset; null if none does. */
+  private Segment misplaced;
+
+  /** The latest segment whose first batch is out of order. */
+  private Segment disordered;
 
   /** The spans since the last batch. */
   private static final class Trouble {
@@ -105,6 +112,14 @@ final class LogWalk implements Piece.Source {
    */
   List<NotExamined> doubts(boolean needsEnd) {
     List<NotExamined> doubts = new ArrayList<>();
+    if (misplaced != null) {
+      doubts.add(
+          new NotExamined(
+              null,
+              "whether " + misplaced.log().path().getFileName() + " belongs to this log",
+              "it begins below the offset in its name, as a file from another replica or partition does",
+              true));
+    }
     if (zerosAtEndBytes > 0 && !given.isStoredEndExact()) {
       doubts.add(
           new NotExamined(
@@ -236,6 +251,9 @@ final class LogWalk implements Piece.Source {
       }
       default -> {
         Damage damage = spans.damage();
+        if (spans.position() == 0 && damage.kind() == DamageKind.ORDER) {
+          disordered = segments.get(segment);
+        }
         if (spans.length() == 0) {
           add(Hole.Kind.MISSING, "the log lacks " + damage.expected());
         } else {
@@ -334,6 +352,13 @@ final class LogWalk implements Piece.Source {
             found.position,
             found.lengthBytes,
             found.why);
+    // Where offsets are lost, the hole says so, and another replica may fill it.
+    if (misplaced == null
+        && found.position == 0
+        && found.segment.equals(disordered)
+        && !hole.isLoss()) {
+      misplaced = found.segment;
+    }
     boolean isOneBatch = found.spans == 1 && (hole.offsetCount() <= 1 || given.mayBeCompacted());
     Optional<Batch> marker =
         isOneBatch ? found.first.marker(hole, found.segment.baseOffset()) : Optional.empty();

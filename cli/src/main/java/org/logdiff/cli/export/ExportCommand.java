@@ -333,7 +333,7 @@ public final class ExportCommand extends ConsoleCommand {
                   to.flush();
                 });
     boolean isOpen = whole.map(TopicExportReport::isOpen).orElseGet(() -> reports.get(0).isOpen());
-    return (reports.stream().anyMatch(ExportReport::hasLoss)
+    return (reports.stream().anyMatch(each -> each.conclusion().hasError())
             ? ExitStatus.ERROR_FOUND
             : ExitStatus.CLEAN)
         .and(isOpen ? ExitStatus.UNDETERMINED : ExitStatus.CLEAN)

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.sweep.Answers.Answer;
@@ -33,6 +34,7 @@ import org.logdiff.samples.Samples;
  * log then serves, and against each other. The build takes a seeded part. {@code -Dlogdiff.sweep=N}
  * takes N mishaps, and {@code -Dlogdiff.sweep.only=REGEX} chooses them by name.
  */
+@Tag(Effort.SLOW)
 class SweepTest {
   private static final Map<String, Boolean> IS_COMPACTED =
       Map.of("healthy", true, "healthy-transactions-tv2", true, "not-compacted", false);

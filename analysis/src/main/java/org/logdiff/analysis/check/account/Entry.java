@@ -76,7 +76,8 @@ public record Entry(
       return "any records from offset " + offsets.first() + " on are in no segment";
     }
     if (reason == Reason.PERHAPS_OTHER_PARTITION) {
-      return "the partition's own records may be missing at all offsets";
+      return "the log may have another partition's records at offsets %d to %d"
+          .formatted(offsets.first(), offsets.last());
     }
     boolean isOne = offsets.count() == 1;
     return (isOne

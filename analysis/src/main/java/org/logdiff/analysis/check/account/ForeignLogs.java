@@ -6,50 +6,73 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.LogEnd;
+import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
-import org.logdiff.format.layout.SegmentFiles;
 
 /**
- * Finds directories that hold the log of another partition of the same topic. All partitions of a
+ * Finds directories that hold segments of another partition of the same topic. All partitions of a
  * topic have the same topic id, so neither the broker nor {@code partition.metadata} notices such a
  * copy. Threads may share it.
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>another replica of the partition has the same batches</td><td>its own log</td></tr>
- * <tr><td>b</td><td>another partition has the same batches, and more speaks for that partition</td><td>a copy</td></tr>
- * <tr><td>c</td><td>another partition has the same batches, and as much speaks for either</td><td>in doubt</td></tr>
+ * <tr><td>a</td><td>another replica of the partition has the same batches there</td><td>its own log</td></tr>
+ * <tr><td>b</td><td>another partition has the same segment, and more speaks for that partition</td><td>a copy</td></tr>
+ * <tr><td>c</td><td>another partition has the same segment, and as much speaks for either</td><td>in doubt</td></tr>
  * <tr><td>d</td><td>its leader epochs contradict the metadata log</td><td>in doubt</td></tr>
  * </table>
  */
 public final class ForeignLogs {
+  /** Two segments count as equal if they are equal in so many bytes at both ends. */
+  private static final int COMPARED_BYTES = 16 << 10;
+
+  /** So many batches of a segment are looked up on the other replicas. */
+  private static final int SAMPLED_BATCHES = 8;
+
   private final List<Path> logDirs;
   private final ClusterMetadataLog metadata;
   private final LeadershipClaims leaders;
   private final Map<String, List<Log>> byTopic = new HashMap<>();
+
+  /** By topic and base offset, the logs that have such a segment. */
+  private final Map<String, Map<Long, List<Log>>> byBaseOffset = new HashMap<>();
+
+  /**
+   * The same by the header of the segment's first batch; read only if several partitions have one.
+   */
   private final Map<String, Map<ByteBuffer, List<Log>>> byFirstBatch = new HashMap<>();
+
   private boolean isListed;
 
   /**
-   * @param original the partition whose log it is; empty unless that is proven
+   * @param original the partition whose records these are; empty unless that is proven and a
+   *     rebuild of the replica would lose nothing
    */
-  public record Suspicion(String why, Optional<TopicPartition> original) {}
+  public record Suspicion(OffsetRange offsets, String why, Optional<TopicPartition> original) {}
 
   private record Log(TopicPartition partition, Path directory) {}
 
@@ -82,58 +105,114 @@ public final class ForeignLogs {
    */
   public Optional<Suspicion> of(TopicPartition partition, Replica replica) throws IOException {
     Log own = new Log(partition, normal(replica.directory()));
-    if (replica.fetched().isPresent() || !own.directory().endsWith(partition.toString())) {
+    if (replica.fetched().isPresent()
+        || !own.directory().endsWith(partition.toString())
+        || replica.logStartOffset() >= replica.logEndOffset()) {
       return Optional.empty();
     }
-    for (Log twin : candidates(own)) {
+    Set<Log> twins = new LinkedHashSet<>();
+    for (Segment segment : replica.segments()) {
+      twins.addAll(candidates(own, segment));
+    }
+    for (Log twin : twins) {
       try (Replica other = open(twin).orElse(null)) {
-        if (other == null || !shareLastBatch(replica, other)) {
-          continue;
+        List<Segment> shared = other == null ? List.of() : sharedSegments(replica, other);
+        if (!shared.isEmpty()) {
+          return ofTwins(own, replica, twin, other, shared);
         }
-        Standing ours = standing(own, replica);
-        Standing theirs = standing(twin, other);
-        if (ours == Standing.CONFIRMED || ours.compareTo(theirs) > 0) {
-          return Optional.empty();
-        }
-        String same =
-            "its batches are byte for byte those of %s in %s"
-                .formatted(twin.partition(), twin.directory().getParent().getFileName());
-        return Optional.of(
-            ours == theirs
-                ? new Suspicion(same + ", so one is probably a copy of the other", Optional.empty())
-                : new Suspicion(
-                    same + contradiction(own, replica).map(why -> ", and " + why).orElse(""),
-                    Optional.of(twin.partition())));
       }
     }
     Optional<String> why = leaders.whyOfOtherLeaders(replica, historyOf(own));
-    return why.isEmpty() || standing(own, replica) == Standing.CONFIRMED
+    if (why.isEmpty()) {
+      return Optional.empty();
+    }
+    Segment last = replica.segments().get(replica.segmentOf(replica.logEndOffset() - 1));
+    return standing(own, replica, last) == Standing.CONFIRMED
         ? Optional.empty()
-        : Optional.of(new Suspicion(why.get(), Optional.empty()));
+        : Optional.of(
+            new Suspicion(
+                new OffsetRange(replica.logStartOffset(), replica.logEndOffset() - 1),
+                why.get(),
+                Optional.empty()));
+  }
+
+  private Optional<Suspicion> ofTwins(
+      Log own, Replica replica, Log twin, Replica other, List<Segment> shared) throws IOException {
+    Segment last = shared.get(shared.size() - 1);
+    Standing ours = standing(own, replica, last);
+    Standing theirs = standing(twin, other, last);
+    long first = Math.max(replica.logStartOffset(), shared.get(0).baseOffset());
+    long end = Math.min(replica.logEndOffset(), LogEnd.of(last));
+    if (ours == Standing.CONFIRMED || ours.compareTo(theirs) > 0 || end <= first) {
+      return Optional.empty();
+    }
+    OffsetRange offsets = new OffsetRange(first, end - 1);
+    String same =
+        "its batches there are byte for byte those of %s in %s"
+            .formatted(twin.partition(), twin.directory().getParent().getFileName());
+    if (ours == theirs) {
+      return Optional.of(
+          new Suspicion(
+              offsets, same + ", so one is probably a copy of the other", Optional.empty()));
+    }
+    boolean hasOwnTail = end < replica.logEndOffset();
+    for (Log sibling : siblingsOf(own)) {
+      hasOwnTail &=
+          PartitionCopy.of(sibling.directory(), own.partition()).logEndOffset()
+              < replica.logEndOffset();
+    }
+    return Optional.of(
+        new Suspicion(
+            offsets,
+            same + contradiction(own, replica).map(why -> ", and " + why).orElse(""),
+            hasOwnTail ? Optional.empty() : Optional.of(twin.partition())));
   }
 
   /** A producer that sends every record to all partitions makes more than two logs alike. */
-  private List<Log> candidates(Log own) {
+  private synchronized List<Log> candidates(Log own, Segment segment) {
+    String topic = own.partition().topic();
+    List<Log> sameName =
+        byBaseOffset
+            .computeIfAbsent(topic, this::segmentsOf)
+            .getOrDefault(segment.baseOffset(), List.of());
+    if (sameName.stream().allMatch(log -> log.partition().equals(own.partition()))) {
+      return List.of();
+    }
+    Map<ByteBuffer, List<Log>> headers =
+        byFirstBatch.computeIfAbsent(
+            topic + " " + segment.baseOffset(),
+            any -> {
+              Map<ByteBuffer, List<Log>> logs = new HashMap<>();
+              for (Log log : sameName) {
+                firstBatchOf(log, segment.baseOffset())
+                    .ifPresent(
+                        first -> logs.computeIfAbsent(first, none -> new ArrayList<>()).add(log));
+              }
+              return logs;
+            });
     List<Log> alike =
-        firstBatchOf(own.directory())
-            .map(first -> alikeIn(own.partition().topic(), first))
-            .orElse(List.of())
-            .stream()
+        firstBatchOf(own, segment.baseOffset()).map(headers::get).orElse(List.of()).stream()
             .filter(log -> !log.partition().equals(own.partition()))
             .toList();
     return alike.stream().map(Log::partition).distinct().count() == 1 ? alike : List.of();
   }
 
-  private synchronized List<Log> alikeIn(String topic, ByteBuffer firstBatch) {
-    if (!byFirstBatch.containsKey(topic)) {
-      Map<ByteBuffer, List<Log>> logs = new HashMap<>();
-      for (Log log : logsOf(topic)) {
-        firstBatchOf(log.directory())
-            .ifPresent(first -> logs.computeIfAbsent(first, any -> new ArrayList<>()).add(log));
+  private Map<Long, List<Log>> segmentsOf(String topic) {
+    Map<Long, List<Log>> logs = new HashMap<>();
+    List<Log> all = logsOf(topic);
+    for (Log log : all.stream().map(Log::partition).distinct().count() > 1 ? all : List.<Log>of()) {
+      try {
+        PartitionDirectory.list(log.directory()).stream()
+            .flatMap(listing -> listing.segments().stream())
+            .filter(segment -> segment.log().sizeBytes() > 0)
+            .forEach(
+                segment ->
+                    logs.computeIfAbsent(segment.baseOffset(), any -> new ArrayList<>()).add(log));
+      } catch (IOException e) {
+        continue; // whoever examines that directory reports it
       }
-      byFirstBatch.put(topic, logs);
     }
-    return byFirstBatch.get(topic).getOrDefault(firstBatch, List.of());
+    return logs;
   }
 
   /** Whoever examines a log dir reports why it cannot be read. */
@@ -156,25 +235,23 @@ public final class ForeignLogs {
     return byTopic.getOrDefault(topic, List.of());
   }
 
-  /** The header of the first batch, which has its offset and its checksum. */
-  private static Optional<ByteBuffer> firstBatchOf(Path directory) {
-    try {
-      Optional<SegmentFiles> first =
-          PartitionDirectory.list(directory).stream()
-              .flatMap(listing -> listing.segments().stream())
-              .filter(segment -> segment.log().sizeBytes() >= RecordBatchHeader.SIZE_BYTES)
-              .findFirst();
-      if (first.isEmpty()) {
-        return Optional.empty();
-      }
-      byte[] header = new byte[RecordBatchHeader.SIZE_BYTES];
-      try (ReadOnlyFile file = ReadOnlyFile.open(first.get().log().path())) {
-        file.readFully(header, 0, header.length, 0);
-      }
-      return Optional.of(ByteBuffer.wrap(header));
+  /** The header of a segment's first batch, which has its offset and its checksum. */
+  private static Optional<ByteBuffer> firstBatchOf(Log log, long baseOffset) {
+    Path path = log.directory().resolve(LogFileName.of(LogFileName.Kind.LOG, baseOffset).name());
+    try (ReadOnlyFile file = ReadOnlyFile.open(path)) {
+      return file.sizeBytes() < RecordBatchHeader.SIZE_BYTES
+          ? Optional.empty()
+          : Optional.of(bytesOf(file, 0, RecordBatchHeader.SIZE_BYTES));
     } catch (IOException e) {
       return Optional.empty(); // whoever examines that directory reports it
     }
+  }
+
+  private static ByteBuffer bytesOf(ReadOnlyFile file, long position, int length)
+      throws IOException {
+    byte[] bytes = new byte[length];
+    file.readFully(bytes, 0, length, position);
+    return ByteBuffer.wrap(bytes);
   }
 
   private static Optional<Replica> open(Log log) {
@@ -196,12 +273,45 @@ public final class ForeignLogs {
     }
   }
 
-  /** Whether the longer log has the last batch of the shorter one, and that is not its only one. */
-  private static boolean shareLastBatch(Replica one, Replica other) throws IOException {
-    long last = Math.min(one.logEndOffset(), other.logEndOffset()) - 1;
-    Optional<RecordBatchHeader> batch = headerAt(one, last);
-    return batch.filter(header -> header.baseOffset() > one.logStartOffset()).isPresent()
-        && batch.equals(headerAt(other, last));
+  /**
+   * The segments that are equal as far as the shorter one goes. One transaction can write equal
+   * markers to two partitions, and one producer an equal batch, so it takes two batches of records.
+   */
+  private static List<Segment> sharedSegments(Replica one, Replica other) throws IOException {
+    List<Segment> shared = new ArrayList<>();
+    int batches = 0;
+    for (Segment ours : one.segments()) {
+      Segment theirs = other.segments().get(other.segmentOf(ours.baseOffset()));
+      long size = Math.min(ours.sizeBytes(), theirs.sizeBytes());
+      int length = (int) Math.min(size, COMPARED_BYTES);
+      if (theirs.baseOffset() == ours.baseOffset()
+          && bytesOf(ours.log(), 0, length).equals(bytesOf(theirs.log(), 0, length))
+          && bytesOf(ours.log(), size - length, length)
+              .equals(bytesOf(theirs.log(), size - length, length))) {
+        int found = dataBatchesOf(ours, size).size();
+        batches += found;
+        if (found > 0) {
+          shared.add(ours);
+        }
+      }
+    }
+    return batches < 2 ? List.of() : shared;
+  }
+
+  /** The first few that end at or before a position. */
+  private static List<RecordBatchHeader> dataBatchesOf(Segment segment, long endPosition)
+      throws IOException {
+    List<RecordBatchHeader> headers = new ArrayList<>();
+    SegmentCursor spans = SegmentCursor.ofHeaders();
+    spans.open(segment.log(), segment.baseOffset());
+    while (headers.size() < SAMPLED_BATCHES
+        && spans.next() == SpanKind.BATCH
+        && spans.position() + spans.length() <= endPosition) {
+      if (!spans.isControl() && spans.recordsCount() != 0) {
+        headers.add(spans.header());
+      }
+    }
+    return headers;
   }
 
   private static Optional<RecordBatchHeader> headerAt(Replica replica, long offset)
@@ -211,17 +321,27 @@ public final class ForeignLogs {
         : Optional.empty();
   }
 
-  private Standing standing(Log log, Replica replica) throws IOException {
+  private List<Log> siblingsOf(Log log) {
+    return logsOf(log.partition().topic()).stream()
+        .filter(other -> other.partition().equals(log.partition()) && !other.equals(log))
+        .toList();
+  }
+
+  /**
+   * @param doubted a segment that the replica has, or that is equal to one of its segments
+   */
+  private Standing standing(Log log, Replica replica, Segment doubted) throws IOException {
+    List<RecordBatchHeader> batches = dataBatchesOf(doubted, doubted.sizeBytes());
     boolean isContradicted = false;
-    for (Log sibling : logsOf(log.partition().topic())) {
-      if (!sibling.partition().equals(log.partition()) || sibling.equals(log)) {
-        continue;
-      }
+    for (Log sibling : siblingsOf(log)) {
       try (Replica other = open(sibling).orElse(null)) {
-        if (other != null && shareLastBatch(replica, other)) {
-          return Standing.CONFIRMED;
+        for (RecordBatchHeader batch : other == null ? List.<RecordBatchHeader>of() : batches) {
+          Optional<RecordBatchHeader> there = headerAt(other, batch.baseOffset());
+          if (there.equals(Optional.of(batch))) {
+            return Standing.CONFIRMED;
+          }
+          isContradicted |= there.isPresent();
         }
-        isContradicted |= other != null && other.sizeBytes() > 0;
       }
     }
     return isContradicted || contradiction(log, replica).isPresent()

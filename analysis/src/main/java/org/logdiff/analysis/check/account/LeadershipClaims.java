@@ -1,6 +1,7 @@
 package org.logdiff.analysis.check.account;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,8 @@ import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.checkpoint.CleanShutdownMarker;
+import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
  * Holds a log against the leaders that the metadata log names for its partition. None of these
@@ -77,7 +80,10 @@ final class LeadershipClaims {
       }
     }
     int noted = replica.leaderEpochs().latest().orElse(-1);
-    if (led == null || noted < 0 || noted >= led.leaderEpoch()) {
+    if (led == null
+        || noted < 0
+        || noted >= led.leaderEpoch()
+        || endsWhereLastClosed(replica, node)) {
       return Optional.empty();
     }
     int known =
@@ -94,6 +100,28 @@ final class LeadershipClaims {
                     Figures.time(led.timestampMs()),
                     known,
                     replica.logEndOffset()));
+  }
+
+  /**
+   * Whether the log ends where the broker's latest run has closed it. The log then lacks only an
+   * epoch without records, as a directory does that was copied from a follower. The clean shutdown
+   * file has the broker epoch, which is the offset of the run's first registration ({@code
+   * LogManager.shutdown}, Kafka 4.4.0).
+   */
+  private boolean endsWhereLastClosed(Replica replica, int node) throws IOException {
+    Path file = replica.directory().resolveSibling(CleanShutdownMarker.FILE_NAME);
+    if (replica.lastStop().recoveryPoint().orElse(-1) != replica.logEndOffset()
+        || ReadOnlyFile.describe(file) == null) {
+      return false;
+    }
+    long brokerEpoch =
+        CleanShutdownMarker.read(file).value().map(own -> own.brokerEpoch().orElse(-1)).orElse(-1L);
+    List<BrokerEvent> since =
+        eventsOf(node).stream().dropWhile(event -> event.at().offset() != brokerEpoch).toList();
+    return !since.isEmpty()
+        && since.stream()
+            .dropWhile(event -> event.kind() == BrokerEvent.Kind.REGISTERED)
+            .noneMatch(event -> event.kind() == BrokerEvent.Kind.REGISTERED);
   }
 
   /** Why the leaders of this history cannot have written the log, if they cannot. */

@@ -75,8 +75,8 @@ final class LogEntries {
         .ifPresent(
             suspicion ->
                 log.add(
-                    replica.logStartOffset(),
-                    replica.logEndOffset(),
+                    suspicion.offsets().first(),
+                    suspicion.offsets().last() + 1,
                     Location.NOWHERE,
                     Reason.PERHAPS_OTHER_PARTITION,
                     suspicion.why()));

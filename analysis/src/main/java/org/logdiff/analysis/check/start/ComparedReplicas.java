@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Consequence;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.check.account.Balance;
@@ -185,7 +186,7 @@ record ComparedReplicas(
     TopicPartition name = TopicPartition.parse(partition).orElseThrow();
     // If another replica had the marker, the comparison would have reported this one.
     boolean isOnAllReplicas =
-        finding.kind() == FindingKind.HANGING_TRANSACTION
+        KindTable.of(finding).consequence() == Consequence.CONSUMERS_ARE_BLOCKED
             && (!finding.detail().has(Detail.Fact.MARKER_WAS_WRITTEN)
                 || partitions.stream().anyMatch(each -> each.partition().equals(partition)));
     return new StartReport.ReplicaError(

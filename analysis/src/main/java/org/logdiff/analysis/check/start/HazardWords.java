@@ -156,8 +156,8 @@ final class HazardWords {
           hazard.seen()
               + ". It may be an old snapshot of the disk; any later records are lost, and their offsets are used again";
       case OTHER_PARTITIONS_LOG ->
-          "the directory may hold another partition's log, which the broker would serve in place of this one: "
-              + hazard.seen();
+          "the log may have another partition's records at %s, which the broker would serve in place of this partition's: %s"
+              .formatted(offsets, hazard.seen());
       case SOURCE_OF_MOVE_IS_GONE ->
           "%s. The broker creates an empty log and serves it from offset 0. An unfinished move has left a copy of %s in %s"
               .formatted(hazard.seen(), offsets, String.join(", ", hazard.details()));

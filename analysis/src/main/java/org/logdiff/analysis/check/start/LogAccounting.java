@@ -99,7 +99,6 @@ final class LogAccounting {
   /** Retention deletes the segments on both sides of such a gap. */
   private static boolean isGapAmong(Entry entry, Entry expiring) {
     return (entry.location() == Location.NOWHERE || entry.location() == Location.OTHER_REPLICA)
-        && entry.reason() != Reason.PERHAPS_OTHER_PARTITION
         && !entry.isDeletedOnlyHere()
         && entry.offsets().last() < expiring.offsets().last();
   }
@@ -215,7 +214,11 @@ final class LogAccounting {
   /** Its path is the first file that holds the offsets, or the one that should hold them. */
   private Hazard hazardOf(Hazard.Cause cause, Entry entry) {
     if (cause == Hazard.Cause.OLDER_THAN_METADATA || cause == Hazard.Cause.OTHER_PARTITIONS_LOG) {
-      return new Hazard(cause, log.directory(), entry.why());
+      return new Hazard(
+          cause,
+          log.directory(),
+          entry.reason() == Reason.END_UNKNOWN ? null : entry.offsets(),
+          entry.why());
     }
     List<Path> files = entry.segments().stream().map(segment -> segment.log().path()).toList();
     return new Hazard(

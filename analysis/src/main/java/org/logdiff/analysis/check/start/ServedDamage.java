@@ -21,7 +21,7 @@ import org.logdiff.format.layout.PartitionDirectory;
  * <tr><td>b</td><td>in a segment that is below the log start offset, or that known retention settings delete at once</td><td>no</td></tr>
  * <tr><td>c</td><td>in an index or in the leader epochs of a segment that the start recovers</td><td>no</td></tr>
  * <tr><td>d</td><td>in a producer snapshot that the broker does not load</td><td>no</td></tr>
- * <tr><td>e</td><td>in the leader epochs of a partition that has no followers</td><td>no</td></tr>
+ * <tr><td>e</td><td>in the leader epochs of a partition that has no followers, or the broker has no leader epochs at all</td><td>no</td></tr>
  * <tr><td>f</td><td>else</td><td>yes</td></tr>
  * </table>
  *
@@ -45,10 +45,21 @@ record ServedDamage(LoadedLog log, long servedFromOffset, boolean isOnlyReplica)
       case INDEX ->
           from(offset).limit(1).anyMatch(segment -> isServed(segment) && !segment.isRecovered());
       case LEADER_EPOCHS ->
-          !isOnlyReplica && from(offset).anyMatch(segment -> !segment.isRecovered());
+          !isOnlyReplica
+              && hasLeaderEpochs()
+              && from(offset).anyMatch(segment -> !segment.isRecovered());
       case BATCHES -> !isInExpiredSegment(finding);
       case OTHER -> true;
     };
+  }
+
+  /**
+   * Without any epoch, a leader finds no divergence and a follower truncates to its high watermark.
+   * With only some of its epochs, a leader makes its followers truncate again and again ({@code
+   * LeaderEpochFileCache.endOffsetFor}, Kafka 4.4.0).
+   */
+  private boolean hasLeaderEpochs() throws IOException {
+    return BrokerTexts.latestLeaderEpoch(log.directory()) >= 0;
   }
 
   /** Row b, which also holds for the damage that the comparison finds. */

@@ -60,15 +60,15 @@ public final class PartingFindings {
     return builder(
             FindingKind.CONFLICTING_RECORD,
             parting,
-            "%s has a copy of %s in place of this partition's records"
-                .formatted(name, parting.original()))
+            "%s has records of %s in place of this partition's, from offset %d on"
+                .formatted(name, parting.original(), parting.offset()))
         .confidence(Confidence.DERIVED)
         .reasoning(
             List.of(
                 seen(parting),
                 new Step(
                     Confidence.OBSERVED,
-                    "its first and last batches are byte for byte those of " + parting.original(),
+                    "its segments there are byte for byte those of " + parting.original(),
                     "5.3 n")))
         .effects(
             List.of(
