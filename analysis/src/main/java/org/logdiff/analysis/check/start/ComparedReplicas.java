@@ -135,6 +135,7 @@ record ComparedReplicas(
                 partition ->
                     partition.findings().stream().noneMatch(f -> f.severity() == Severity.ERROR))
             .filter(partition -> !lacksOnlyExpired(partition, isSettled))
+            .filter(partition -> !lacksOnlyEmptyMetadataLogs(partition))
             .map(PartitionReport::partition)
             .toList();
     return open.isEmpty()
@@ -145,6 +146,18 @@ record ComparedReplicas(
                 "whether the replicas of " + Words.some(open, PARTITIONS_NAMED) + " agree",
                 "the comparison is undetermined; run logdiff compare on the same directories to see why",
                 true));
+  }
+
+  /** A formatted node has no segment to compare. {@link Quorum} judges whether that does harm. */
+  private static boolean lacksOnlyEmptyMetadataLogs(PartitionReport partition) {
+    List<String> compared = partition.replicas().stream().map(ReplicaSummary::name).toList();
+    List<NotExamined> open =
+        partition.notExamined().stream().filter(NotExamined::leavesVerdictOpen).toList();
+    return partition.partition().equals(PartitionStart.METADATA.toString())
+        && partition.findings().isEmpty()
+        && !open.isEmpty()
+        && open.stream()
+            .allMatch(note -> note.replica() != null && !compared.contains(note.replica()));
   }
 
   private static boolean lacksOnlyExpired(

@@ -71,7 +71,7 @@ record NodeWords(Subject subject) {
     return new AdviceBuilder(
             "Start " + subject.broker() + ", and then replace its old entry among the voters")
         .say(
-            "If its old disk is only unmounted, mount that disk instead. Otherwise start the other voters and this node, and wait until the quorum has a leader and lists this node as an observer without lag.",
+            "If its old disk is only unmounted, mount that disk instead. Otherwise start the other voters first. Start this node only when they have a leader, because it can exit before that. Wait until the quorum lists it as an observer without lag.",
             TOOLS.describeQuorum())
         .asking(START, WAIT_UNTIL_OBSERVER)
         .say(
