@@ -21,6 +21,7 @@ import org.logdiff.cli.compare.json.RequestJson;
 import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.PartitionDirectory;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -140,15 +141,28 @@ public record ReportRecipe(
     boolean hasQuestion =
         shown.partitions().stream()
             .anyMatch(partition -> partition.background().premises().question() != null);
+    List<List<Path>> brokers = Intake.of(request.directories()).brokers();
     return new RequestJson(
-        Intake.of(request.directories()).brokers().stream()
-            .flatMap(broker -> nodeIdOf(broker).stream())
-            .distinct()
-            .sorted()
-            .toList(),
+        brokers.stream().flatMap(broker -> nodeIdOf(broker).stream()).distinct().sorted().toList(),
+        partitionDirectoriesIn(brokers),
         options.stream().map(redaction::ofOption).toList(),
         fingerprints.sorted().toList(),
         hasQuestion ? request.statement().commandLine() : List.of());
+  }
+
+  /** How many of the brokers' directories hold segments themselves. */
+  public static int partitionDirectoriesIn(List<List<Path>> brokers) {
+    return (int) brokers.stream().flatMap(List::stream).filter(ReportRecipe::hasSegments).count();
+  }
+
+  private static boolean hasSegments(Path directory) {
+    try {
+      return PartitionDirectory.list(directory)
+          .filter(each -> !each.segments().isEmpty())
+          .isPresent();
+    } catch (IOException e) {
+      return false; // the comparison reports what it cannot read
+    }
   }
 
   /** The node id of one broker's directories; empty if they do not show it. */

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -170,6 +171,13 @@ final class Differences {
   private static List<Place> claims(String path, Place array) {
     return array.elements().stream()
         .filter(element -> !dependsOnTheCopy(path, element.node()))
+        // Files are listed by their paths, whose order depends on how the directories were given.
+        .sorted(
+            Comparator.comparing(
+                element ->
+                    path.equals("/partitions/replicas/files")
+                        ? element.text("path").replaceFirst(".*/", "")
+                        : ""))
         .toList();
   }
 

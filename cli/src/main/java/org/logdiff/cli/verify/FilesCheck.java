@@ -16,6 +16,7 @@ import org.logdiff.cli.output.key.Salt;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** Holds a document against the files that it speaks of, wherever they are now. */
 final class FilesCheck {
@@ -185,6 +186,11 @@ final class FilesCheck {
       Path parent = file.getParent() == null ? null : file.getParent().getFileName();
       if (parent != null) {
         places.add(directory.path().resolve(parent).resolve(file.getFileName()));
+        if (isPartition(parent) && isPartition(directory.path().getFileName())) {
+          // A comparison of partition directories also reads the internal topics beside them.
+          places.add(
+              directory.path().toAbsolutePath().resolveSibling(parent).resolve(file.getFileName()));
+        }
         if (parent.equals(directory.path().getFileName())) {
           places.add(directory.path().resolve(file.getFileName()));
         }
@@ -195,6 +201,10 @@ final class FilesCheck {
       }
     }
     return places;
+  }
+
+  private static boolean isPartition(Path name) {
+    return name != null && PartitionDirectoryName.parse(name.toString()).isPresent();
   }
 
   private static OptionalInt nodeId(Path directory) {

@@ -165,6 +165,13 @@ final class RecordedRequest {
    * @param given the settings that the user has given again; else the recorded ones are read
    */
   ReportRecipe recipe(List<List<Path>> brokers, Optional<GivenConfig> given, BrokerNames names) {
+    int partitionDirectories = document.at("/request/partitionDirectories").intValue();
+    if (hasRequest() && partitionDirectories != ReportRecipe.partitionDirectoriesIn(brokers)) {
+      lacking.add(
+          partitionDirectories == 0
+              ? "the report was made from whole log dirs, so give those"
+              : "the report was made from partition directories, so give the same ones");
+    }
     return new ReportRecipe(
         new ComparisonRequest(
                 brokers,

@@ -113,7 +113,12 @@ final class Relocation {
     int end = 0;
     while (places.find()) {
       pattern.append(literal(now.substring(end, places.start())));
-      pattern.append("(?:" + literal(reported.get(places.group())));
+      String earlier = reported.get(places.group());
+      pattern.append("(?:" + literal(earlier));
+      if (logDirs.contains(places.group()) && !earlier.startsWith("/")) {
+        // The files beside a partition directory have absolute paths, even if it was given without.
+        pattern.append("|/(?:.*/)?" + literal(earlier.replaceFirst("^(\\.\\.?(/|$))+", "")));
+      }
       pattern.append(logDirs.contains(places.group()) ? ")" : "|" + literal(places.group()) + ")");
       end = places.end();
     }

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.output.json.ToolJson;
@@ -131,12 +133,16 @@ final class Verifier {
 
   /** The given brokers that the report was made from; empty if some of them are missing. */
   private Optional<List<List<Path>>> brokersOf(RecordedRequest request, List<List<Path>> given) {
-    Set<Integer> missing = new TreeSet<>(request.nodeIds());
+    Set<Integer> recorded = request.nodeIds();
+    Set<Integer> missing = new TreeSet<>(recorded);
     List<List<Path>> brokers = new ArrayList<>();
     for (List<Path> broker : given) {
       Optional<Integer> nodeId = ReportRecipe.nodeIdOf(broker);
       nodeId.ifPresent(missing::remove);
-      if (request.hasRequest() && nodeId.isPresent() && !request.nodeIds().contains(nodeId.get())) {
+      // A report of an earlier release names only the nodes that have replicas in it.
+      if (nodeId.isPresent()
+          && !recorded.contains(nodeId.get())
+          && (request.hasRequest() || holdsAPartition(broker))) {
         notes.add(
             "The report was made without node id %d, so %s was left out."
                 .formatted(nodeId.get(), broker.get(0)));
@@ -157,6 +163,16 @@ final class Verifier {
       return Optional.empty();
     }
     return Optional.of(brokers);
+  }
+
+  private boolean holdsAPartition(List<Path> broker) {
+    Set<String> names =
+        partitions(document)
+            .filter(partition -> !partition.each("replicas").isEmpty())
+            .map(partition -> partition.text("partition"))
+            .collect(Collectors.toSet());
+    return HeldReplicas.of(List.of(broker)).replicas().stream()
+        .anyMatch(replica -> names.contains(replica.partition().toString()));
   }
 
   private int mostReplicas() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +99,11 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
       }
     }
     Intake intake = Intake.of(brokers);
+    for (Path path : brokers.stream().flatMap(List::stream).toList()) {
+      if (Files.notExists(path)) {
+        return refuse(path + " does not exist");
+      }
+    }
     intake.failures().forEach(console::complain);
     Optional<GivenConfig> settings =
         spec.commandLine().getParseResult().hasMatchedOption("--config")

@@ -98,6 +98,13 @@ class EditedReportTest {
   }
 
   @Test
+  void aBrokerHasOneNameInTheWholeReport() throws IOException {
+    ObjectNode report = report(ABORT);
+    ((ObjectNode) report.at("/partitions/0/replicas/2")).put("name", "kafka3x");
+    verify(1, report, path(ABORT));
+  }
+
+  @Test
   void aFieldThatOccursTwiceIsRefused() throws IOException {
     String twice =
         report(ABORT).toString().replace("\"wrong\":", "\"wrong\":[\"kafka1\"],\"wrong\":");
@@ -140,6 +147,22 @@ class EditedReportTest {
     String[] two = {path(ABORT) + "/kafka1", path(ABORT) + "/kafka2"};
     assertSays("also those with node id 3", verify(2, report(ABORT), two));
     assertSays("made without node id 3", verify(0, reportOf(two[0], two[1]), path(ABORT)));
+  }
+
+  @Test
+  void aReportOnPartitionDirectoriesIsVerifiedWithThem() throws IOException {
+    String[] replicas = {path(ABORT) + "/kafka1/foo-0", path(ABORT) + "/kafka2/foo-0"};
+    JsonNode report = reportOf(replicas[0], replicas[1]);
+    verify(0, report, replicas);
+    assertSays("made from partition directories", verify(2, report, path(ABORT)));
+    assertSays("does not exist", verify(2, report, "nowhere"));
+  }
+
+  @Test
+  void anEarlierReportOnTwoBrokersIsVerifiedWithAllThree() throws IOException {
+    ObjectNode report = ofAnotherBuild(reportOf(path(ABORT) + "/kafka1", path(ABORT) + "/kafka2"));
+    report.remove("request");
+    assertSays("made without node id 3", verify(0, report, path(ABORT)));
   }
 
   @Test
