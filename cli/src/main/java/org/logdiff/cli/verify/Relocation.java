@@ -103,6 +103,9 @@ final class Relocation {
 
   /** Whether a text of the report says the same as one of today. */
   boolean isSame(String ofReport, String ofToday) {
+    if (names.containsKey(ofToday)) {
+      return ofReport.equals(names.get(ofToday));
+    }
     String then = withSlashes(ofReport);
     String now = withSlashes(ofToday);
     if (moved == null || !moved.matcher(now).find()) {
