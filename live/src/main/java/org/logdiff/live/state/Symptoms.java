@@ -101,6 +101,7 @@ public record Symptoms(List<Key> keys, long stuckOffset, long newFromOffset, boo
         stuckOffset,
         newFromOffset,
         keys.size() <= MOST_KEYS
+            && (stuckOffset != NO_OFFSET || !isBlocked(group, replicas.get(wrong)))
             && report.findingsNotListed() == 0
             && (areDeleted ? keys.size() == group.findings().size() : differing.notListed() == 0));
   }
@@ -132,16 +133,22 @@ public record Symptoms(List<Key> keys, long stuckOffset, long newFromOffset, boo
     return hashOf(key.bytes().toArray(), 0, key.bytes().length());
   }
 
+  /** Whether read_committed consumers of the wrong replica stop early for lack of a marker. */
+  private static boolean isBlocked(FindingGroup group, ReplicaSummary wrong) {
+    return wrong.beyondStable() != null
+        && wrong.lastStableOffset() != null
+        && KindTable.of(group.first()).lack().isMarker();
+  }
+
+  /** An earlier transaction, even one below the log start, can hold the last stable offset. */
   private static long stuckOffset(FindingGroup group, ReplicaSummary wrong) {
-    Long offset = wrong.beyondStable() == null ? null : wrong.lastStableOffset();
-    boolean isOfGroup =
-        offset != null
-            && KindTable.of(group.first()).lack().isMarker()
-            && group.findings().stream()
-                .filter(each -> each.fault() != null)
-                .flatMap(each -> each.fault().records().stream())
-                .anyMatch(records -> records.contains(offset));
-    return isOfGroup ? offset : NO_OFFSET;
+    return group.findings().stream()
+        .filter(each -> isBlocked(group, wrong) && each.fault() != null)
+        .flatMap(each -> each.fault().records().stream())
+        .filter(records -> records.last() >= wrong.lastStableOffset())
+        .mapToLong(records -> Math.max(records.first(), wrong.lastStableOffset()))
+        .min()
+        .orElse(NO_OFFSET);
   }
 
   boolean isEmpty() {
