@@ -88,6 +88,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The ISRs have not been observed for 15 minutes, so no warning can come before a loss."
+      - alert: LogdiffCannotObserve
+        expr: logdiff_risk_exit_status == 2 and on (run) logdiff_watch_start_timestamp_seconds
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "The observations of {{ $labels.run }} fail, so no warning can come before a loss. The status page says why."
       # This also fires if Prometheus has never seen logdiff, but not during watch's first comparison.
       - alert: LogdiffHasNotRun
         expr: >-

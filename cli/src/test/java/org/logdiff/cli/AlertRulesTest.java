@@ -157,6 +157,15 @@ class AlertRulesTest {
     assertFiring(alert, hours, "logdiff_watch_start_timestamp_seconds{run=\"orders\"} 0\n");
   }
 
+  @Test
+  void theObservationsOfWatchFail() throws Exception {
+    assertFiring(
+        "LogdiffCannotObserve LogdiffRunHasNoVerdict",
+        1,
+        metrics("risk --metadata-only --bootstrap-server 127.0.0.1:1 --command-config absent", "a")
+            + "logdiff_watch_start_timestamp_seconds{run=\"a\"} 0\n");
+  }
+
   private String besideAComparison(WatchedCluster.Run run) throws Exception {
     return metrics(HEALTHY, "healthy") + checked(run.metrics());
   }

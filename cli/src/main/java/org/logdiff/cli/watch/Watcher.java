@@ -37,6 +37,9 @@ final class Watcher implements AutoCloseable {
   /** The events before the running scheduled comparison, which begins with their partitions. */
   private Map<TopicPartition, Long> leftToScheduled = Map.of();
 
+  /** The last scheduled comparison began during an outage, so it has left partitions out. */
+  private boolean isScheduledOwed;
+
   private Optional<Observed> observed = Optional.empty();
   private Optional<Observed> lastWithResult = Optional.empty();
   private Optional<StateSummary> state = Optional.empty();
@@ -153,7 +156,9 @@ final class Watcher implements AutoCloseable {
   private void startWhatIsDue(FollowUps needed) {
     long nowMs = System.currentTimeMillis();
     if (!scheduled.isRunning()
-        && timetable.isScheduledDue(scheduled.record(), needed.areAllInSync(), nowMs)) {
+        && ((isScheduledOwed && needed.areAllInSync())
+            || timetable.isScheduledDue(scheduled.record(), needed.areAllInSync(), nowMs))) {
+      isScheduledOwed = !needed.areAllInSync();
       scheduled.start(arguments.comparison(), "", nowMs);
       leftToScheduled = needed.due();
     }

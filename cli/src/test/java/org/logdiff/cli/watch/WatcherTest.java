@@ -120,6 +120,22 @@ class WatcherTest implements Runs {
   }
 
   @Test
+  void aScheduledComparisonThatMetAnOutageIsRepeatedAfterIt() throws Exception {
+    cluster.brokerIsDownFor(Duration.ofHours(1));
+    start();
+    settle();
+    settle();
+    assertEquals(1, comparisons.size());
+    assertEquals(0, value("logdiff_state_partitions.*\"consistent\""));
+
+    cluster.brokers.startAll();
+    settle();
+    settle();
+    assertEquals(2, comparisons.size());
+    assertEquals(3, value("logdiff_state_partitions.*\"consistent\""));
+  }
+
+  @Test
   void aFollowUpDoesNotWaitForTheScheduledComparison() throws Exception {
     cluster.orders.settings().put("delete.retention.ms", "0");
     mishaps.add("exec cat");

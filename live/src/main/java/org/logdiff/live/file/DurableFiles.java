@@ -88,17 +88,16 @@ public final class DurableFiles {
    */
   public static void publish(Path temporary, Path target, boolean isPrivate) throws IOException {
     Optional<PosixFileAttributes> old = attributes(target);
-    // Opened first, because the old mode need not let this user read.
-    try (FileChannel channel = open(temporary)) {
-      boolean isDirectory = Files.isDirectory(temporary, NOFOLLOW_LINKS);
-      if (isDirectory) {
-        syncContent(temporary, old);
-      }
-      if (old.isPresent()) {
-        imitate(old.get(), temporary, isPrivate);
-      }
-      force(channel, isDirectory);
-    }
+    sync(
+        temporary,
+        path -> {
+          if (old.isPresent() && path.equals(temporary)) {
+            imitate(old.get(), path, isPrivate);
+          } else if (old.isPresent()) {
+            isAllowed(() -> view(path).setGroup(old.get().group()));
+            isAllowed(() -> view(path).setOwner(old.get().owner()));
+          }
+        });
     Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
     syncDirectory(target.getParent());
   }
@@ -140,45 +139,38 @@ public final class DurableFiles {
     }
   }
 
-  private static void syncContent(Path directory, Optional<PosixFileAttributes> old)
-      throws IOException {
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
-      for (Path entry : entries) {
-        boolean isDirectory = Files.isDirectory(entry, NOFOLLOW_LINKS);
-        if (isDirectory) {
-          syncContent(entry, old);
-        }
-        try (FileChannel channel = open(entry)) {
-          if (old.isPresent()) {
-            isAllowed(() -> view(entry).setGroup(old.get().group()));
-            isAllowed(() -> view(entry).setOwner(old.get().owner()));
-          }
-          force(channel, isDirectory);
+  private interface Preparation {
+    void of(Path path) throws IOException;
+  }
+
+  private static void sync(Path path, Preparation preparation) throws IOException {
+    if (Files.isDirectory(path, NOFOLLOW_LINKS)) {
+      try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
+        for (Path entry : entries) {
+          sync(entry, preparation);
         }
       }
+      preparation.of(path);
+      syncDirectory(path);
+      return;
+    }
+    // Opened first, because the old mode need not let this user write.
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE, NOFOLLOW_LINKS)) {
+      preparation.of(path);
+      channel.force(true);
     }
   }
 
   private static void syncDirectory(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory)) {
-      force(channel, true);
-    } catch (AccessDeniedException e) {
-      return; // a directory that may be written but not read cannot be opened for a sync
-    }
-  }
-
-  private static void force(FileChannel channel, boolean isDirectory) throws IOException {
-    try {
       channel.force(true);
+    } catch (AccessDeniedException e) {
+      return; // Windows opens no directory, and no system opens one that may only be written
     } catch (IOException e) {
-      if (!isDirectory || !String.valueOf(e.getMessage()).matches(UNSUPPORTED)) {
+      if (!String.valueOf(e.getMessage()).matches(UNSUPPORTED)) {
         throw e;
       }
     }
-  }
-
-  private static FileChannel open(Path path) throws IOException {
-    return FileChannel.open(path, StandardOpenOption.READ, NOFOLLOW_LINKS);
   }
 
   private static Optional<PosixFileAttributes> attributes(Path path) throws IOException {

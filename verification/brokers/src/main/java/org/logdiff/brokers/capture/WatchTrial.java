@@ -376,7 +376,13 @@ public final class WatchTrial {
         Pattern.compile("<pre>(logdiff [^<]*--plan-script[^<]*)</pre>")
             .matcher(Prometheus.get(address + "/"));
     expect(true, command.find(), "whether the status page says how to get the script");
-    tools.start(command.group(1).replace("&#39;", "'")).ends(1, "");
+    String report = tools.start(command.group(1).replace("&#39;", "'")).ends(1, "");
+    // After a rolling restart, the plan can ask whether all elections were clean. They were.
+    for (String line : report.lines().map(String::strip).toList()) {
+      if (line.startsWith("logdiff ") && line.endsWith(" --no-unclean-election")) {
+        tools.start(line).ends(1, "");
+      }
+    }
     expect(true, prometheus.firing().contains(PAGE), "whether the page lasts until the repair");
     tools.start("bash plan.sh --execute").ends(0, "The plan is carried out");
     long repairedMs = System.currentTimeMillis();
