@@ -461,7 +461,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Source and Javadoc jars: see docs/library.md. -->
+      <!-- Source and Javadoc jars: see docs/reference/library.md. -->
       <id>library</id>
       <build>
         <plugins>
@@ -516,7 +516,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- Spark is some hundred megabytes of downloads: see docs/fleet.md. -->
+      <!-- Spark is some hundred megabytes of downloads: see docs/reference/fleet.md. -->
       <id>spark</id>
       <modules>
         <module>verification/spark-home</module>

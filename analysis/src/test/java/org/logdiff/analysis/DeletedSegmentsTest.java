@@ -20,7 +20,7 @@ import org.logdiff.samples.Samples;
 
 /**
  * A cleaner has replaced the segment that had the end marker, and the broker has not deleted it yet
- * (docs/semantics.md, section 6).
+ * (docs/internals/semantics.md, section 6).
  */
 class DeletedSegmentsTest {
   private static final String SEGMENT = "00000000000000000000.log";

@@ -26,7 +26,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Trust;
 
-/** Who was away, by the metadata, the files and the operator (docs/semantics.md, 5.7). */
+/** Who was away, by the metadata, the files and the operator (docs/internals/semantics.md, 5.7). */
 class OutagesTest {
   /** With this seed a life without metadata has no metadata log at all. */
   private static final long SEED = 0;

@@ -21,7 +21,7 @@ import org.logdiff.analysis.report.OffsetRange;
 
 /**
  * Histories that random ones have found and that the tables once got wrong. The letter is the row
- * of docs/semantics.md that decides; the model agrees with what is expected.
+ * of docs/internals/semantics.md that decides; the model agrees with what is expected.
  */
 class WrittenHistoriesTest {
 

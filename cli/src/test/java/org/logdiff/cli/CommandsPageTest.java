@@ -15,8 +15,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * {@code docs/commands.md} has a section or a link for each command, and the manual names no option
- * that is not there.
+ * {@code docs/reference/commands.md} has a section or a link for each command, and the manual names
+ * no option that is not there.
  */
 class CommandsPageTest {
   private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z0-9-]*");
@@ -28,7 +28,7 @@ class CommandsPageTest {
 
   @Test
   void eachCommandHasASection() throws IOException {
-    String page = page("commands.md");
+    String page = page("reference/commands.md");
     assertEquals(
         List.of("compare", "help"),
         CommandTree.names().stream()
@@ -52,7 +52,7 @@ class CommandsPageTest {
   @Test
   void sharedOptionsAreInTheCommandsNamed() throws IOException {
     List<String> rows =
-        page("commands.md")
+        page("reference/commands.md")
             .lines()
             .filter(line -> line.matches("\\| `-.*\\| compare, .*"))
             .toList();
@@ -68,7 +68,7 @@ class CommandsPageTest {
   @Test
   void theRunbookUsesOptionsThatExist() throws IOException {
     List<String> lines =
-        page("runbook.md").lines().filter(line -> line.startsWith("    logdiff ")).toList();
+        page("04-incidents.md").lines().filter(line -> line.startsWith("    logdiff ")).toList();
     assertFalse(lines.isEmpty());
     for (String line : lines) {
       String word = line.strip().split(" ", -1)[1];

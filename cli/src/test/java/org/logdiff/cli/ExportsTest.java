@@ -25,7 +25,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.logdiff.format.Internal;
 
-/** What is exported is promised for ever, so it has to be meant: docs/library.md shows it. */
+/**
+ * What is exported is promised for ever, so it has to be meant: docs/reference/library.md shows it.
+ */
 class ExportsTest {
   /** The public top-level types of exported packages, by name. */
   private static final Map<String, Class<?>> EXPORTED = new TreeMap<>();
@@ -35,7 +37,7 @@ class ExportsTest {
 
   @BeforeAll
   static void read() throws IOException, ClassNotFoundException {
-    String page = Files.readString(Path.of("docs", "library.md"));
+    String page = Files.readString(Path.of("docs", "reference", "library.md"));
     Set<String> words = new HashSet<>();
     found("(?s)(```.*?```|`.*?`)", page).forEach(code -> words.addAll(found("(\\w+)", code)));
     for (String module : List.of("format", "analysis")) {
@@ -63,7 +65,7 @@ class ExportsTest {
     assertEquals(
         List.of(),
         exported(type -> !RELEASED.contains(type) && !NAMED.contains(type)),
-        "move these to a package that is not exported, or show them in docs/library.md");
+        "move these to a package that is not exported, or show them in docs/reference/library.md");
   }
 
   @Test

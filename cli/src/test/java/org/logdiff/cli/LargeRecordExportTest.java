@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Effort;
 
-/** The heap that docs/export.md promises. */
+/** The heap that docs/reference/export.md promises. */
 @Tag(Effort.LONG)
 class LargeRecordExportTest {
   private static final int VALUE_BYTES = 60_000_000;

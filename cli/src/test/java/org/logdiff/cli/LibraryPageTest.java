@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
-/** The programs of docs/library.md compile and run by themselves. */
+/** The programs of docs/reference/library.md compile and run by themselves. */
 @Tag(Effort.SLOW)
 class LibraryPageTest {
   @ParameterizedTest
@@ -27,7 +27,7 @@ class LibraryPageTest {
       throws IOException, InterruptedException {
     String source =
         Pattern.compile("(?s)```java\n(.*?)```")
-            .matcher(Files.readString(Path.of("docs", "library.md")))
+            .matcher(Files.readString(Path.of("docs", "reference", "library.md")))
             .results()
             .toList()
             .get(program)

@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a type or method that is public only because logdiff's own packages use it. It will not be
- * removed, but it is not part of the API that docs/library.md describes, and new code should not
- * use it.
+ * removed, but it is not part of the API that docs/reference/library.md describes, and new code
+ * should not use it.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -123,7 +123,7 @@ public record Hazard(
     NOT_REPLAYED
   }
 
-  /** The rows of docs/start.md. */
+  /** The rows of docs/reference/start.md. */
   public enum Cause {
     FOREIGN_NAME(Result.PROCESS_ENDS),
     META_PROPERTIES(Result.PROCESS_ENDS),

@@ -77,7 +77,7 @@ final class FindingDraft {
   }
 
   /**
-   * @param rule row or law of docs/semantics.md
+   * @param rule row or law of docs/internals/semantics.md
    */
   FindingDraft derived(String statement, String rule) {
     reasoning.add(new Step(Confidence.DERIVED, statement, rule));

@@ -25,7 +25,7 @@ import org.logdiff.analysis.transaction.ProducerEvent;
  *
  * <p>Data below the log start is left out: a cleaner does not look at it any more, and nobody gets
  * it. An ABORT at e + 2 may be a fence by brokers of 4.0.0 (KAFKA-19367). The rows are those of
- * docs/semantics.md, 5.2, as far as one replica shows them.
+ * docs/internals/semantics.md, 5.2, as far as one replica shows them.
  */
 final class LostEndMarkerCheck implements BatchCheck {
   private static final int CANDIDATES = 64;

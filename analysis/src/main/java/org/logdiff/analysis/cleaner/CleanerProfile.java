@@ -11,10 +11,10 @@ import java.util.Optional;
  * position is not met, so data that its producer committed later in that range does not enter the
  * map in this pass.
  *
- * <p>Range, choice, map, groups and rules 1, 2, 3 and 5 (docs/semantics.md, 2) are the same in
- * 3.9.1, 4.0.2, 4.2.1 and 4.4.0, and so are the indexes: an entry in both once more than {@code
- * index.interval.bytes} were written since the last ({@code GeneratedLogsOracleTest}). (4.0.0 looks
- * once for all batches that it writes at once, so its indexes may have fewer entries.)
+ * <p>Range, choice, map, groups and rules 1, 2, 3 and 5 (docs/internals/semantics.md, 2) are the
+ * same in 3.9.1, 4.0.2, 4.2.1 and 4.4.0, and so are the indexes: an entry in both once more than
+ * {@code index.interval.bytes} were written since the last ({@code GeneratedLogsOracleTest}).
+ * (4.0.0 looks once for all batches that it writes at once, so its indexes may have fewer entries.)
  *
  * <p>Messages of magic 0 and 1 have no delete horizon and leave no empty batch. Up to 3.9 they stay
  * in their format, and their tombstones go once the file they lie in is older, by more than {@code

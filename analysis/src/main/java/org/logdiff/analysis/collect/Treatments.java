@@ -12,7 +12,7 @@ import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SubstitutedBatch;
 import org.logdiff.format.internal.OffsetCommitRecord;
 
-/** The table of docs/slim-copies.md: what is kept of which partition. */
+/** The table of docs/reference/slim-copies.md: what is kept of which partition. */
 final class Treatments {
   static final TopicPartition METADATA = new TopicPartition("__cluster_metadata", 0);
 

@@ -305,7 +305,7 @@ final class FindingActions {
         : Note.CHECK_CLEANER;
   }
 
-  /** The rows of docs/start.md. */
+  /** The rows of docs/reference/start.md. */
   private static List<ActionType> byHazard(Finding finding, Hazard hazard) {
     return switch (hazard.cause()) {
       case UNREADABLE_BATCH, REPEATED_TRANSACTIONS, OFFSETS_GO_BACK -> List.of();

@@ -38,7 +38,7 @@ import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.Verdict;
 
-/** What one partition needs, by the lettered rows of docs/plan.md. */
+/** What one partition needs, by the lettered rows of docs/reference/plan.md. */
 final class PartitionPlanner {
   private final Assessment assessment;
   private final PartitionActions actions;

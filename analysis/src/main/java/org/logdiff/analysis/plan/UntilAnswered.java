@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Row j of docs/plan.md: while a question waits for its answer, a plan has only what is safe under
- * every answer. The plan that the answer gives has the rest.
+ * Row j of docs/reference/plan.md: while a question waits for its answer, a plan has only what is
+ * safe under every answer. The plan that the answer gives has the rest.
  */
 final class UntilAnswered {
   /** The partitions whose repair waits. */

@@ -1,6 +1,9 @@
 package org.logdiff.analysis.report;
 
-/** What can have happened to a replica: the table of events in docs/semantics.md, section 5. */
+/**
+ * What can have happened to a replica: the table of events in docs/internals/semantics.md, section
+ * 5.
+ */
 public enum LifeEvent {
   /** It was away while a tombstone or an end marker came and went elsewhere. */
   AWAY,

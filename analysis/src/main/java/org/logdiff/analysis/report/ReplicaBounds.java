@@ -1,8 +1,8 @@
 package org.logdiff.analysis.report;
 
 /**
- * Up to where nothing on a replica needs a tombstone or an end marker any more (docs/semantics.md,
- * 8). Both offsets are exclusive.
+ * Up to where nothing on a replica needs a tombstone or an end marker any more
+ * (docs/internals/semantics.md, 8). Both offsets are exclusive.
  *
  * @param replica as the comparison describes it
  * @param maxCleanlyCompactedOffset MCCO: below it every key occurs at most once

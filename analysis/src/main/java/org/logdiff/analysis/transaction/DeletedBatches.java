@@ -4,7 +4,7 @@ import java.util.List;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 
 /**
- * What segments that await deletion still tell of a log (docs/semantics.md, section 6).
+ * What segments that await deletion still tell of a log (docs/internals/semantics.md, section 6).
  *
  * @param ends the full end markers there, by offset, with an empty mask: no log needs to have them
  * @param offsets of all batches there, so that it is known what was at these

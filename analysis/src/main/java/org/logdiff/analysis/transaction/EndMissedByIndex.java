@@ -9,7 +9,7 @@ import org.logdiff.format.index.AbortedTxn;
 /**
  * An end that a replica never received, by its own transaction index: an entry lets an ABORT end
  * data from below that end on, which would have ended it before. Nothing of the data is left on any
- * replica (docs/semantics.md, section 6).
+ * replica (docs/internals/semantics.md, section 6).
  *
  * @param replica number of the replica
  * @param firstOffset of the data, by the entry

@@ -23,7 +23,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
 /**
  * Accounts for each transaction that is open at the end of a replica's log, where the ledger does
  * not: neither a cleaner nor a log start ends a transaction, so the last stable offset can stand
- * still for one of which little or nothing is left (docs/semantics.md, 5.2 r and s).
+ * still for one of which little or nothing is left (docs/internals/semantics.md, 5.2 r and s).
  *
  * <p>In row r it is not enough that another replica does not have the transaction open. That one
  * may have forgotten it: it was copied, or started without a snapshot, after the log start had

@@ -1,9 +1,9 @@
 package org.logdiff.analysis.transaction;
 
 /**
- * The rows of table 5.2 (docs/semantics.md): what the missing end of a transaction means for a
- * replica Q that has data of it. Row h (no data of the transaction on Q) and row m (nobody has
- * decided it) are healthy and give no loss.
+ * The rows of table 5.2 (docs/internals/semantics.md): what the missing end of a transaction means
+ * for a replica Q that has data of it. Row h (no data of the transaction on Q) and row m (nobody
+ * has decided it) are healthy and give no loss.
  */
 public enum MarkerCase {
   /** A full marker at m on P; Q covers m, lacks it, and still has a batch of that transaction. */

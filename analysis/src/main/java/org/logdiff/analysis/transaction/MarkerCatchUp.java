@@ -9,8 +9,8 @@ import org.logdiff.analysis.replica.key.ReplicaRange;
  * that one follows another. A log start takes data away, but ends no transaction: only one above
  * the follower's log end does, for that follower is emptied. So below the log start it stays open,
  * and the last stable offset is stuck at the log start, until a full marker of the producer comes
- * (docs/semantics.md, 4 and 5.2 l). Source: {@code UnifiedLog.maybeIncrementLogStartOffset}, {@code
- * maybeIncrementFirstUnstableOffset}, Kafka 4.4.0.
+ * (docs/internals/semantics.md, 4 and 5.2 l). Source: {@code
+ * UnifiedLog.maybeIncrementLogStartOffset}, {@code maybeIncrementFirstUnstableOffset}, Kafka 4.4.0.
  */
 public final class MarkerCatchUp {
   private final TransactionLedger ledger;

@@ -4,8 +4,8 @@ import java.util.BitSet;
 
 /**
  * At which epochs a producer's batches in one partition show transaction protocol 2, under which an
- * epoch has one transaction only (docs/semantics.md, section 4). It is no property of the producer
- * id: that outlives upgrades of the client and of the brokers.
+ * epoch has one transaction only (docs/internals/semantics.md, section 4). It is no property of the
+ * producer id: that outlives upgrades of the client and of the brokers.
  *
  * <p>An end at the epoch of its data shows the older protocol. A COMMIT one above its data shows
  * protocol 2, and so does any end one above that data of its own epoch follows, unless the older

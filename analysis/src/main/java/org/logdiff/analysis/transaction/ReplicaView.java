@@ -17,9 +17,9 @@ import org.logdiff.format.index.AbortedTxn;
 
 /**
  * What consumers get from one replica as if its broker led alone, from its log and its own
- * transaction indexes (docs/semantics.md, 4). Streams; the state kept is one entry for each
- * producer with an open transaction and for each aborted transaction. Indexes that were not copied
- * are taken as recovery would build them from the markers.
+ * transaction indexes (docs/internals/semantics.md, 4). Streams; the state kept is one entry for
+ * each producer with an open transaction and for each aborted transaction. Indexes that were not
+ * copied are taken as recovery would build them from the markers.
  *
  * <p>Where log and indexes agree, the way in which a consumer cuts the log into fetches makes no
  * difference. Where they do not, it does: what a consumer knows of aborted transactions ends with a

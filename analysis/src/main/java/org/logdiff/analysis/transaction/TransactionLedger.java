@@ -16,7 +16,7 @@ import org.logdiff.analysis.transaction.listing.Outcome;
 
 /**
  * The transactions of a partition by the word of all replicas together, and what is proven of their
- * outcomes (docs/semantics.md, 5.2).
+ * outcomes (docs/internals/semantics.md, 5.2).
  */
 public final class TransactionLedger implements Outcomes, AutoCloseable {
   /** Transactions that a thread takes at a time. */

@@ -9,7 +9,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
 /**
  * Finds transactions that a replica closed by an ABORT which may not have been their own, and whose
  * data its cleaner has removed since. What is left of such a fault looks like lost tombstones: each
- * key that the transaction deleted is alive there (docs/semantics.md, section 6).
+ * key that the transaction deleted is alive there (docs/internals/semantics.md, section 6).
  *
  * <p>A snapshot off a segment boundary tells where the log ended when the replica was cut off. If
  * the coordinator's log is silent, so that there are just two readings, any snapshot will do, and

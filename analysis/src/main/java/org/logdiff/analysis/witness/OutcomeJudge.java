@@ -68,7 +68,7 @@ import org.logdiff.format.internal.TransactionStatus;
  *   <li>or, if some may be missing: the end has version 2 and lies one above the data's epoch, and
  *       the client spoke protocol 2. For an ABORT that takes an Ongoing of the same transaction,
  *       the client's next transaction at the ABORT's epoch, or the partition's batches
- *       (docs/semantics.md, section 4).
+ *       (docs/internals/semantics.md, section 4).
  * </ul>
  */
 final class OutcomeJudge {

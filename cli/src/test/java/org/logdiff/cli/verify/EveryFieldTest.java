@@ -90,7 +90,7 @@ class EveryFieldTest {
 
   /** The first column of the table of fields that cannot be verified. */
   private static List<String> listedInTheManual() throws IOException {
-    String page = Files.readString(Path.of("docs/evidence.md"));
+    String page = Files.readString(Path.of("docs/reference/evidence.md"));
     return page.substring(page.indexOf("## Fields that cannot be verified"))
         .lines()
         .filter(line -> line.startsWith("| `"))

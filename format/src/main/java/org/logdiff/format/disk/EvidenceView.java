@@ -15,7 +15,7 @@ import org.logdiff.format.Internal;
  *
  * <p>The released readers of this module take only a path, so {@link ReadOnlyFile} finds the view
  * through the thread that has {@linkplain #enter entered} it. Code that starts a thread must pass
- * the view on. See docs/decisions/0100-one-view-for-a-run.md.
+ * the view on. See docs/internals/decisions/0100-one-view-for-a-run.md.
  */
 @Internal
 public final class EvidenceView {

@@ -62,7 +62,10 @@ public record OutageForecast(
   /** The default of {@code transaction.max.timeout.ms}. */
   private static final long LONG_OPEN_MS = 900_000;
 
-  /** How far an outage has come, the most urgent first. The rows are those of docs/state.md. */
+  /**
+   * How far an outage has come, the most urgent first. The rows are those of
+   * docs/reference/state.md.
+   */
   public enum Stage {
     /** Row a: the time is up, so the replica may already have missed something. */
     OVERDUE(Answer.AT_RISK),

@@ -1,2 +1,5 @@
-/** What runs on one cluster remember for each other, and what follows from it: docs/state.md. */
+/**
+ * What runs on one cluster remember for each other, and what follows from it:
+ * docs/reference/state.md.
+ */
 package org.logdiff.live.state;

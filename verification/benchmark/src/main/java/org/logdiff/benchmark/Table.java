@@ -3,7 +3,7 @@ package org.logdiff.benchmark;
 import java.util.List;
 import java.util.Locale;
 
-/** Results as a table in Markdown, for docs/performance.md. */
+/** Results as a table in Markdown, for docs/internals/performance.md. */
 final class Table {
   private final StringBuilder text = new StringBuilder();
 

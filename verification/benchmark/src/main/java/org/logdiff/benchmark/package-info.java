@@ -1,5 +1,5 @@
 /**
  * How fast logdiff is, beside other programs on the same files: {@link
- * org.logdiff.benchmark.Benchmark} is the program, docs/performance.md has the results.
+ * org.logdiff.benchmark.Benchmark} is the program, docs/internals/performance.md has the results.
  */
 package org.logdiff.benchmark;

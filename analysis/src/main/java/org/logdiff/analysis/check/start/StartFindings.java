@@ -104,7 +104,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                             new Step(
                                 Confidence.DERIVED,
                                 SlimCopies.originalOf(hazard.path()) + ": " + hazard.seen(),
-                                "docs/start.md")),
+                                "docs/reference/start.md")),
                         hazard.details().stream()
                             .map(detail -> new Step(Confidence.OBSERVED, detail, null)))
                     .toList())

@@ -39,7 +39,7 @@ public record Obstacle(
     return new Obstacle(kind, bytes, why, outlook, offset, timeMs, settings);
   }
 
-  /** The rows of docs/usage.md. Their ids are public. */
+  /** The rows of docs/reference/usage.md. Their ids are public. */
   public enum Kind {
     FUTURE_TIMESTAMP("future timestamp", false),
     NEWER_SEGMENT_FIRST("timestamps out of order", false),

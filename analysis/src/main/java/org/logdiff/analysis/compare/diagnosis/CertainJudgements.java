@@ -13,7 +13,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
  * What the table says of a key whatever the outcome of transactions whose kind of end stays open
- * (docs/semantics.md, 5.1 f).
+ * (docs/internals/semantics.md, 5.1 f).
  */
 public final class CertainJudgements {
   private CertainJudgements() {}

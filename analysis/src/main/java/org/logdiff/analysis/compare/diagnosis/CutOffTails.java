@@ -30,15 +30,15 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * Whether a replica may lack a value because of a later one that is no part of the log any more. A
  * leader that was elected uncleanly lacks the tail of the one before, which cuts it off when it is
  * back; but its cleaner may have gone by that tail already, and what it removed does not come back
- * (docs/semantics.md, 5.1 d).
+ * (docs/internals/semantics.md, 5.1 d).
  *
- * <p>An unclean election that nothing records is ruled out by the traces of docs/semantics.md, 5.7,
- * unless the replica with the value can have been the one elected: its log ended just where a
- * leader epoch begins, or a later restart may have erased that. If it stays possible, the finding
- * is disputed-value where fewer replicas lack the value than have it, where one that has it stopped
- * just at the new epoch, or where the others show a truncation. {@code
- * unclean.leader.election.enable} only ranks: where it is true, a possible unclean election makes
- * the finding disputed-value; where it is false, that cause is listed last.
+ * <p>An unclean election that nothing records is ruled out by the traces of
+ * docs/internals/semantics.md, 5.7, unless the replica with the value can have been the one
+ * elected: its log ended just where a leader epoch begins, or a later restart may have erased that.
+ * If it stays possible, the finding is disputed-value where fewer replicas lack the value than have
+ * it, where one that has it stopped just at the new epoch, or where the others show a truncation.
+ * {@code unclean.leader.election.enable} only ranks: where it is true, a possible unclean election
+ * makes the finding disputed-value; where it is false, that cause is listed last.
  */
 public final class CutOffTails {
   /** What speaks for that, the weakest first. */

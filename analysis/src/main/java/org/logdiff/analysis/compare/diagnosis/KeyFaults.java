@@ -13,7 +13,7 @@ import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
 import org.logdiff.analysis.transaction.MissedEnd;
 
-/** What the judgements of a key weigh against an outcome (docs/semantics.md, 5.1 f). */
+/** What the judgements of a key weigh against an outcome (docs/internals/semantics.md, 5.1 f). */
 final class KeyFaults {
   /** A replica that never left the ISR has lost nothing; nothing outweighs that. */
   static final int IMPOSSIBLE = 1000;

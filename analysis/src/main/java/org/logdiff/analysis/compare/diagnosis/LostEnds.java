@@ -22,7 +22,8 @@ import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
- * The end markers that replicas lack, and where they were (docs/semantics.md, 5.2 and section 6).
+ * The end markers that replicas lack, and where they were (docs/internals/semantics.md, 5.2 and
+ * section 6).
  */
 public final class LostEnds {
   private static final int CANDIDATES = 1000;

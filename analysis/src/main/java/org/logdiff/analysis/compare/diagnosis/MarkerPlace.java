@@ -12,8 +12,8 @@ import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
- * Where an end marker was that nobody holds any more (docs/semantics.md, section 6): the candidates
- * of the table, narrowed by the replica's own snapshots.
+ * Where an end marker was that nobody holds any more (docs/internals/semantics.md, section 6): the
+ * candidates of the table, narrowed by the replica's own snapshots.
  *
  * <p>A {@code .log.deleted} segment that still has it counts as a witness ({@code
  * DeletedSegments}): its marker is the transaction's end in all rows of section 5.2, observed where

@@ -23,10 +23,10 @@ import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
- * Which of the cleaner's old bugs the picture of a lost marker fits (docs/semantics.md, section 3).
- * None can have been at work where the producer speaks protocol 2, which only brokers from 4.0 on
- * do, or where the topic was in KRaft's metadata already when the data was written, which is for
- * production from 3.3 on.
+ * Which of the cleaner's old bugs the picture of a lost marker fits (docs/internals/semantics.md,
+ * section 3). None can have been at work where the producer speaks protocol 2, which only brokers
+ * from 4.0 on do, or where the topic was in KRaft's metadata already when the data was written,
+ * which is for production from 3.3 on.
  *
  * <ul>
  *   <li>KAFKA-8351. Fits if: a segment begins, on any replica, between the data and the marker's

@@ -31,8 +31,9 @@ import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
  * Reads the outcome of transactions that nothing proves from the keys they touch
- * (docs/semantics.md, 5.1 f): the outcome that needs the fewest faults; if both need as many, the
- * one that the coordinator's clocks speak for, or else that the replica's own marker gave.
+ * (docs/internals/semantics.md, 5.1 f): the outcome that needs the fewest faults; if both need as
+ * many, the one that the coordinator's clocks speak for, or else that the replica's own marker
+ * gave.
  *
  * <p>Where keys decide an outcome, a fault weighs:
  *

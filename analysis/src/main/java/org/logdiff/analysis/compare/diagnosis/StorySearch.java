@@ -18,7 +18,7 @@ import org.logdiff.analysis.report.FindingKind;
 
 /**
  * Tries every event of the table on each difference, and keeps the stories that no trace rules out
- * (docs/semantics.md, section 5).
+ * (docs/internals/semantics.md, section 5).
  */
 final class StorySearch {
   private final PartitionContext context;

@@ -14,7 +14,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
 /**
  * Data, committed or of unproven outcome, that a replica may have received and its own cleaner
  * removed as aborted: it has neither the data nor the COMMIT, and an ABORT of the producer, to be
- * had there or elsewhere, can have ended it (docs/semantics.md, section 6).
+ * had there or elsewhere, can have ended it (docs/internals/semantics.md, section 6).
  *
  * @param abortOffset of that ABORT, which may be emptied by now
  * @param firstInIndex the replica's transaction index lets that ABORT end data from this offset on,

@@ -16,7 +16,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 
 /**
- * Where a tombstone was that nobody holds any more (docs/semantics.md, section 6).
+ * Where a tombstone was that nobody holds any more (docs/internals/semantics.md, section 6).
  *
  * <p>Candidates are the gaps above every record of the key, up to the end of the witness. They are
  * narrowed, in this order:

@@ -22,8 +22,8 @@ import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.format.TopicPartition;
 
 /**
- * Where the lineages of replicas part (docs/semantics.md, 5.3 n and 5.4), and so within which
- * offsets each replica's word counts.
+ * Where the lineages of replicas part (docs/internals/semantics.md, 5.3 n and 5.4), and so within
+ * which offsets each replica's word counts.
  */
 public final class Lineage {
   private static final long NOWHERE = Long.MAX_VALUE;

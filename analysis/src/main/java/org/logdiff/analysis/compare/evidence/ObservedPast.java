@@ -11,10 +11,10 @@ import java.util.stream.IntStream;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 
 /**
- * Which brokers can lack something, by a series of observations of the ISR (docs/semantics.md,
- * 5.7). All replicas are complete when the series begins. Between two observations anything can
- * have happened that the leader epoch does not exclude: any replica can have left the ISR, and can
- * have been rebuilt from the leader.
+ * Which brokers can lack something, by a series of observations of the ISR
+ * (docs/internals/semantics.md, 5.7). All replicas are complete when the series begins. Between two
+ * observations anything can have happened that the leader epoch does not exclude: any replica can
+ * have left the ISR, and can have been rebuilt from the leader.
  */
 final class ObservedPast {
   /** Every set of brokers is followed, so the work doubles with each. */

@@ -16,7 +16,8 @@ import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * Who can have missed a tombstone or a marker: by the metadata, by what the operator states, by the
- * observations of earlier runs, and else by the traces in the files (docs/semantics.md, 5.7).
+ * observations of earlier runs, and else by the traces in the files (docs/internals/semantics.md,
+ * 5.7).
  */
 public final class Outages {
   /**

@@ -2,7 +2,8 @@ package org.logdiff.analysis.compare.evidence;
 
 /**
  * Whether a replica can have missed a tombstone or a marker above some offset, itself or by being
- * copied from one that had. From the surest no to the surest yes (docs/semantics.md, 5.7).
+ * copied from one that had. From the surest no to the surest yes (docs/internals/semantics.md,
+ * 5.7).
  */
 public enum Presence {
   /** The metadata or the operator rules it out. */

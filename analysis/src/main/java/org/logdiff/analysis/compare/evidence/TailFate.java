@@ -2,7 +2,7 @@ package org.logdiff.analysis.compare.evidence;
 
 /**
  * Whether the records were committed that a replica has beyond the offset where a later leader's
- * log parts from it: the rows of docs/semantics.md, 5.4.
+ * log parts from it: the rows of docs/internals/semantics.md, 5.4.
  */
 public enum TailFate {
   /** Its stored high watermark, or its cleaner's checkpoint, lies above the parting. */

@@ -26,7 +26,7 @@ import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.format.Damage;
 
-/** Turns damaged stretches of logs into findings (docs/semantics.md, 5.3 q). */
+/** Turns damaged stretches of logs into findings (docs/internals/semantics.md, 5.3 q). */
 final class DamageFindings {
   private final PartitionContext context;
   private final DamagedTails tails;

@@ -14,7 +14,8 @@ import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
- * What a consumer gets last for one key from one replica as leader (docs/semantics.md, section 7).
+ * What a consumer gets last for one key from one replica as leader (docs/internals/semantics.md,
+ * section 7).
  */
 final class KeyView {
   private final KeyEvaluation key;

@@ -30,7 +30,10 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 
-/** Findings about logs as such (docs/semantics.md, 5.3): gaps without a cleaner (p), damage (q). */
+/**
+ * Findings about logs as such (docs/internals/semantics.md, 5.3): gaps without a cleaner (p),
+ * damage (q).
+ */
 public final class LogFindings {
   private final PartitionContext context;
   private final Survey survey;

@@ -25,7 +25,7 @@ import org.logdiff.analysis.transaction.MissedEnd;
 
 /**
  * Findings that a replica missed an ABORT of which nothing is left on it, and that its own cleaner
- * then removed true values for aborted records (docs/semantics.md, 5.1 c').
+ * then removed true values for aborted records (docs/internals/semantics.md, 5.1 c').
  */
 public final class MisledCleanerFindings {
   private static final int CANDIDATES = 1000;

@@ -21,7 +21,7 @@ import org.logdiff.analysis.report.Step;
 /**
  * Records that only a replica has which is away, below the log start of all that went on: it drops
  * them when it follows again. Where the topic deletes old records that is meant to be. Where it is
- * only compacted they were meant to stay (docs/semantics.md, 5.4).
+ * only compacted they were meant to stay (docs/internals/semantics.md, 5.4).
  */
 public final class OnlyCopyFindings {
   private final PartitionContext context;

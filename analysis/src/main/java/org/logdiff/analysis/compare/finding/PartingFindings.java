@@ -29,8 +29,8 @@ import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.TopicPartition;
 
 /**
- * Tells of logs that part, and of unclean elections that have left no parting (docs/semantics.md,
- * 5.4).
+ * Tells of logs that part, and of unclean elections that have left no parting
+ * (docs/internals/semantics.md, 5.4).
  */
 public final class PartingFindings {
   private final PartitionContext context;

@@ -19,7 +19,7 @@ import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.message.InternalTopic;
 
-/** Adds to a partition's draft what its losses mean (docs/internal-topics.md). */
+/** Adds to a partition's draft what its losses mean (docs/reference/internal-topics.md). */
 public final class Impacts {
   private Impacts() {}
 

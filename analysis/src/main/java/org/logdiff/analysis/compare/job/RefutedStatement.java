@@ -6,7 +6,7 @@ import org.logdiff.analysis.compare.finding.PartitionDraft;
 
 /**
  * The operator's statement is about brokers, so a partition that contradicts it refutes it for the
- * whole run (docs/semantics.md, 5.7).
+ * whole run (docs/internals/semantics.md, 5.7).
  */
 public final class RefutedStatement {
   private RefutedStatement() {}

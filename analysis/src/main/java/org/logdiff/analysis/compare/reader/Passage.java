@@ -11,7 +11,8 @@ import org.logdiff.analysis.report.GroupStanding.Standing;
 import org.logdiff.analysis.witness.GroupPosition;
 
 /**
- * A group's step across wrong records, and what it shows (docs/semantics.md, "Who has read it").
+ * A group's step across wrong records, and what it shows (docs/internals/semantics.md, "Who has
+ * read it").
  *
  * <p>The first row that fits counts:
  *

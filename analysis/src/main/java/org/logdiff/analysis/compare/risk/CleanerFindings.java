@@ -17,9 +17,9 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Step;
 
 /**
- * Cleaners that do not do their work (docs/semantics.md, 8). Time is told by the log itself: what
- * it holds last was written a day after what should have been cleaned. So copies of any age give
- * the same answer, and a log without traffic is never blamed.
+ * Cleaners that do not do their work (docs/internals/semantics.md, 8). Time is told by the log
+ * itself: what it holds last was written a day after what should have been cleaned. So copies of
+ * any age give the same answer, and a log without traffic is never blamed.
  */
 final class CleanerFindings {
   private final ExaminedPartition partition;

@@ -22,7 +22,7 @@ import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
- * Computes MCCO and MXFO of each replica (docs/semantics.md, 8).
+ * Computes MCCO and MXFO of each replica (docs/internals/semantics.md, 8).
  *
  * <p>All bounds are exclusive. MCCO of a replica: the lowest offset at which a key occurs for the
  * second time, else the log end; every record that is there counts, whatever its transaction. MXFO:

@@ -20,8 +20,8 @@ import org.logdiff.analysis.report.Step;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
- * A cleaner that stands still (docs/semantics.md, 8): the log went on for more than a day after a
- * pass was due.
+ * A cleaner that stands still (docs/internals/semantics.md, 8): the log went on for more than a day
+ * after a pass was due.
  */
 final class StalledCleaner {
   private final ExaminedPartition partition;

@@ -9,8 +9,8 @@ import org.logdiff.format.batch.SegmentCursor;
 
 /**
  * A pass over headers that counts what each replica holds at or above its last stable offset
- * (docs/semantics.md, section 7). Brokers serve whole batches, so a batch that reaches it counts
- * whole.
+ * (docs/internals/semantics.md, section 7). Brokers serve whole batches, so a batch that reaches it
+ * counts whole.
  */
 public final class BeyondStableScan extends QuietScan {
   private final long[] lastStableOffsets;

@@ -31,10 +31,10 @@ import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
- * Finds the keys on which consumers of the replicas disagree (docs/semantics.md, 7). One pass notes
- * the keys of the records that some replica does not serve, and a second finds the latest record of
- * these keys in each view. Keys that do not fit into memory are worked off in rounds. The bytes of
- * the listed keys are then read from the chunks that hold them.
+ * Finds the keys on which consumers of the replicas disagree (docs/internals/semantics.md, 7). One
+ * pass notes the keys of the records that some replica does not serve, and a second finds the
+ * latest record of these keys in each view. Keys that do not fit into memory are worked off in
+ * rounds. The bytes of the listed keys are then read from the chunks that hold them.
  */
 public final class KeyComparison {
   private static final Comparator<Difference> ORDER =

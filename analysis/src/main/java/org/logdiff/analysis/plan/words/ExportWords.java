@@ -48,7 +48,7 @@ final class ExportWords {
     return new AdviceBuilder("Go on only if you can do without the refused records")
         .say(
             "This form could not carry all records. The JSON export has them all, and a producer of"
-                + " your own can send it (docs/export.md has one). logdiff salvage keeps"
+                + " your own can send it (docs/reference/export.md has one). logdiff salvage keeps"
                 + " them too, but its way stops every broker that has the partition.")
         .build();
   }

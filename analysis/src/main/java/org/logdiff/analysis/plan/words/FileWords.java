@@ -37,7 +37,7 @@ record FileWords(Subject subject) {
                       + " In its __cluster_metadata-0, replace all files but quorum-state with those of that copy.")
               .asking(STOP)
               .say(
-                  "If no node and no backup has one, the topics must be created again over their directories; see docs/start.md.")
+                  "If no node and no backup has one, the topics must be created again over their directories; see docs/reference/start.md.")
               .risk(
                   KEEP_METADATA
                       + " An observer would only fetch it again, but a voter without it can elect a leader that lacks topics.");

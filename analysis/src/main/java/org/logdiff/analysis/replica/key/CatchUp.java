@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * From which replicas one that is behind could catch up, as far as the disks tell. A follower takes
  * over its leader's log start, and is emptied and copied anew if it ends below it; so a record
- * below a leader's log start does no harm once that one is followed (docs/semantics.md, 5).
+ * below a leader's log start does no harm once that one is followed (docs/internals/semantics.md,
+ * 5).
  */
 public final class CatchUp {
   private final List<ReplicaRange> ranges;

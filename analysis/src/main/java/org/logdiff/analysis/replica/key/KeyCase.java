@@ -1,8 +1,8 @@
 package org.logdiff.analysis.replica.key;
 
 /**
- * The rows of table 5.1 (docs/semantics.md): what the final states of one key on several replicas
- * mean for one of them. P is the replica that is spoken about, Q another one. Records of
+ * The rows of table 5.1 (docs/internals/semantics.md): what the final states of one key on several
+ * replicas mean for one of them. P is the replica that is spoken about, Q another one. Records of
  * transactions count as their outcome says, or as a reading takes it (row f).
  *
  * <p>Healthy rows are those that give no judgement: (a) equal on all; (b) a tombstone here and none

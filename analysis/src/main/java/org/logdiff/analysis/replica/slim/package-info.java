@@ -1,2 +1,2 @@
-/** Reads slim copies, which {@code collect} writes: see docs/slim-copies.md. */
+/** Reads slim copies, which {@code collect} writes: see docs/reference/slim-copies.md. */
 package org.logdiff.analysis.replica.slim;

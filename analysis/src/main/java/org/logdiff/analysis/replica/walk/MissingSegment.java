@@ -19,7 +19,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
 /**
  * A stretch without any batch up to the base of a segment, where a file seems to be missing. A
  * cleaner leaves such stretches too, and so does a follower that copies a cleaned log; so there
- * must be a trace that fits neither (docs/semantics.md, 5.5).
+ * must be a trace that fits neither (docs/internals/semantics.md, 5.5).
  *
  * <p>These are the traces:
  *

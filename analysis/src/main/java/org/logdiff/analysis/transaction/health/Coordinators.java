@@ -20,7 +20,7 @@ import org.logdiff.format.TopicPartition;
 
 /**
  * Decides whether the copies of {@code __transaction_state} are recent enough to speak of some data
- * (docs/transactions.md, "The proof for an abort"). Serves several threads.
+ * (docs/reference/transactions.md, "The proof for an abort"). Serves several threads.
  */
 public final class Coordinators {
   /** The default of transaction.state.log.num.partitions. */

@@ -4,8 +4,9 @@ import java.util.Comparator;
 import java.util.Objects;
 
 /**
- * The health of the transactions of a topic or of a transactional id (docs/transactions.md). A
- * transaction counts once in each partition that it wrote to. A figure is null if nothing shows it.
+ * The health of the transactions of a topic or of a transactional id
+ * (docs/reference/transactions.md). A transaction counts once in each partition that it wrote to. A
+ * figure is null if nothing shows it.
  *
  * @param untimed ended transactions whose first timestamp is no time of sending; they are left out
  *     of the durations and of the time held

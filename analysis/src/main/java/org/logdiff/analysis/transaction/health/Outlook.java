@@ -40,7 +40,7 @@ public record Outlook(
     HELPS
   }
 
-  /** The rows of the table in docs/transactions.md. */
+  /** The rows of the table in docs/reference/transactions.md. */
   public enum Reason {
     LATE_DATA(Waiting.DOES_NOT_HELP),
     MARKER_MISSED(Waiting.DOES_NOT_HELP),

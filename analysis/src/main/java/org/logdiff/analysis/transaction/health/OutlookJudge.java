@@ -14,8 +14,9 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionStatus;
 
 /**
- * Decides whether an open transaction will end, by the lettered rows of docs/transactions.md, and
- * whether it may be aborted. Every command asks this class, and no record's timestamp counts here.
+ * Decides whether an open transaction will end, by the lettered rows of
+ * docs/reference/transactions.md, and whether it may be aborted. Every command asks this class, and
+ * no record's timestamp counts here.
  *
  * <p>Only a marker ends a transaction in a partition. A broker never expires a producer that has
  * one open ({@code ProducerStateManager.isProducerExpired}, Kafka 4.4.0).
@@ -27,7 +28,7 @@ public final class OutlookJudge {
   /** A coordinator is late if it has not acted this long after it should have. */
   public static final long GRACE_MS = ABORT_INTERVAL_MS + 50_000;
 
-  /** The clocks of a cluster's hosts differ by less than this (docs/limits.md). */
+  /** The clocks of a cluster's hosts differ by less than this (docs/09-what-answers-prove.md). */
   static final long CLOCKS_APART_MS = 45_000;
 
   /** The transaction had a marker, so its outcome matters. */

@@ -9,7 +9,8 @@ import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.format.TopicPartition;
 
 /**
- * How a transaction ended, by the markers in its other partitions (docs/semantics.md, "Siblings").
+ * How a transaction ended, by the markers in its other partitions (docs/internals/semantics.md,
+ * "Siblings").
  *
  * <p>Protocol 2 shows in a COMMIT one epoch above data at e or e + 1, or in an ABORT one above data
  * at e together with data at e + 1, unless data of either epoch has a COMMIT of its own epoch.

@@ -1,2 +1,2 @@
-/** The transactions of all partitions of a broker or a cluster (docs/transactions.md). */
+/** The transactions of all partitions of a broker or a cluster (docs/reference/transactions.md). */
 package org.logdiff.analysis.transaction.survey;

@@ -18,7 +18,7 @@ import org.logdiff.analysis.model.ReplicaState;
 
 /**
  * The transactions of a replica of the model, producer by producer, each as a line. Written from
- * docs/semantics.md, 4, apart from the code under test.
+ * docs/internals/semantics.md, 4, apart from the code under test.
  */
 final class ModelTransactions {
   private final ReplicaState replica;

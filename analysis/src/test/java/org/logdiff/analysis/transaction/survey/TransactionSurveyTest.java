@@ -42,7 +42,7 @@ import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 
-/** The rows of docs/transactions.md, with the plan that each leads to. */
+/** The rows of docs/reference/transactions.md, with the plan that each leads to. */
 class TransactionSurveyTest {
   private static final double HOUR = 3600;
   private static final double LONG_AGO = -400 * 24 * HOUR;

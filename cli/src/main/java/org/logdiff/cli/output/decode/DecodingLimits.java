@@ -1,6 +1,8 @@
 package org.logdiff.cli.output.decode;
 
-/** The sizes beyond which a record or a schema is refused. docs/decoding.md lists them. */
+/**
+ * The sizes beyond which a record or a schema is refused. docs/reference/decoding.md lists them.
+ */
 final class DecodingLimits {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 

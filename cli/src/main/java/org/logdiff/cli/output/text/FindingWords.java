@@ -14,7 +14,9 @@ import org.logdiff.analysis.report.Step;
 
 /** The parts of a finding's proof that text and page say alike. */
 public final class FindingWords {
-  /** By the names that docs/semantics.md gives them, and that steps carry for the JSON. */
+  /**
+   * By the names that docs/internals/semantics.md gives them, and that steps carry for the JSON.
+   */
   private static final Map<String, String> RULES =
       Map.of(
           "law T", "Compaction never removes a tombstone while an older value of its key is left.",

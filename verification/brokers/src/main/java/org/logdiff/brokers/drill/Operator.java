@@ -23,7 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.server.Server;
 
 /**
- * Somebody who knows {@code docs/runbook.md} and nothing else. Each entry of the runbook is a
+ * Somebody who knows {@code docs/04-incidents.md} and nothing else. Each entry of the runbook is a
  * method here, which asks logdiff and hands the answer to a {@link PlanFollower}.
  */
 final class Operator {
@@ -176,7 +176,7 @@ final class Operator {
     return answer;
   }
 
-  /** As {@code docs/salvage.md} begins. */
+  /** As {@code docs/reference/salvage.md} begins. */
   void salvage(TopicPartition partition) throws Exception {
     salvage(List.of(partition), "");
   }
