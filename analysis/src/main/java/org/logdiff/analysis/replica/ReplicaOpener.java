@@ -239,7 +239,9 @@ public final class ReplicaOpener {
         inventory,
         epochs,
         snapshots,
-        OpenBelowLogStart.of(segments.get(segments.size() - 1), logStart, snapshots),
+        logDir.stoppedCleanly().orElse(false)
+            ? List.of()
+            : OpenBelowLogStart.of(segments.get(segments.size() - 1), logStart, snapshots),
         isLean ? List.of() : abortedTransactions(atStart, files),
         deletedLogs(directory, atStart),
         new LastStop(

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.coverage.StateCoverage;
 
 /**
  * A partition of {@code __transaction_state}, merged from the copies of several brokers: what one

@@ -14,6 +14,7 @@ import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;

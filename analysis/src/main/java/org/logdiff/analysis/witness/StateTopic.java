@@ -16,6 +16,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.layout.LogDirectory;

@@ -9,7 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionLogRecord;
@@ -89,7 +91,24 @@ public final class TransactionCoordinatorLog {
     return history == null ? -1 : history.currentAsOfMs();
   }
 
+  /**
+   * The time of the newest record in the whole topic; -1 if one of its partitions is missing or
+   * damaged. Other partitions may have been copied much earlier.
+   *
+   * @param partitions how many the topic has
+   */
+  public long wholeTopicAsOfMs(int partitions) {
+    Map<Integer, StateCoverage> coverage = topic.coverage();
+    return notes().isEmpty()
+            && coverage.size() == partitions
+            && IntStream.range(0, partitions).allMatch(coverage::containsKey)
+        ? coverage.values().stream().mapToLong(StateCoverage::asOfMs).max().orElse(-1)
+        : -1;
+  }
+
   /** By the number of each partition of the topic that a log dir has. */
+  @Internal
+  @SuppressWarnings("exports")
   public Map<Integer, StateCoverage> coverage() {
     return Collections.unmodifiableMap(topic.coverage());
   }

@@ -8,8 +8,8 @@ import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
 import org.logdiff.analysis.witness.CoordinatorEntry;
-import org.logdiff.analysis.witness.StateCoverage;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionStatus;
 

@@ -1,7 +1,6 @@
-package org.logdiff.analysis.witness;
+package org.logdiff.analysis.witness.coverage;
 
 import java.util.List;
-import org.logdiff.format.Internal;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 
 /**
@@ -13,7 +12,6 @@ import org.logdiff.format.checkpoint.OffsetCheckpoint;
  * @param fetchedFromMs when the latest fetch of an in-sync replica began; -1 without one
  * @param checkpoints those of the brokers' high watermark checkpoints that the copies reach
  */
-@Internal
 public record StateCoverage(
     boolean isIntact, long asOfMs, long fetchedFromMs, List<Checkpoint> checkpoints) {
   public StateCoverage {
@@ -25,6 +23,5 @@ public record StateCoverage(
    *
    * @param leaderEpoch the latest that the log dir's copy of this partition knows
    */
-  @Internal
   public record Checkpoint(int nodeId, int leaderEpoch, OffsetCheckpoint highWatermarks) {}
 }
