@@ -1,4 +1,4 @@
-# Alert rules for Prometheus 2.42 or later; docs/reference/monitoring.md explains them.
+# Alert rules for Prometheus 2.42 or later; docs/reference/metrics.md explains them.
 # They fit logdiff watch, and also runs that write their metrics with --metrics.
 groups:
   - name: logdiff

@@ -7,8 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,6 +24,7 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 class CommandsPageTest {
   private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z0-9-]*");
+  private static final Pattern COMMAND = Pattern.compile("(?m)(?:^    |`)logdiff ([^`#\\n]+)");
   private static final CommandLine PROGRAM = CommandTree.of(new TestConsole().console, "help");
 
   private static String page(String name) throws IOException {
@@ -65,14 +70,52 @@ class CommandsPageTest {
     }
   }
 
+  /** The commands of the chapters, in blocks of code and in the text. */
   @Test
-  void theRunbookUsesOptionsThatExist() throws IOException {
-    List<String> lines =
-        page("04-incidents.md").lines().filter(line -> line.startsWith("    logdiff ")).toList();
-    assertFalse(lines.isEmpty());
+  void theChaptersUseOptionsThatExist() throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (Path page : DocumentLinksTest.documents()) {
+      if (page.getFileName().toString().matches("\\d\\d-.*")) {
+        COMMAND
+            .matcher(Files.readString(page).replace("\\\n", ""))
+            .results()
+            .forEach(command -> lines.add(command.group(1)));
+      }
+    }
+    assertTrue(lines.size() > 40, lines.toString());
     for (String line : lines) {
-      String word = line.strip().split(" ", -1)[1];
-      assertHas(CommandTree.names().contains(word) ? word : "compare", line);
+      String word = line.split(" ", -1)[0];
+      if (!line.equals("--version")) {
+        assertHas(CommandTree.names().contains(word) ? word : "compare", line);
+      }
+    }
+  }
+
+  /** A cell of the table is filled if, and only if, the command's help lists that status. */
+  @Test
+  void theTableHasTheExitStatusesOfEachCommand() throws IOException {
+    String page = page("reference/exit-statuses.md");
+    for (String name : CommandTree.names()) {
+      Set<String> listed =
+          PROGRAM
+              .getSubcommands()
+              .get(name)
+              .getCommandSpec()
+              .usageMessage()
+              .exitCodeList()
+              .keySet();
+      Set<String> filled =
+          page.lines()
+              .filter(line -> line.startsWith("| `" + name + "` |"))
+              .map(row -> row.split("\\|", -1))
+              .flatMap(
+                  cells ->
+                      IntStream.range(0, 4)
+                          .filter(status -> !cells[status + 2].isBlank())
+                          .mapToObj(String::valueOf))
+              .collect(Collectors.toSet());
+      assertEquals(listed, filled, name);
+      assertTrue(page.contains("`" + name + "`"), name);
     }
   }
 

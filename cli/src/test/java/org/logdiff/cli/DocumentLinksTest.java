@@ -1,14 +1,17 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Code;
@@ -18,11 +21,24 @@ import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Links between the documents lead to files, and to headings, that are there. */
 class DocumentLinksTest {
+  private static final Pattern PATH = Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md");
+  private static final List<String> SOURCES =
+      List.of(
+          "format/src/main",
+          "analysis/src/main",
+          "live/src/main",
+          "cli/src/main",
+          "docs/schema",
+          "bin",
+          "deploy",
+          ".ci");
+
   static List<Path> documents() throws IOException {
     List<Path> documents = new ArrayList<>();
     for (Path folder : List.of(Path.of(""), Path.of("samples"))) {
@@ -47,6 +63,23 @@ class DocumentLinksTest {
       }
     }
     assertEquals(List.of(), broken);
+  }
+
+  /** Messages, JSON fields, schemas, scripts and comments name pages by their paths. */
+  @Test
+  void allPathsInTheSourcesLeadSomewhere() throws IOException {
+    List<String> named = new ArrayList<>();
+    for (String folder : SOURCES) {
+      try (Stream<Path> files = Files.walk(Path.of(folder))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          PATH.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+              .results()
+              .forEach(path -> named.add(path.group()));
+        }
+      }
+    }
+    assertFalse(named.isEmpty());
+    assertEquals(List.of(), named.stream().filter(path -> !Files.exists(Path.of(path))).toList());
   }
 
   private static boolean leadsSomewhere(Path document, String link) throws IOException {

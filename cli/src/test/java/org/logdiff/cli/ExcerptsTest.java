@@ -21,7 +21,6 @@ class ExcerptsTest {
   @ParameterizedTest
   @CsvSource({
     "README.md, '  What to do, in order (--plan adds names, checks and commands)', lost-tombstone.txt",
-    "docs/reference/commands.md, 'foo-0, key \"balance\" (7 bytes)', key-history.txt",
   })
   void anExcerptIsInTheTranscript(Path document, String with, String transcript)
       throws IOException {

@@ -1,19 +1,22 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
@@ -55,8 +58,38 @@ class FindingPageStepsTest {
 
   private static final int CODE_WIDTH = 72;
 
+  /**
+   * The steps for these findings depend on their cause, which an example lacks. Its plan would only
+   * advise {@code logdiff start}, which has just printed the finding, so their pages are written by
+   * hand.
+   */
+  private static final Set<FindingKind> OF_START =
+      EnumSet.of(
+          FindingKind.START_LOSES_RECORDS,
+          FindingKind.BROKER_DOES_NOT_START,
+          FindingKind.LOG_DIR_GOES_OFFLINE,
+          FindingKind.STRAY_HOLDS_RECORDS,
+          FindingKind.QUORUM_LOSES_METADATA,
+          FindingKind.QUORUM_HAS_NO_LEADER,
+          FindingKind.UNACCOUNTED_RECORDS,
+          FindingKind.START_DISCARDS_DIRECTORY,
+          FindingKind.VOTER_DISK_REPLACED);
+
+  static Stream<FindingKind> withGeneratedSteps() {
+    return Stream.of(FindingKind.values()).filter(kind -> !OF_START.contains(kind));
+  }
+
+  @Test
+  void noPageOfStartSendsItsReaderBackToStart() {
+    for (FindingKind kind : OF_START) {
+      String page = FindingPage.of(kind.id()).orElseThrow().markdown();
+      assertTrue(page.contains(HEADING + "\n1. "), kind.id());
+      assertFalse(page.contains("Run logdiff start"), kind.id());
+    }
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("withGeneratedSteps")
   void thePageHasTheStepsOfThePlan(FindingKind kind) throws IOException {
     Path page = Path.of("docs", "findings", kind.id() + ".md");
     String text = Files.readString(page);
@@ -74,10 +107,7 @@ class FindingPageStepsTest {
   private static String stepsOrLink(FindingKind kind) {
     String steps = steps(kind);
     FindingKind first =
-        Stream.of(FindingKind.values())
-            .filter(each -> steps(each).equals(steps))
-            .findFirst()
-            .orElseThrow();
+        withGeneratedSteps().filter(each -> steps(each).equals(steps)).findFirst().orElseThrow();
     return first == kind || !steps.startsWith("For example")
         ? steps
         : "As for [%s](%<s.md#what-to-do).\n".formatted(first.id());

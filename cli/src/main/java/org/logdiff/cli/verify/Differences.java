@@ -19,7 +19,7 @@ import org.logdiff.cli.output.text.Phrases;
 /** Finds the fields in which a report differs from a new report on the same files. */
 final class Differences {
   /**
-   * A field's path is its JSON pointer without the array indexes. docs/reference/json.md lists
+   * A field's path is its JSON pointer without the array indexes. docs/reference/evidence.md lists
    * these.
    */
   static final List<String> NOT_VERIFIABLE =

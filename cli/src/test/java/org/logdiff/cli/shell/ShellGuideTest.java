@@ -23,7 +23,7 @@ class ShellGuideTest {
   @Test
   void theWalkIsCurrent(@TempDir Path folder) throws IOException {
     List<String> walk =
-        Files.readString(Path.of("docs/reference/shell.md"))
+        Files.readString(Path.of("docs/07-browsing.md"))
             .lines()
             .dropWhile(line -> !line.equals("## A walk from a finding to the evidence"))
             .skip(1)
@@ -46,8 +46,7 @@ class ShellGuideTest {
     TestConsole test = new TestConsole(false, Map.of("LOGDIFF_WIDTH", "80"));
     assertEquals(0, Program.run(test.console, arguments.toArray(String[]::new)), test.err());
     String shown = test.out().replace(folder + "/", "").replaceAll("\n+", "\n");
-    assertTrue(
-        shown.matches(expected.toString()), "docs/reference/shell.md should show:\n" + shown);
+    assertTrue(shown.matches(expected.toString()), "docs/07-browsing.md should show:\n" + shown);
     assertTrue(shown.contains("The report is verified."), shown);
   }
 }

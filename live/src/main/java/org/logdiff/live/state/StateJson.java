@@ -26,8 +26,8 @@ import org.logdiff.live.state.PartitionState.Presence;
 import org.logdiff.live.state.StoredVerdict.Doubt;
 
 /**
- * Version 1 of the state file, which docs/reference/state.md describes. Every later release must
- * read it, so the layout is written out here, and does not follow the names of any class. The
+ * Version 1 of the state file, which docs/internals/state-file.md describes. Every later release
+ * must read it, so the layout is written out here, and does not follow the names of any class. The
  * entries are arrays, since a file may have 100,000 partitions and is rewritten every minute.
  */
 final class StateJson {
