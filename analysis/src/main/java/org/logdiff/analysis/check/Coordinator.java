@@ -99,7 +99,7 @@ final class Coordinator {
       return List.of();
     }
     ReplicaFacts facts =
-        TransactionPass.over(replica, bytes -> {})
+        TransactionPass.over(replica.untilNextStart(), bytes -> {})
             .finish(
                 copyTimes.inSyncUntilMs(replica, source.partition(), metadata), source.partition());
     return facts.open().stream()

@@ -41,7 +41,9 @@ final class HangingTransactionCheck implements ReplicaCheck {
   @Override
   public void end(ProducerReplay state) throws IOException {
     List<ProducerReplay.State> open =
-        state.openAtEnd(findings.context().replica()).stream().filter(isTold.negate()).toList();
+        state.openAtEnd(findings.context().replica().untilNextStart()).stream()
+            .filter(isTold.negate())
+            .toList();
     for (Outlooks.Judged judged :
         open.isEmpty() ? List.<Outlooks.Judged>of() : judge.of(open, state)) {
       why(judged).ifPresent(why -> hanging(judged, why));

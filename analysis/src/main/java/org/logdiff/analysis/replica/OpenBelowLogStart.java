@@ -13,9 +13,9 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * shows them yet. The broker keeps them in memory, writes them to a snapshot when it stops, and
  * replays the whole segment after a crash ({@code LogLoader.recoverSegment}, Kafka 4.4.0).
  *
- * <p>This is not for a broker that has stopped cleanly. Its last snapshot is at the log end. If the
- * log starts there too, the broker deletes that snapshot when it starts, and replays nothing
- * ({@code ProducerStateManager.truncateAndReload}).
+ * <p>This is not for a log that starts at its end and whose broker has stopped cleanly. That broker
+ * deletes its last snapshot when it starts, and replays nothing ({@code
+ * ProducerStateManager.truncateAndReload}).
  */
 final class OpenBelowLogStart {
   private OpenBelowLogStart() {}

@@ -28,7 +28,8 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
  * @param inventory whether what is empty here is empty on the broker too, or unknown
  * @param snapshots producer states by their offset, ascending; only the intact ones
  * @param openBelowLogStart the transactions that are open at the log start, if no snapshot above it
- *     shows them; none after a clean stop, because the broker will forget them
+ *     shows them; none if a clean stop has left the log without records, because the broker will
+ *     forget them
  * @param abortedTransactions entries of the {@code .txnindex} files, in order
  * @param deletedLogs {@code .log.deleted} files that are still there, and logs that make way for a
  *     {@code .log.swap} at the next start

@@ -239,7 +239,7 @@ public final class ReplicaOpener {
         inventory,
         epochs,
         snapshots,
-        logDir.stoppedCleanly().orElse(false)
+        logStart == logEnd && logDir.stoppedCleanly().orElse(false)
             ? List.of()
             : OpenBelowLogStart.of(segments.get(segments.size() - 1), logStart, snapshots),
         isLean ? List.of() : abortedTransactions(atStart, files),

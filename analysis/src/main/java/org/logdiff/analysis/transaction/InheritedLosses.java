@@ -48,6 +48,7 @@ public final class InheritedLosses {
 
   private final List<Replica> replicas;
   private final List<ReplicaRange> ranges;
+  private final EventsByProducer events;
   private final TransactionLedger ledger;
   private final CoordinatorWord coordinator;
   private final CatchUp catchUp;
@@ -76,6 +77,7 @@ public final class InheritedLosses {
       throws IOException {
     this.replicas = replicas;
     this.ranges = ranges;
+    this.events = events;
     this.ledger = ledger;
     this.coordinator = coordinator;
     this.catchUp = new CatchUp(ranges);
@@ -129,6 +131,17 @@ public final class InheritedLosses {
   /** What a replica has open, the oldest first. */
   public List<OpenAtLogEnd> openOn(int replica) {
     return open.get(replica);
+  }
+
+  /**
+   * One of those as the replica's running broker has it. If only a snapshot at the log start shows
+   * its beginning, an abort has to name that offset, and not the first one that is left.
+   */
+  public OpenAtLogEnd untilNextStart(int replica, OpenAtLogEnd transaction) {
+    return OpenAtLogEnd.of(replica, replicas.get(replica).untilNextStart(), events).stream()
+        .filter(each -> each.producerId() == transaction.producerId())
+        .findFirst()
+        .orElse(transaction);
   }
 
   /**

@@ -93,6 +93,16 @@ class TransactionCoordinatorLogTest {
   }
 
   @Test
+  void theWholeTopicHasATimeOnlyWithAllItsPartitions() {
+    List<Coordinator.Written> all = history().written();
+    new InternalLog().states(all).writeTo(broker(1), PARTITION);
+    new InternalLog().states(all.subList(0, 1)).writeTo(broker(2), "__transaction_state-1");
+    assertEquals(all.get(all.size() - 1).timestampMs(), read(1, 2).wholeTopicAsOfMs(2));
+    assertEquals(-1, read(1).wholeTopicAsOfMs(2));
+    assertEquals(-1, read(2).wholeTopicAsOfMs(1));
+  }
+
+  @Test
   void otherProducersAreNotKept() {
     new InternalLog().states(history().written()).writeTo(broker(1), PARTITION);
     TransactionCoordinatorLog witness =

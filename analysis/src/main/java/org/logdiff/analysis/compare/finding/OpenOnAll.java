@@ -78,7 +78,8 @@ public record OpenOnAll(
       throws IOException {
     ComparedOpenData seen = new ComparedOpenData(context.replicas(), holders.get(0), events);
     boolean isPassed = open.isPassedAndOpenOnAll(transaction);
-    OpenData data = seen.of(transaction, transactions.ledger(), isPassed);
+    OpenData data =
+        seen.of(open.untilNextStart(holders.get(0), transaction), transactions.ledger(), isPassed);
     OutlookSource.Answer answer =
         outlooks.of(
             holders.stream().map(context.replicas()::get).toList(), seen.lastMarkerMs(), data);

@@ -181,7 +181,7 @@ public final class OutlookJudge {
             ? isSurelyNewerThan(ends.completedMs())
             : isProbablyNewerThan(ends.completedMs());
     if (!isNewer) {
-      return ends.isAnyAfterMarker() ? mayBeBehind() : Reason.ENDED_AFTER_COPY;
+      return ends.isMarkerDueAfterData() ? mayBeBehind() : Reason.ENDED_AFTER_COPY;
     }
     if (ends.isMarkerDueAfterData()) {
       return Reason.FINISHED;
@@ -202,6 +202,7 @@ public final class OutlookJudge {
         : Reason.NOT_RUNNING;
   }
 
+  /** Rows g and h, for data whose marker cannot lie before it. */
   private Reason mayBeBehind() {
     return evidence.isInUse() && evidence.recheck() == Recheck.NOT_ASKED && !isTooOld()
         ? Reason.ENDING
@@ -290,9 +291,11 @@ public final class OutlookJudge {
     if (ENDED.contains(reason)) {
       return ends.isCommit().orElse(null);
     }
+    // A coordinator stays in Prepare until all partitions have the marker. At the data's own epoch,
+    // this partition may have got it before the data.
     boolean isDecided =
-        isEnding()
-            || ((reason == Reason.ENDING || reason == Reason.ENDED_AFTER_COPY)
+        (isEnding() && entry.producerEpoch() > data.epoch())
+            || ((isEnding() || reason == Reason.ENDING || reason == Reason.ENDED_AFTER_COPY)
                 && ends.isMarkerDueAfterData());
     return isDecided && ends.haveOneOutcome() ? ends.isCommit().orElse(null) : null;
   }

@@ -11,6 +11,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.transaction.model.TransactionLife.Count;
 import org.logdiff.samples.Effort;
 
@@ -20,6 +22,17 @@ class TransactionLifeTest {
   private static final int LIVES = Effort.of(60, 1000);
 
   @TempDir Path work;
+
+  /**
+   * Rare histories: late data on a broker that stops before it is asked again, late data under a
+   * Prepare while the clocks differ, and a beginning that only a snapshot at the log start shows.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {1011, 1020, 1873})
+  void rareHistories(int seed) throws IOException {
+    TransactionLife life = TransactionLife.of(seed, work);
+    assertEquals(List.of(), life.wrongs(), life.story());
+  }
 
   @Test
   void answersComeTrueAndPlansDoNoHarm() throws IOException {
