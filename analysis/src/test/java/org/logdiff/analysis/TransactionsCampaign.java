@@ -33,12 +33,14 @@ public final class TransactionsCampaign {
     }
     long first = Long.parseLong(arguments[0]);
     Map<Count, Integer> totals = new TreeMap<>();
+    boolean isAnyWrong = false;
     for (long seed = first; seed < first + Long.parseLong(arguments[1]); seed++) {
       Path work = Files.createTempDirectory("transactions");
       TransactionLife life = TransactionLife.of(seed, work);
       life.counts().forEach((count, times) -> totals.merge(count, times, Integer::sum));
       if (!life.wrongs().isEmpty()) {
         System.out.println("seed " + seed + ": " + life.wrongs());
+        isAnyWrong = true;
       }
       try (Stream<Path> files = Files.walk(work)) {
         for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -49,5 +51,6 @@ public final class TransactionsCampaign {
     for (Count count : Count.values()) {
       System.out.println(count + " " + totals.getOrDefault(count, 0));
     }
+    System.exit(isAnyWrong ? 1 : 0);
   }
 }
