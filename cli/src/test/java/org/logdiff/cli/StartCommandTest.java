@@ -248,6 +248,18 @@ class StartCommandTest {
   }
 
   @Test
+  void anOpenTransactionDoesNotMakeAStartUnsafe() throws IOException {
+    Path broker = Samples.named("stuck-lso-tv2-killed").copyTo(folder).broker("kafka2");
+    TestConsole known = new TestConsole();
+    assertEquals(1, Program.run(known.console, "start", broker.toString()));
+    assertTrue(known.out().contains("DAMAGED in foo-0. The start itself does no"), known.out());
+    Files.move(broker.resolve("__cluster_metadata-0"), folder.resolve("metadata"));
+    TestConsole open = new TestConsole();
+    assertEquals(1, Program.run(open.console, "start", broker.toString()));
+    assertTrue(open.out().contains("DAMAGED in foo-0. It is not known whether"), open.out());
+  }
+
+  @Test
   void tellsHowMuchIsRecovered() throws IOException {
     Path logDir = Samples.named("healthy").copyTo(folder).broker("kafka2");
     Files.delete(logDir.resolve(".kafka_cleanshutdown"));

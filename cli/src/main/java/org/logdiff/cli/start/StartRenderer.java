@@ -231,11 +231,13 @@ public final class StartRenderer {
     String verdict;
     if (broker.mustNotStart()) {
       verdict = "DO NOT START." + causes.consequence();
-    } else if (!broker.replicaErrors().isEmpty() && isOnlyDamaged(broker) && !isOpen) {
+    } else if (!broker.replicaErrors().isEmpty() && isOnlyDamaged(broker, isOpen)) {
       verdict =
           "DAMAGED in "
               + Phrases.partitions(PlacedFinding.partitions(placed(broker.replicaErrors())))
-              + ". The start itself does no harm."
+              + (isOpen
+                  ? ". It is not known whether the start does harm."
+                  : ". The start itself does no harm.")
               + causes.consequence();
     } else if (!broker.replicaErrors().isEmpty()) {
       verdict =
@@ -358,12 +360,16 @@ public final class StartRenderer {
   }
 
   /** Damage that makes reads fail is there whether the broker runs or not. */
-  private static boolean isOnlyDamaged(StartReport.StartedBroker broker) {
+  /**
+   * @param isOpen whether part of the start is undetermined; a damaged batch may then cost records,
+   *     but an open transaction cannot
+   */
+  private static boolean isOnlyDamaged(StartReport.StartedBroker broker, boolean isOpen) {
     return broker.replicaErrors().stream()
         .allMatch(
             error ->
                 !error.isOfPreferredLeader()
-                    && (KindTable.faultyPartOf(error.finding()) == FaultyPart.BATCHES
+                    && ((!isOpen && KindTable.faultyPartOf(error.finding()) == FaultyPart.BATCHES)
                         || KindTable.of(error.finding()).consequence()
                             == Consequence.CONSUMERS_ARE_BLOCKED));
   }

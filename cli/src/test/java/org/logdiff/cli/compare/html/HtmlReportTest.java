@@ -82,6 +82,15 @@ class HtmlReportTest {
     report.partitions().get(0).notExamined().forEach(gap -> assertTrue(text.contains(gap.why())));
   }
 
+  /** The sample's coordinator has the transaction as Ongoing, and will abort it at its timeout. */
+  @Test
+  void aRunningTransactionIsNotCalledStuck() throws Exception {
+    Document page = Pages.parsed(Pages.of(Pages.ofSample("hanging-on-all", true), true));
+    String text = page.getElementsByTagName("body").item(0).getTextContent();
+    assertTrue(text.contains("an open transaction holds the LSO at 6"), text);
+    assertFalse(text.contains("stuck"), text);
+  }
+
   private static void assertSelfContained(Document page) throws Exception {
     Set<String> ids = new HashSet<>();
     List<String> references = new ArrayList<>();
