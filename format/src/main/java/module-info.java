@@ -1,4 +1,5 @@
 /** Kafka's on-disk formats: bytes to immutable models. Knows the formats, judges nothing. */
+@SuppressWarnings("module") // analysis is compiled after this module
 module org.logdiff.format {
   requires com.github.luben.zstd_jni;
   requires org.lz4.java;
@@ -14,4 +15,6 @@ module org.logdiff.format {
   exports org.logdiff.format.layout;
   exports org.logdiff.format.message;
   exports org.logdiff.format.snapshot;
+  exports org.logdiff.format.view to
+      org.logdiff.analysis;
 }

@@ -39,7 +39,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.view.EvidenceView;
 
 /**
  * A comparison in steps, for more partitions than one report should hold. The log dirs are listed,

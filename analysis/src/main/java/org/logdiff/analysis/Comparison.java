@@ -18,8 +18,8 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.Internal;
-import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.view.EvidenceView;
 
 /** The main job: compares the replicas of partitions. */
 public final class Comparison {

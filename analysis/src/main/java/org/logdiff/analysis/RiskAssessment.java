@@ -30,7 +30,7 @@ import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.view.EvidenceView;
 
 /** Compares the replicas of partitions, and finds what is about to be lost. */
 public final class RiskAssessment {

@@ -27,7 +27,7 @@ import org.logdiff.analysis.transaction.survey.SurveyRequest;
 import org.logdiff.analysis.transaction.survey.TransactionSurvey;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.Internal;
-import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.view.EvidenceView;
 
 /** Lists the transactions of a producer across partitions and replicas. */
 public final class WholeTransactions {

@@ -5,7 +5,7 @@ import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.option.ConfigOption;
-import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.view.EvidenceView;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;

@@ -259,9 +259,9 @@ class CoverageTest {
     Sample sample = Samples.named("lost-tombstone-magic1-gzip").copyTo(folder);
     Path broker = sample.broker("kafka1");
     try (Stream<Path> files = Files.list(broker.resolve("foo-0"))) {
-      for (Path log : files.filter(each -> each.toString().endsWith(".log")).toList()) {
-        Files.write(log, new byte[0]);
-      }
+      Path active =
+          files.filter(each -> each.toString().endsWith(".log")).max(Path::compareTo).orElseThrow();
+      Files.write(active, new byte[0]);
     }
     assertEquals("not-safe", startWithIsr(broker, "1,3"));
     assertEquals("safe", startWithIsr(broker, "2,3"));

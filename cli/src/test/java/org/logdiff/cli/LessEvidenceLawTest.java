@@ -71,7 +71,7 @@ class LessEvidenceLawTest {
     if (less.status == 0
         && whole.status != 0
         && !Pattern.compile(omissions.words()).matcher(firstLines.replaceAll("\\s+", " ")).find()) {
-      broken.add("turns green without a word");
+      broken.add("turns green without a word:\n" + less.text);
     }
     assertEquals(List.of(), broken, sample.directory() + " " + selection + ", " + omissions);
   }
@@ -152,7 +152,7 @@ class LessEvidenceLawTest {
         && whole.status != 0
         && !isAskedLess
         && !Pattern.compile(omissions.words()).matcher(screen.replaceAll("\\s+", " ")).find()) {
-      broken.add("turns green without a word");
+      broken.add("turns green without a word:\n" + less.text);
     }
     assertEquals(
         Set.of(),

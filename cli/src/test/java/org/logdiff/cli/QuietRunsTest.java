@@ -55,7 +55,9 @@ class QuietRunsTest {
     busyFor(ofMinutes(8));
     Run watched = expect(3, cluster.watch(), "No run observed orders-0 and orders-1 for 8 min");
     assertEquals(2, watched.gauge("logdiff_risk_unobserved_partitions"));
-    Run first = expect(3, cluster.compare(ONE_PARTITION), "No run observed orders-1 for 8 min");
+    // Both are equally urgent, so either one is left over.
+    Run first = expect(3, cluster.compare(ONE_PARTITION));
+    assertTrue(first.text().matches("(?s).*No run observed orders-[01] for 8 min.*"), first.out());
     assertEquals(1, first.gauge("logdiff_state_partitions.*\"outdated\""));
     expect(0, cluster.compare(ONE_PARTITION));
     expect(0, cluster.watch());

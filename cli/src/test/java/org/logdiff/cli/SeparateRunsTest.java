@@ -26,9 +26,9 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.Mounts;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.view.EvidenceView;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 

@@ -168,12 +168,16 @@ class StartAccountTest {
     assertEquals(1, accepted);
   }
 
-  /** Only the broker that was stopped last is elected, and its controller knows a later epoch. */
+  /**
+   * Only the broker that was stopped last is elected, and its controller knows a later epoch. A
+   * snapshot of a running broker's disk has no clean shutdown file.
+   */
   @Test
   void anOldSnapshotOfTheDiskIsNotGreen() throws IOException {
     List<String> answers = new ArrayList<>();
     for (Path broker : copy("not-compacted").brokers()) {
       Files.writeString(broker.resolve("foo-0/leader-epoch-checkpoint"), "0\n1\n0 0\n");
+      Files.delete(broker.resolve(".kafka_cleanshutdown"));
       answers.add(answer("start", broker));
     }
     answers.sort(null);

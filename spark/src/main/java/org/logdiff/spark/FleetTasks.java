@@ -19,8 +19,8 @@ import org.logdiff.cli.fleet.FleetResults;
 import org.logdiff.cli.fleet.FleetSettings;
 import org.logdiff.cli.fleet.FleetWorker;
 import org.logdiff.cli.input.unpack.Unpacker;
-import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.view.EvidenceView;
 
 /**
  * What runs on the executors. A task stores each bundle under its id, so it may run twice.

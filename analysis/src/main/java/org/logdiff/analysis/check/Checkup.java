@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,13 +17,16 @@ import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.check.account.BrokerAccount;
+import org.logdiff.analysis.check.start.Examination;
 import org.logdiff.analysis.check.start.LogDirStart;
 import org.logdiff.analysis.check.start.StartFindings;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
+import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
@@ -33,8 +37,8 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.view.EvidenceView;
 
 /** Checks replicas by themselves: each file against itself and against the others beside it. */
 public final class Checkup {
@@ -71,6 +75,19 @@ public final class Checkup {
   public static Result<CheckReport> result(
       CheckRequest request, BrokerNames names, Progress progress) {
     return EvidenceView.inRun(() -> new Checkup(request, names, progress).run());
+  }
+
+  /** Checks the logs that a broker will serve, for {@code start}. See {@link Examination#read}. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Map<Path, Examination.CheckedLog> ofLogsToServe(
+      List<Path> logDirs,
+      List<ReplicaSource> logs,
+      ClusterMetadataLog metadata,
+      GivenConfig config,
+      BrokerNames names,
+      Progress progress) {
+    return RecordsToServe.check(logDirs, logs, metadata, config, names, progress);
   }
 
   /** The result of a report that was changed, for example by redaction. */

@@ -14,17 +14,14 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.format.Internal;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /** The check of the logs that a broker will serve, for {@code start}. */
-@Internal
-public final class RecordsToServe {
+final class RecordsToServe {
   private RecordsToServe() {}
 
   /** See {@link Examination#read}. */
-  @SuppressWarnings("exports")
-  public static Map<Path, Examination.CheckedLog> check(
+  static Map<Path, Examination.CheckedLog> check(
       List<Path> logDirs,
       List<ReplicaSource> logs,
       ClusterMetadataLog metadata,

@@ -28,6 +28,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.GivenFiles;
 import org.logdiff.analysis.replica.intake.Intake;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
@@ -370,15 +371,17 @@ public final class SlimCollector {
   private CheckReport quote(List<CopyWriter> copies) throws IOException {
     List<Path> logDirs = sources.stream().map(source -> source.listing.path()).toList();
     CheckReport check =
-        Checkup.run(
-            new CheckRequest(
-                List.of(logDirs),
-                selection.partitions(),
-                selection.topicGlobs(),
-                CheckLevel.NORMAL,
-                request.config(),
-                request.threads()),
-            progress);
+        Checkup.result(
+                new CheckRequest(
+                    List.of(logDirs),
+                    selection.partitions(),
+                    selection.topicGlobs(),
+                    CheckLevel.NORMAL,
+                    request.config(),
+                    request.threads()),
+                BrokerNames.byNodeId(true),
+                progress)
+            .report();
     byte[] quotedCheck =
         SlimJson.write(
             QuotedCheck.of(check), text -> TransactionalIds.replaced(text, hashes::name));

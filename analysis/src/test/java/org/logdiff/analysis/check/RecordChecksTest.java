@@ -29,7 +29,9 @@ class RecordChecksTest {
   @TempDir Path temporary;
 
   private static List<String> partitionLines(CheckLevel level, Path logDir) {
+    // The metadata log comes from a sample, so it knows other leaders than the written log does.
     return CheckedPaths.lines(CheckedPaths.report(level, logDir)).stream()
+        .filter(line -> !line.endsWith("open: whether the log is complete"))
         .map(line -> line.substring(line.indexOf(' ') + 1))
         .toList();
   }

@@ -188,7 +188,8 @@ class TrackerHistoriesTest {
   /** KAFKA-14190: brokers that have two topics under one name. */
   @Test
   void aTopicWasCreatedAnewWhileTheBrokerWasAway() throws IOException {
-    copyDirectory(logDir.resolve("foo-0"), logDir.resolve("foo-1"));
+    copyDirectory(
+        Samples.named("lost-tombstone").broker("kafka3").resolve("foo-0"), logDir.resolve("foo-1"));
     done(new SetText("foo-1/partition.metadata", "version: 0\ntopic_id: c0qhth5BTCiYb1kfZt6KVw"));
     shows("foo-1 topic-id-mismatch");
     deleteMetadata();

@@ -13,9 +13,9 @@ import org.logdiff.analysis.ClusterComparison;
 import org.logdiff.analysis.replica.intake.PlaceFinder;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.view.EvidenceView;
 
 /** Cuts one cluster into bundles, by the names, sizes and times of its files. */
 public final class ClusterPlanner {

@@ -13,7 +13,7 @@ import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.view.EvidenceView;
 
 /**
  * Compares bundles, and opens each cluster once. Nothing that goes wrong with one partition stops

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.logdiff.analysis.check.RecordsToServe;
+import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.check.start.Examination;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -51,7 +51,8 @@ final class StartExamination implements Examination {
   public Map<Path, CheckedLog> read(
       List<Path> logDirs, List<ReplicaSource> logs, ClusterMetadataLog metadata) {
     try (ProgressLine progress = console.progress()) {
-      return RecordsToServe.check(logDirs, logs, metadata, config, console.brokerNames(), progress);
+      return Checkup.ofLogsToServe(
+          logDirs, logs, metadata, config, console.brokerNames(), progress);
     }
   }
 

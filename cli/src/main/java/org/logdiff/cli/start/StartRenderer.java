@@ -58,7 +58,7 @@ import org.logdiff.format.TopicPartition;
 public final class StartRenderer {
   private static final String METADATA = "__cluster_metadata-0";
   private static final int IN_FULL = 5;
-  private static final int NOT_EXAMINED_LINES = 8;
+  private static final int NOT_EXAMINED_LINES = 14;
   private static final int LISTED = 30;
   private static final long NOTICED_MS = 1000;
 

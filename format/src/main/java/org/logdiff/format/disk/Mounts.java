@@ -9,7 +9,7 @@ import org.logdiff.format.Internal;
 
 /**
  * Shows evidence that lies in another file system, such as an object store, below a path of this
- * one. {@link ReadOnlyFile} asks here first. A mount belongs to the current {@link EvidenceView},
+ * one. {@link ReadOnlyFile} asks here first. A mount belongs to the current {@code EvidenceView},
  * and to the runs that begin in that view.
  */
 @Internal
@@ -40,7 +40,7 @@ public final class Mounts {
    * @param root absolute
    */
   public static void mount(Path root, Store store) {
-    EvidenceView.current().mounts.put(root, store);
+    DiskView.current().mounts.put(root, store);
   }
 
   public static boolean holds(Path path) {
@@ -49,7 +49,7 @@ public final class Mounts {
 
   /** Null for a path of this file system. */
   static Store storeOf(Path path) {
-    for (Map.Entry<Path, Store> mount : EvidenceView.current().mounts.entrySet()) {
+    for (Map.Entry<Path, Store> mount : DiskView.current().mounts.entrySet()) {
       if (path.startsWith(mount.getKey())) {
         return mount.getValue();
       }

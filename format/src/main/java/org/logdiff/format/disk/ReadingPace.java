@@ -52,18 +52,18 @@ public final class ReadingPace implements AutoCloseable {
   }
 
   /**
-   * Holds for each file that the current {@link EvidenceView} opens until the pace is closed. It
+   * Holds for each file that the current {@code EvidenceView} opens until the pace is closed. It
    * replaces another pace.
    */
   public static ReadingPace begin(long bytesPerSecond) {
     ReadingPace pace = new ReadingPace(bytesPerSecond, SYSTEM);
-    EvidenceView.current().pace = pace;
+    DiskView.current().pace = pace;
     return pace;
   }
 
   /** What holds for files that are opened now, or null. */
   public static ReadingPace current() {
-    return EvidenceView.current().pace;
+    return DiskView.current().pace;
   }
 
   /**
@@ -117,7 +117,7 @@ public final class ReadingPace implements AutoCloseable {
   @Override
   public void close() {
     if (current() == this) {
-      EvidenceView.current().pace = null;
+      DiskView.current().pace = null;
     }
   }
 }

@@ -17,7 +17,7 @@ import org.logdiff.format.Internal;
  * that was compressed or got another ending, a partition directory that was renamed, an archive.
  * {@link ReadOnlyFile} asks here what to read at a path, so that nobody else need know.
  *
- * <p>Each method works on the current {@link EvidenceView}. If that view has no stand-ins, each
+ * <p>Each method works on the current {@code EvidenceView}. If that view has no stand-ins, each
  * path is what it is.
  */
 @Internal
@@ -82,7 +82,7 @@ public final class StandIns {
 
   /** Sets the unpacker of the current view and of the runs that begin in it. */
   public static void unpackWith(Unpacking unpacker) {
-    EvidenceView.current().unpacking = unpacker;
+    DiskView.current().unpacking = unpacker;
   }
 
   /** Shows a file or directory under another name, in the same directory or its own place. */
@@ -97,7 +97,7 @@ public final class StandIns {
    * @throws IOException if it cannot be unpacked
    */
   public static Optional<StandIn> unpack(Path source, Path shown) throws IOException {
-    EvidenceView view = EvidenceView.current();
+    DiskView view = DiskView.current();
     Path key = absolute(shown);
     synchronized (view.byShown) {
       StandIn known = view.byShown.get(key);
@@ -115,7 +115,7 @@ public final class StandIns {
   }
 
   private static StandIn put(StandIn standIn) {
-    EvidenceView view = EvidenceView.current();
+    DiskView view = DiskView.current();
     view.byShown.put(standIn.shown(), standIn);
     view.bySource.put(standIn.source(), standIn);
     return standIn;
@@ -123,12 +123,12 @@ public final class StandIns {
 
   /** What stands at a path in place of something else; empty if it is what it is. */
   public static Optional<StandIn> at(Path shown) {
-    return find(EvidenceView.current().byShown, shown);
+    return find(DiskView.current().byShown, shown);
   }
 
   /** What is shown in place of something that was brought; empty if it is shown as it is. */
   public static Optional<StandIn> of(Path source) {
-    return find(EvidenceView.current().bySource, source);
+    return find(DiskView.current().bySource, source);
   }
 
   private static Optional<StandIn> find(Map<Path, StandIn> standIns, Path path) {
@@ -159,7 +159,7 @@ public final class StandIns {
 
   /** Forgets what lies in or below a directory, and releases what was unpacked of it. */
   public static void forget(Path directory) {
-    EvidenceView view = EvidenceView.current();
+    DiskView view = DiskView.current();
     Path root = absolute(directory);
     view.byShown.values().stream()
         .filter(each -> each.shown().startsWith(root) && each.isUnpacked())
@@ -176,18 +176,18 @@ public final class StandIns {
   public static <T> T without(Collection<Path> paths, Supplier<T> work) {
     Set<Path> leftOut = new HashSet<>();
     paths.forEach(path -> leftOut.add(absolute(path)));
-    return EvidenceView.current().without(leftOut).enter(work::get);
+    return DiskView.without(leftOut).enter(work::get);
   }
 
   /** Forgets all. What was unpacked is not removed. */
   public static void clear() {
-    EvidenceView.current().byShown.clear();
-    EvidenceView.current().bySource.clear();
+    DiskView.current().byShown.clear();
+    DiskView.current().bySource.clear();
   }
 
   /** What to open for a path. */
   public static Path real(Path path) {
-    Map<Path, StandIn> byShown = EvidenceView.current().byShown;
+    Map<Path, StandIn> byShown = DiskView.current().byShown;
     if (byShown.isEmpty()) {
       return path;
     }
@@ -210,7 +210,7 @@ public final class StandIns {
   static List<DirectoryEntry> shown(Path directory, List<DirectoryEntry> entries)
       throws IOException {
     List<DirectoryEntry> named = named(directory, entries);
-    Set<Path> leftOut = EvidenceView.current().leftOut;
+    Set<Path> leftOut = DiskView.current().leftOut;
     return leftOut.isEmpty()
         ? named
         : named.stream().filter(entry -> !leftOut.contains(absolute(entry.path()))).toList();

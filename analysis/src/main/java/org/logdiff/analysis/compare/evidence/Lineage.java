@@ -73,9 +73,6 @@ public final class Lineage {
   /** By replica, the partition of which it is a copy. */
   private final Map<Integer, TopicPartition> copies = new HashMap<>();
 
-  /** The replica with the latest leader epoch; of several, the longest. */
-  private final int newest;
-
   Lineage(
       Survey survey,
       Leadership leadership,
@@ -108,14 +105,17 @@ public final class Lineage {
     if (copies.size() == count) {
       copies.clear();
     }
-    newest =
-        own()
-            .boxed()
-            .max(
-                Comparator.comparingInt(this::latestEpoch)
-                    .thenComparingLong(r -> replicas.get(r).logEndOffset()))
-            .orElseThrow();
     findPartings();
+  }
+
+  /** The replica with the latest leader epoch; of several, the longest. */
+  private int newest() {
+    return own()
+        .boxed()
+        .max(
+            Comparator.comparingInt(this::latestEpoch)
+                .thenComparingLong(r -> replicas.get(r).logEndOffset()))
+        .orElseThrow();
   }
 
   /** The replicas that are not known to be copies of another partition. */
@@ -188,6 +188,7 @@ public final class Lineage {
    * Kafka 4.4.0), so it keeps records that conflict within one epoch.
    */
   private boolean hasTail(int r) {
+    int newest = newest();
     return partedAt[r][newest] != NOWHERE
         && latestEpoch(r) >= 0
         && latestEpoch(r) < latestEpoch(newest)
@@ -269,7 +270,7 @@ public final class Lineage {
     // An epoch in which nothing was written counts only as long as no later leader has undone it.
     boolean isInForce =
         replicas.get(q).logEndOffset() > start
-            || (q == newest && !leadership.isInSync(replicas.get(p)));
+            || (q == newest() && !leadership.isInSync(replicas.get(p)));
     return isInForce ? start : NOWHERE;
   }
 

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.logdiff.format.batch.SegmentCursor;
-import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.disk.StandIns;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.view.EvidenceView;
 
 /**
  * The slim copies that the current run has verified ({@link EvidenceView}). A {@code LogDir} and a

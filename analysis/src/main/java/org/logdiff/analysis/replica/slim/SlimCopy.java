@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -211,8 +212,8 @@ public final class SlimCopy {
 
   /** The manifest has slashes, on Windows too. */
   private String nameOf(Path path) {
-    return root.relativize(path.toAbsolutePath().normalize())
-        .toString()
-        .replace(root.getFileSystem().getSeparator(), "/");
+    StringJoiner name = new StringJoiner("/");
+    root.relativize(path.toAbsolutePath().normalize()).forEach(part -> name.add(part.toString()));
+    return name.toString();
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.view.EvidenceView;
 
 /**
  * Chooses the schema of a key or value that has a schema id. The evidence is read when the first id
