@@ -260,6 +260,17 @@ class StartCommandTest {
   }
 
   @Test
+  void namesAnOpenTransactionBelowTheLogStart() throws IOException {
+    Path broker = Samples.named("hanging-on-all").copyTo(folder).broker("kafka1");
+    Files.writeString(broker.resolve("log-start-offset-checkpoint"), "0\n1\nfoo 0 9\n");
+    TestConsole console = new TestConsole();
+    Program.run(console.console, "start", broker.toString());
+    assertTrue(
+        console.out().replaceAll("\\s+", " ").contains("begins at offset 6, below the log start"),
+        console.out());
+  }
+
+  @Test
   void tellsHowMuchIsRecovered() throws IOException {
     Path logDir = Samples.named("healthy").copyTo(folder).broker("kafka2");
     Files.delete(logDir.resolve(".kafka_cleanshutdown"));

@@ -2,12 +2,13 @@ package org.logdiff.analysis.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.Replica;
@@ -30,7 +31,7 @@ final class Coordinator {
   private final List<Path> logDirs;
   private final BrokerNames names;
   private final CopyTimes copyTimes;
-  private final Queue<NotExamined> undecided = new ConcurrentLinkedQueue<>();
+  private final Map<Path, List<NotExamined>> undecided = new ConcurrentHashMap<>();
   private Outlooks outlooks;
 
   Coordinator(List<Path> logDirs, BrokerNames names) {
@@ -57,7 +58,9 @@ final class Coordinator {
                       each.data().producerId() == producer.producerId
                           && each.waiting() == Outlook.Waiting.DOES_NOT_HELP);
       if (producer.openFirstOffset < replica.logStartOffset() && !isDecided) {
-        undecided.add(belowLogStart(source, replica, producer));
+        undecided
+            .computeIfAbsent(source.directory(), any -> new ArrayList<>())
+            .add(belowLogStart(source, replica, producer));
       }
     }
     return judged;
@@ -117,11 +120,18 @@ final class Coordinator {
     return outlooks;
   }
 
+  /** The notes about a replica's transactions below the log start that may or may not end. */
+  List<NotExamined> undecidedIn(ReplicaSource source) {
+    return List.copyOf(undecided.getOrDefault(source.directory(), List.of()));
+  }
+
   /** What of it could not be read, and what it has left open. */
   synchronized List<NotExamined> notes() {
     return Stream.concat(
             outlooks == null ? Stream.empty() : outlooks.coordinator().notes().stream(),
-            undecided.stream().sorted(Comparator.comparing(NotExamined::what)))
+            undecided.values().stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(NotExamined::what)))
         .toList();
   }
 }

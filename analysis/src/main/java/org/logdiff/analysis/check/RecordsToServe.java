@@ -58,6 +58,7 @@ final class RecordsToServe {
                   .filter(log -> log.replica() != null)
                   .map(CheckedPartition::notExamined)
                   .orElse(List.of()),
+              coordinator.undecidedIn(job.source()),
               job.failures()));
     }
     return checked;

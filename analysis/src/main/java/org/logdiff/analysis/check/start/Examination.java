@@ -37,7 +37,13 @@ public interface Examination {
   /**
    * What the check of one log has found.
    *
+   * @param openTransactions those that begin below the log start, if it is unknown whether they
+   *     will end
    * @param failures what could not be read
    */
-  record CheckedLog(List<Finding> findings, List<NotExamined> notes, List<String> failures) {}
+  record CheckedLog(
+      List<Finding> findings,
+      List<NotExamined> notes,
+      List<NotExamined> openTransactions,
+      List<String> failures) {}
 }

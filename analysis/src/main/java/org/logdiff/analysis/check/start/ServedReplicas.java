@@ -80,6 +80,7 @@ final class ServedReplicas {
         ofCheck.computeIfAbsent(partition, any -> new ArrayList<>()).add(finding);
       }
     }
+    notes.addAll(checked.get().openTransactions());
     for (NotExamined note : checked.get().notes()) {
       if (note.leavesVerdictOpen()
           && !AbsentOffsets.isNote(note)

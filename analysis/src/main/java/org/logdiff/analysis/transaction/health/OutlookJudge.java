@@ -184,7 +184,8 @@ public final class OutlookJudge {
       return ends.isMarkerDueAfterData() ? mayBeBehind() : Reason.ENDED_AFTER_COPY;
     }
     if (ends.isMarkerDueAfterData()) {
-      return Reason.FINISHED;
+      // The metadata log may have been copied later than the partition, so it blames no replica.
+      return isSurelyNewerThan(ends.completedMs()) ? Reason.FINISHED : Reason.ENDED_AFTER_COPY;
     }
     return mayBeLost && ends.mayBeCommitted() && !ends.isLastMarkerBeforeData()
         ? unclear()

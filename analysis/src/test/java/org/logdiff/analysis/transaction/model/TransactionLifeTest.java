@@ -25,10 +25,11 @@ class TransactionLifeTest {
 
   /**
    * Rare histories: late data on a broker that stops before it is asked again, late data under a
-   * Prepare while the clocks differ, and a beginning that only a snapshot at the log start shows.
+   * Prepare while the clocks differ, a beginning that only a snapshot at the log start shows, and a
+   * metadata log that is copied long after the partition.
    */
   @ParameterizedTest
-  @ValueSource(ints = {1011, 1020, 1873})
+  @ValueSource(ints = {1011, 1020, 1873, 3055})
   void rareHistories(int seed) throws IOException {
     TransactionLife life = TransactionLife.of(seed, work);
     assertEquals(List.of(), life.wrongs(), life.story());
