@@ -353,6 +353,20 @@ class LauncherIT {
     assertEquals(isUsed, !outcome.out().contains("-XX:TieredStopAtLevel=1"), outcome.out());
   }
 
+  /** A search in the shell decodes every record, which a comparison does not. */
+  @ParameterizedTest
+  @CsvSource({"diff,false", "shell,true"})
+  void theShellGetsTheSecondCompilerForSmallerLogs(String command, boolean isUsed)
+      throws Exception {
+    Path home = fakeJava("17");
+    Files.writeString(home.resolve("bin/java"), "#!/usr/bin/env bash\necho \"$@\"\n");
+    environment.put("JAVA_HOME", home.toString());
+    Path partition = Files.createDirectories(folder.resolve("logs/foo-0"));
+    Files.write(partition.resolve("0".repeat(20) + ".log"), new byte[40 << 20]);
+    Outcome outcome = launch(command, partition.getParent().toString());
+    assertEquals(isUsed, !outcome.out().contains("-XX:TieredStopAtLevel=1"), outcome.out());
+  }
+
   private void useJavaThatArchivesOnceThereIs(Path cache, Path signal) throws IOException {
     Path home = fakeJava("17");
     Files.writeString(

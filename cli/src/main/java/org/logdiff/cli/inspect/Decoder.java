@@ -19,7 +19,7 @@ public enum Decoder implements ValueDecoder {
   AUTO {
     @Override
     public Optional<String> decode(Bytes value) {
-      return WellFormedText.of(value).filter(text -> text.chars().noneMatch(Decoder::isControl));
+      return WellFormedText.of(value).filter(text -> !hasControl(text));
     }
   },
   /** As {@link #AUTO}; in addition, {@code --format} prints decoded keys and values. */
@@ -109,7 +109,14 @@ public enum Decoder implements ValueDecoder {
     }
   }
 
-  private static boolean isControl(int c) {
-    return c < ' ' && c != '\t' && c != '\n' && c != '\r';
+  /** A loop, because a search passes every character of a log through here. */
+  private static boolean hasControl(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c < ' ' && c != '\t' && c != '\n' && c != '\r') {
+        return true;
+      }
+    }
+    return false;
   }
 }

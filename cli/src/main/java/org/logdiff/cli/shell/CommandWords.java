@@ -115,6 +115,8 @@ final class CommandWords {
     if (!isInWord && words.equals(List.of("note"))) {
       words.add("--");
     }
+    boolean beginsWord = !isInWord;
+    int start = word.length();
     isInWord = true;
     int at = from;
     while (at < line.length() && line.charAt(at) != quote) {
@@ -127,7 +129,21 @@ final class CommandWords {
     if (at >= line.length()) {
       throw new IllegalArgumentException("a quote is not closed: " + line.substring(from - 1));
     }
+    if (quote == '"' && isSoughtData() && !(beginsWord && endsWord(at + 1))) {
+      word.insert(start, quote).append(quote);
+    }
     return at;
+  }
+
+  /** Keys and values are often JSON, so {@code find value "id":7} must keep its quotes. */
+  private boolean isSoughtData() {
+    return arrow.isEmpty()
+        && words.indexOf("find") == 0
+        && (words.contains("key") || words.contains("value"));
+  }
+
+  private boolean endsWord(int at) {
+    return at == line.length() || line.charAt(at) == ';' || Character.isWhitespace(line.charAt(at));
   }
 
   private void take(char c) {

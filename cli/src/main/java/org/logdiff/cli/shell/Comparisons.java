@@ -29,12 +29,15 @@ final class Comparisons {
 
   /** A finding, by the number under which the shell lists it. */
   record Numbered(int number, String partition, Finding finding) {
-    /** The offsets of the batches in its own partition that the finding cites, in its order. */
     List<Long> citedOffsets() {
+      return citedBatches().stream().map(Exhibit::offset).toList();
+    }
+
+    /** The batches in its own partition that the finding cites, in its order. */
+    List<Exhibit> citedBatches() {
       return finding.exhibits().stream()
           .filter(exhibit -> exhibit.offset() != null && exhibit.file().toString().endsWith(".log"))
           .filter(exhibit -> exhibit.file().getParent().endsWith(partition))
-          .map(Exhibit::offset)
           .toList();
     }
   }

@@ -26,6 +26,6 @@ final class HexCommand extends ShowingCommand {
 
   @Override
   int run() throws NotHere {
-    return ShowCommand.inspect(session(), runner, session().offset(offset), List.of("--hex"));
+    return ShowCommand.inspect(session(), runner, offset, List.of("--hex"));
   }
 }

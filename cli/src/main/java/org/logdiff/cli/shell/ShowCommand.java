@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.inspect.LogEntry;
+import org.logdiff.analysis.report.Exhibit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -43,13 +44,19 @@ final class ShowCommand extends ShowingCommand {
           case "record" -> "--records";
           default -> throw problem("'" + what + "' is neither batch nor record");
         };
-    return inspect(session(), runner, session().offset(offset), List.of(detail, "--long"));
+    return inspect(session(), runner, offset, List.of(detail, "--long"));
   }
 
-  /** Inspects an offset on each replica that the position means. */
-  static int inspect(Session session, LineRunner runner, long offset, List<String> options)
+  /**
+   * Inspects an offset on each replica that the position means.
+   *
+   * @param given null for the current offset
+   */
+  static int inspect(Session session, LineRunner runner, Long given, List<String> options)
       throws NotHere {
-    session.move(session.position().at(offset));
+    long here = session.offset(given);
+    session.move(session.position().at(here));
+    long offset = given == null ? citedInstead(session, here).orElse(here) : here;
     List<String> words = new ArrayList<>(List.of("inspect"));
     for (HeldReplica replica : session.replicas()) {
       Optional<LogEntry> there = session.steps(replica).at(offset);
@@ -67,6 +74,29 @@ final class ShowCommand extends ShowingCommand {
     words.add(Long.toString(offset));
     words.addAll(options);
     return runner.run(words);
+  }
+
+  /** A lost record has no bytes, so the first record that its finding cites is shown instead. */
+  private static Optional<Long> citedInstead(Session session, long here) throws NotHere {
+    if (session.findingHere().isEmpty() || hasEntry(session, here)) {
+      return Optional.empty();
+    }
+    String partition = session.replicas().get(0).partition().toString();
+    Optional<Exhibit> cited =
+        new Comparisons.Numbered(0, partition, session.findingHere().get())
+            .citedBatches().stream().findFirst();
+    if (cited.isEmpty() || !hasEntry(session, cited.get().offset())) {
+      return Optional.empty();
+    }
+    session.say("There is no record at offset " + here + ".");
+    session.say(
+        "The finding cites offset " + cited.get().offset() + ": " + cited.get().shows() + ".");
+    return Optional.of(cited.get().offset());
+  }
+
+  private static boolean hasEntry(Session session, long offset) throws NotHere {
+    return session.replicas().stream()
+        .anyMatch(replica -> session.steps(replica).at(offset).isPresent());
   }
 
   /** What can be shown. */

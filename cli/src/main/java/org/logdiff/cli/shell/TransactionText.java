@@ -53,7 +53,10 @@ final class TransactionText {
     this.findings = findings;
   }
 
-  void render() throws IOException, NotHere {
+  /**
+   * @param ofKey the chosen finding, if it is about a key and not about the transaction
+   */
+  void render(Optional<Comparisons.Numbered> ofKey) throws IOException, NotHere {
     List<RecordBatchHeader> batches = transaction.batches();
     page.heading(
         0,
@@ -68,16 +71,27 @@ final class TransactionText {
       page.paragraph(
           0, "Finding " + each.number() + ": " + Times.readableIn(each.finding().summary()) + ".");
     }
+    Optional<Long> cited = ofKey.flatMap(each -> each.citedOffsets().stream().findFirst());
+    if (cited.isPresent()) {
+      page.paragraph(
+          0,
+          "This transaction wrote the record at offset %d, which finding %d cites."
+              .formatted(cited.get(), ofKey.get().number()));
+    }
     if (mayBeSeveral()) {
       page.paragraph(
           0,
           "A marker that no replica has any more may have been between these records, so they may"
               + " belong to several transactions.");
     }
-    Neighbourhood rows = rows();
+    Neighbourhood rows = rows(cited.orElse(session.offset(null)));
     if (!rows.rows().isEmpty()) {
       session.say("");
       new EntryView(session).show(rows);
+      long listed = rows.rows().stream().filter(this::hasData).count();
+      if (transaction.parts().stream().anyMatch(part -> part.records() > listed)) {
+        page.paragraph(0, "The table leaves out some records. 'around OFFSET' shows them.");
+      }
     }
     page.blank();
     for (TransactionBatches.Part part : transaction.parts()) {
@@ -102,8 +116,8 @@ final class TransactionText {
                     && transaction.data().equals(Optional.of(listed.data())));
   }
 
-  /** The first records, the last one, and the place of the marker. */
-  private Neighbourhood rows() throws NotHere {
+  /** The first records, the one that was asked about, the last one, and the marker's place. */
+  private Neighbourhood rows(long asked) throws NotHere {
     List<Neighbourhood> read = new ArrayList<>();
     Map<Long, Neighbourhood.Row> rows = new TreeMap<>();
     for (long base :
@@ -120,6 +134,7 @@ final class TransactionText {
           .findFirst()
           .ifPresent(row -> rows.put(row.first(), row));
     }
+    rowsAround(asked, 0, 0, read).filter(this::hasData).forEach(row -> rows.put(row.first(), row));
     Set<Long> places = new TreeSet<>();
     transaction.markerOffset().ifPresent(places::add);
     findings.stream()
@@ -224,6 +239,13 @@ final class TransactionText {
       lead =
           "The coordinator's entries for transactional id %s, matched by the marker's timestamp:"
               .formatted(ended.get().transactionalId());
+    } else if (!all.isEmpty() && (!findings.isEmpty() || transaction.markerOffset().isPresent())) {
+      // The outcome of a later transaction would be read as the outcome of this one.
+      CoordinatorEntry latest = all.get(all.size() - 1);
+      lead =
+          ("The coordinator's log does not show how this transaction ended. The latest entry of"
+                  + " transactional id %s is %s@%d, and may be about another transaction.")
+              .formatted(latest.transactionalId(), latest.log(), latest.offset());
     } else if (!all.isEmpty()) {
       entries = all.subList(Math.max(0, all.size() - 3), all.size());
       lead =

@@ -80,15 +80,20 @@ final class TxnCommand extends ShowingCommand {
     }
     logs.values().forEach(log -> session().complainOfUnread(log.failures()));
     session().console().interruption().check();
-    new TransactionText(session(), partition, batches, findings).render();
+    new TransactionText(session(), partition, batches, findings)
+        .render(
+            session().numbered().stream()
+                .filter(each -> chosen.equals(Optional.of(each.finding())))
+                .filter(each -> each.finding().key() != null && !isOfTransaction(each.finding()))
+                .findFirst());
     return logs.values().stream().allMatch(log -> log.failures().isEmpty()) ? DONE : NOT_DONE;
   }
 
   /** A batch of the chosen finding, or at the offset, or of a finding about the offset. */
   private Optional<RecordBatchHeader> batchToFollow(Optional<Finding> chosen, long asked)
       throws NotHere {
-    if (chosen.isEmpty() && (logs.size() == 1 || entryAt(asked).isPresent())) {
-      return transactionalAt(asked);
+    if (chosen.isEmpty() && (logs.size() == 1 || hasEntryAt(asked))) {
+      return transactionalAt(asked, session().position().broker());
     }
     Comparisons comparisons = new Comparisons(session());
     List<Comparisons.Numbered> findings =
@@ -102,20 +107,32 @@ final class TxnCommand extends ShowingCommand {
 
   private Optional<RecordBatchHeader> batchOf(Comparisons.Numbered numbered) {
     Finding finding = numbered.finding();
-    return placeOfLostMarker(finding)
-        .flatMap(place -> TransactionBatches.dataBefore(logs.values(), finding.producerId(), place))
-        .or(
-            () ->
-                numbered.citedOffsets().stream()
-                    // The further batches of a key's finding only show where other logs go on.
-                    .limit(finding.key() != null ? 1 : Long.MAX_VALUE)
-                    .flatMap(cited -> transactionalAt(cited).stream())
-                    .filter(
-                        batch ->
-                            finding.key() != null
-                                || finding.producerId() == null
-                                || finding.producerId() == batch.producerId())
-                    .findFirst());
+    Optional<Long> place = placeOfLostMarker(finding);
+    if (place.isPresent()) {
+      // Such a finding also cites the producer's next transaction, so only the place decides.
+      return TransactionBatches.dataBefore(logs.values(), finding.producerId(), place.get())
+          .or(
+              () ->
+                  transactionalAt(place.get(), Optional.empty())
+                      .filter(RecordBatchHeader::isControl)
+                      .filter(marker -> marker.producerId() == finding.producerId()));
+    }
+    // The further batches of a loss only show where the logs go on.
+    boolean isLoss = finding.key() != null || isLostMarker(finding);
+    return Stream.concat(numbered.citedOffsets().stream(), Stream.ofNullable(finding.offset()))
+        .limit(isLoss ? 1 : Long.MAX_VALUE)
+        .flatMap(cited -> transactionalAt(cited, Optional.ofNullable(finding.replica())).stream())
+        .filter(batch -> !isLoss || !batch.isControl())
+        .filter(
+            batch ->
+                finding.key() != null
+                    || finding.producerId() == null
+                    || finding.producerId() == batch.producerId())
+        .findFirst();
+  }
+
+  private static boolean isLostMarker(Finding finding) {
+    return isOfTransaction(finding) && KindTable.of(finding).isLoss();
   }
 
   private static boolean isOfTransaction(Finding finding) {
@@ -124,7 +141,7 @@ final class TxnCommand extends ShowingCommand {
 
   /** The offset of the marker that a finding says was lost, or the lowest that it can have had. */
   static Optional<Long> placeOfLostMarker(Finding finding) {
-    if (!isOfTransaction(finding) || !KindTable.of(finding).isLoss()) {
+    if (!isLostMarker(finding)) {
       return Optional.empty();
     }
     return Optional.ofNullable(finding.offset())
@@ -164,21 +181,22 @@ final class TxnCommand extends ShowingCommand {
                     && part.batches().equals(batches.parts().get(0).batches()));
   }
 
-  /** The replica that the user has gone to is asked first, because diverged logs differ. */
-  private Optional<LogEntry> entryAt(long at) {
-    return Stream.concat(
-            session().position().broker().map(logs::get).stream(), logs.values().stream())
-        .flatMap(log -> log.at(at).stream())
-        .findFirst();
+  private boolean hasEntryAt(long at) {
+    return logs.values().stream().anyMatch(log -> log.at(at).isPresent());
   }
 
-  private Optional<RecordBatchHeader> transactionalAt(long at) {
-    return entryAt(at).map(LogEntry::header).filter(RecordBatchHeader::isTransactional);
+  /** The preferred replica is asked first, because diverged logs differ at one offset. */
+  private Optional<RecordBatchHeader> transactionalAt(long at, Optional<String> preferred) {
+    return Stream.concat(preferred.map(logs::get).stream(), logs.values().stream())
+        .flatMap(log -> log.at(at).stream())
+        .findFirst()
+        .map(LogEntry::header)
+        .filter(RecordBatchHeader::isTransactional);
   }
 
   private NotHere noTransactionAt(long at) {
     return new NotHere(
-        entryAt(at).isPresent()
+        hasEntryAt(at)
             ? "offset " + at + " is not part of a transaction"
             : "no replica has a batch at offset " + at + "; 'around' shows the nearest ones");
   }

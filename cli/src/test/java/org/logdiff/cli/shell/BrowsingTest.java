@@ -204,7 +204,58 @@ class BrowsingTest {
                     .formatted(finding.group(4), finding.group(2), finding.group(3))),
         shown);
     assertEquals(3, shown.lines().filter(line -> line.matches("kafka\\d: .*")).count(), shown);
-    assertTrue(shown.contains("COMPLETE_" + finding.group(1)), shown);
+    // In these samples the coordinator's log has only entries of later transactions left.
+    boolean isCompactedAway = sample.matches("lost-abort-marker-(tv0|client).*");
+    assertTrue(
+        shown.contains(
+            isCompactedAway
+                ? "does not show how this transaction ended"
+                : "COMPLETE_" + finding.group(1)),
+        shown);
+    assertFalse(shown.contains(finding.group(1).equals("ABORT") ? "_COMMIT" : "_ABORT"), shown);
+  }
+
+  /** The producer's next transaction has the opposite outcome, and the finding cites it too. */
+  @ParameterizedTest
+  @CsvSource({
+    "lost-commit-marker-tv0-killed-cleaned, COMPLETE_COMMIT, ABORT",
+    "lost-commit-marker-tv2-stopped-cleaned, COMPLETE_COMMIT, ABORT",
+    "lost-commit-marker-gravestone-tv2-killed-cleaned, COMPLETE_COMMIT, ABORT",
+    "vanished-abort-tv2-killed-cleaned, Finding 1, COMMIT"
+  })
+  void aTransactionThatWasCompactedAwayIsNotReplacedByTheNextOne(
+      String sample, String right, String wrong) {
+    String shown = out(sample, "cd foo-0; finding 1 > /dev/null; txn");
+    assertTrue(shown.contains("no replica has any of its data") && shown.contains(right), shown);
+    assertFalse(shown.contains(wrong), shown);
+  }
+
+  @Test
+  void theOutcomeOfALaterTransactionIsNotListed() {
+    String shown = out("lost-abort-marker-tv0-killed", "cd foo-0; finding 1 > /dev/null; txn");
+    assertTrue(shown.contains("__transaction_state-1@6") && !shown.contains("_COMMIT"), shown);
+  }
+
+  @Test
+  void aSplitTransactionIsFollowedFromItsOffset() {
+    String shown =
+        out("lost-abort-marker-read-tv2-killed", "finding split-transaction > /dev/null; txn");
+    assertTrue(
+        shown.startsWith("Transaction of producer 1000, epoch 0, in foo-0: offsets 3 to 5"), shown);
+  }
+
+  @Test
+  void theTransactionOfALostTombstoneIsTheOneThatWroteTheValue() {
+    String shown = out("lost-in-streams-changelog", "finding 3 > /dev/null; txn");
+    assertTrue(shown.contains("wrote the record at offset 0, which finding 3 cites."), shown);
+  }
+
+  @Test
+  void theBytesOfALossAreThoseOfTheRecordThatItsFindingCites() {
+    String shown = out("lost-tombstone", "finding 1 > /dev/null; hex");
+    assertTrue(shown.contains("cites offset 1: the value that should be deleted."), shown);
+    assertTrue(shown.contains("baseOffset"), shown);
+    assertFalse(out("lost-tombstone", "finding 1 > /dev/null; hex 3").contains("baseOffset"));
   }
 
   @Test

@@ -28,6 +28,21 @@ class CommandWordsTest {
         words("find 'a; b # c' \"it's\" \"\\\"\" x\\ y '' \\>"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"\"id\":7", "\"status\":\"not paid\"", "{\"id\":7}"})
+  void aSearchKeepsTheQuotesOfJson(String json) {
+    assertEquals(
+        List.of(List.of("find", "value", json), List.of("find", "-b", "key", json)),
+        words("find value " + json + "; find -b key " + json));
+  }
+
+  @Test
+  void quotesAroundAWholeSearchAreRemoved() {
+    assertEquals(
+        List.of(List.of("find", "value", "a b"), List.of("find", "header", "h=a b")),
+        words("find value \"a b\"; find header h=\"a b\""));
+  }
+
   @Test
   void anyOtherBackslashStays() {
     assertEquals(
