@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
@@ -63,12 +64,17 @@ public final class RescueLines {
    */
   public void omissions(List<Entry> omissions, Function<Entry, String> advice) throws IOException {
     for (Entry entry : omissions.subList(0, Math.min(omissions.size(), LISTED))) {
-      say(
-          true,
-          ((entry.isIntended() ? "Left out: " : "LEFT OUT: ") + entry + ". " + advice.apply(entry))
-              .strip());
+      say(true, (label(entry) + entry + ". " + advice.apply(entry)).strip());
     }
     more(omissions.size());
+  }
+
+  /** Records that may be another partition's are written like all others. */
+  private static String label(Entry entry) {
+    if (entry.reason() == Reason.PERHAPS_OTHER_PARTITION) {
+      return "IN DOUBT: ";
+    }
+    return entry.isIntended() ? "Left out: " : "LEFT OUT: ";
   }
 
   /**
