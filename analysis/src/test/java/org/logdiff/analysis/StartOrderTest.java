@@ -15,6 +15,7 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.StartOrder;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.PlanWords;
@@ -81,6 +82,22 @@ class StartOrderTest {
             unclean(facts("k=1 | away 2 | away 3 | j=1", offline(1))));
 
     assertTrue(step.contains("were compared, back up all replicas of foo-0"), step);
+  }
+
+  @Test
+  void theActionKnowsWhichPartitionsNeedABackup() {
+    PartitionFacts wrong = facts(FIRST_IS_WRONG, offline(1, 2, 3));
+    PartitionFacts one = facts("k=1 | away 1 | away 2 | j=1", offline(3));
+    PartitionFacts other = facts("k=1 | away 2 | away 3 | j=1", offline(1));
+
+    Action clean = steps(wrong, one, other).findFirst().orElseThrow();
+    assertEquals(1, clean.targets(Provision.BACK_UP_IF_ELECTION_IS_UNCLEAN).size());
+    assertEquals(List.of(), clean.targets(Provision.BACK_UP_BEFORE_START));
+
+    Action unclean = steps(wrong, unclean(one), unclean(other)).findFirst().orElseThrow();
+    assertEquals(1, unclean.targets(Provision.BACK_UP_BEFORE_START).size());
+    // This one belongs to other actions.
+    assertEquals(List.of(), unclean.targets(Provision.PRODUCE_AGAIN));
   }
 
   @Test

@@ -17,9 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.plan.SpacePlanner;
 import org.logdiff.analysis.plan.words.Advice;
@@ -92,6 +96,20 @@ class OneResultTest {
                         .startsWith(Planner.class.getPackageName()))
             .map(JavaAccess::getDescription)
             .toList());
+  }
+
+  /** {@code ReplicaWords} and {@code ReleasedRecords} describe an assessment, and not a step. */
+  @Test
+  void theWordsOfAStepDoNotJudgeTheEvidence() {
+    assertEquals(
+        Set.of("ReleasedRecords", "ReplicaWords"),
+        Stream.of(
+                KindMeaning.class, ReplicaState.class, Hazard.Cause.class, Replacement.Topic.class)
+            .flatMap(type -> ProgramClasses.ALL.get(type).getAccessesToSelf().stream())
+            .map(access -> outermost(access.getOriginOwner()))
+            .filter(type -> type.getPackageName().equals(Advice.class.getPackageName()))
+            .map(JavaClass::getSimpleName)
+            .collect(Collectors.toSet()));
   }
 
   @Test

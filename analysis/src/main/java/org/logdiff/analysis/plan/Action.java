@@ -2,9 +2,11 @@ package org.logdiff.analysis.plan;
 
 import java.util.List;
 import java.util.OptionalLong;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.RecordAtRisk;
 
 /** One thing to do, for all partitions that need it. Only the planner makes one. */
 public final class Action {
@@ -50,6 +52,30 @@ public final class Action {
   /** The starts, stops and waits that it needs, in order. */
   public List<Operation> operations() {
     return Operations.of(this);
+  }
+
+  /** The targets for which it has a provision. */
+  public List<Target> targets(Provision provision) {
+    return provision.targetsIn(this);
+  }
+
+  public boolean has(Provision provision) {
+    return !targets(provision).isEmpty();
+  }
+
+  /** The assessments of its partitions. */
+  public List<Assessment> assessments() {
+    return targets.stream().map(Target::assessment).toList();
+  }
+
+  /** From when on compaction may remove a record that its broker has yet to fetch. */
+  public OptionalLong catchUpDeadlineMs() {
+    return assessments().stream()
+        .flatMap(partition -> partition.needed().stream())
+        .filter(record -> record.needs().stream().anyMatch(n -> n.replica().equals(broker.name())))
+        .mapToLong(RecordAtRisk::earliestRemovalMs)
+        .filter(ms -> ms != Long.MAX_VALUE)
+        .min();
   }
 
   /** Whether it is done because the controllers' quorum is in danger, which concerns all nodes. */

@@ -57,6 +57,15 @@ public record Directories(List<Finding> findings) {
     return finding.detail().has(Detail.Fact.FIRST_WAS_USED_LAST);
   }
 
+  /** The -future directories whose source is gone, and which may be the last copy of records. */
+  public List<String> futuresToExport() {
+    return findings.stream()
+        .flatMap(finding -> Stream.ofNullable(finding.detail().hazard()))
+        .filter(hazard -> hazard.cause() == Hazard.Cause.SOURCE_OF_MOVE_IS_GONE)
+        .flatMap(hazard -> hazard.details().stream())
+        .toList();
+  }
+
   /** The topics of the unserved directories, without those that Kafka creates by itself. */
   public List<String> topicsToCreate() {
     return findings.stream()

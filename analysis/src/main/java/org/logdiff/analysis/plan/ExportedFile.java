@@ -3,6 +3,7 @@ package org.logdiff.analysis.plan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -21,6 +22,9 @@ public record ExportedFile(
     long records,
     int largestRecordBytes,
     boolean isComplete) {
+  /** What both producers take by default, less room for a batch's header. */
+  private static final int USUAL_RECORD_BYTES = 990_000;
+
   /** The program that can produce a file. */
   public enum Producer {
     KCAT,
@@ -32,5 +36,14 @@ public record ExportedFile(
   /** Empty if the partition is not known. */
   public String topic() {
     return partition.map(TopicPartition::topic).orElse("");
+  }
+
+  /** The limit that a producer needs for some files; empty if its default is enough. */
+  public static OptionalLong requestBytes(List<ExportedFile> files) {
+    return files.stream()
+        .mapToLong(ExportedFile::largestRecordBytes)
+        .filter(bytes -> bytes > USUAL_RECORD_BYTES)
+        .map(bytes -> 2 * bytes)
+        .max();
   }
 }

@@ -88,6 +88,11 @@ public record Leaders(Assessment assessment) {
         : assigned().stream().sorted(Comparator.comparingInt(this::rank)).toList();
   }
 
+  /** The same while a replica is taken out; a null id takes none out. */
+  public List<Integer> orderWithout(Integer node) {
+    return order().stream().filter(each -> !each.equals(node)).toList();
+  }
+
   private int rank(Integer node) {
     Placement placement = assessment.placement();
     if (has(candidates(), node)) {

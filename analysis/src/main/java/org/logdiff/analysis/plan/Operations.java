@@ -13,7 +13,6 @@ import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OUT_OF_ISR_AND
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Assessment;
 
 /** Decides which nodes an action stops, starts and waits for. */
 final class Operations {
@@ -80,12 +79,7 @@ final class Operations {
   }
 
   private List<Operation> startInOrder() {
-    List<Assessment> partitions = action.targets().stream().map(Target::assessment).toList();
-    Nodes order =
-        Nodes.of(
-            partitions.stream().anyMatch(Assessment::allowsUncleanElection)
-                ? StartOrder.ifUnclean(partitions)
-                : StartOrder.of(partitions));
+    Nodes order = Nodes.of(StartOrder.advised(action.assessments()));
     return List.of(SIMULATE_START.of(order), START_IN_ORDER.of(order));
   }
 

@@ -54,7 +54,54 @@ public record Replacement(
 
   /** Whether it replaces an empty directory, which a broker has made in place of the old one. */
   public boolean replacesEmptyDirectory() {
-    return topic() != Topic.SAME || origin.isSetAside();
+    return isForNewTopic() || origin.isSetAside();
+  }
+
+  /** Whether the topic was deleted, and with it the offsets of its consumer groups. */
+  public boolean isForNewTopic() {
+    return topic() != Topic.SAME;
+  }
+
+  /** Whether the topic's other partitions are salvaged first, so that one stop is enough. */
+  public boolean awaitsOtherPartitions() {
+    return isForNewTopic() && origin.assignment().size() != 1;
+  }
+
+  /** Whether the plan creates the topic, whose id the directory then takes from the empty one. */
+  public boolean createsTopic() {
+    return topic() == Topic.DELETED;
+  }
+
+  /** Whether its topic id must be that of the empty directory. */
+  public boolean checksTopicId() {
+    return topic() == Topic.CREATED_AGAIN;
+  }
+
+  public boolean needsTopicId() {
+    return !hasTopicId && !isForNewTopic();
+  }
+
+  public boolean resetsLogStart() {
+    return origin.hasDeletedRecords() && !isForNewTopic();
+  }
+
+  public boolean turnsRetentionOff() {
+    return createsTopic() || expires;
+  }
+
+  public boolean exportsWholeTopic() {
+    return export.contains("--topic");
+  }
+
+  /** The node ids that the partition was assigned to; empty if they are unknown. */
+  public List<Integer> assigned() {
+    List<List<Integer>> all = origin.assignment();
+    return partition.partition() < all.size() ? all.get(partition.partition()) : List.of();
+  }
+
+  /** False if only one broker of several is stopped. */
+  public boolean causesDowntime() {
+    return replacesEmptyDirectory() || brokers.size() != 1 || assigned().size() == 1;
   }
 
   /** The brokers that are stopped to get it. */

@@ -91,9 +91,8 @@ public final class RescuePlanner {
     if (replacement.origin().needsSaving()) {
       steps.add(new RescueStep.SaveDeletedTopic(topic));
     }
-    boolean isDeleted = replacement.topic() == Replacement.Topic.DELETED;
-    boolean turnsRetentionOff = !isDeleted && replacement.expires();
-    if (isDeleted) {
+    boolean turnsRetentionOff = !replacement.createsTopic() && replacement.turnsRetentionOff();
+    if (replacement.createsTopic()) {
       steps.add(new RescueStep.CreateTopic(topic, replacement.origin(), noRetention()));
     } else if (turnsRetentionOff) {
       steps.add(step(SalvageAction.TURN_RETENTION_OFF, replacement));

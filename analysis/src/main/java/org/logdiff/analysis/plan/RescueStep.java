@@ -51,6 +51,17 @@ public sealed interface RescueStep {
       ExportedFile.Producer producer,
       List<Operation> operations)
       implements RescueStep {
+    /** Up to here it takes a few minutes at most to wait for each record's acknowledgement. */
+    private static final int MOST_SENT_ONE_BY_ONE = 50_000;
+
+    public boolean awaitsEachRecord() {
+      return files.stream().mapToLong(ExportedFile::records).sum() <= MOST_SENT_ONE_BY_ONE;
+    }
+
+    public boolean isForDeletedTopics() {
+      return files.stream().allMatch(file -> file.origin().topic() == Replacement.Topic.DELETED);
+    }
+
     @Override
     public String id() {
       return ActionType.id(action.name());

@@ -66,7 +66,7 @@ public final class StartOrder {
   }
 
   /** Those that are elected if they start first; without the ISR, all that may be. */
-  public static List<AssessedReplica> eligible(Assessment partition) {
+  private static List<AssessedReplica> eligible(Assessment partition) {
     if (!partition.placement().isKnown()) {
       return partition.placement().areAllStopped() ? partition.replicas() : List.of();
     }
@@ -78,7 +78,7 @@ public final class StartOrder {
   }
 
   /** Whether it has records at its end that it keeps only as the leader. */
-  public static boolean hasTail(AssessedReplica replica) {
+  static boolean hasTail(AssessedReplica replica) {
     return replica.is(ReplicaState.DIVERGED_TAIL);
   }
 
@@ -147,8 +147,20 @@ public final class StartOrder {
         .toList();
   }
 
+  /** The order that the plan gives. */
+  static List<Broker> advised(List<Assessment> partitions) {
+    return partitions.stream().anyMatch(Assessment::allowsUncleanElection)
+        ? ifUnclean(partitions)
+        : of(partitions);
+  }
+
+  /** Whether the order decides if such a replica is elected. */
+  static boolean mayElect(Assessment partition, Predicate<AssessedReplica> which) {
+    return dependsOnOrder(partition) && eligible(partition).stream().anyMatch(which);
+  }
+
   /** Whether the first of a partition's replicas to start is behind. */
-  public static boolean losesRecordsIfUnclean(Assessment partition, List<Broker> order) {
+  static boolean losesRecordsIfUnclean(Assessment partition, List<Broker> order) {
     return behind(partition).contains(first(partition.replicas(), order));
   }
 
@@ -169,7 +181,7 @@ public final class StartOrder {
   }
 
   /** The replica whose broker starts first of those that can be elected. */
-  public static AssessedReplica elected(Assessment partition, List<Broker> order) {
+  static AssessedReplica elected(Assessment partition, List<Broker> order) {
     return first(eligible(partition), order);
   }
 

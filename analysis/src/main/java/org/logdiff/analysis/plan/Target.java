@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -64,18 +63,6 @@ public record Target(
             findings.stream().map(Finding::offset).filter(Objects::nonNull),
             openTransactions.stream())
         .toList();
-  }
-
-  /**
-   * Whether the operator has to elect its replica after the start. When it unfences a broker, the
-   * controller does not elect a replica whose log dir is gone. Nor does it when the broker then
-   * reports the replica in another log dir (seen on Kafka 4.4.0).
-   */
-  public boolean needsElection() {
-    return assessment.hasOneReplica()
-        && findings.stream()
-            .map(finding -> finding.detail().hazard())
-            .anyMatch(hazard -> hazard != null && hazard.cause() == Hazard.Cause.ABSENT_REPLICA);
   }
 
   /** Who is to lead, and the lists for reassignments. */

@@ -22,6 +22,10 @@ final class AdviceBuilder {
     return say(text, List.of(commands));
   }
 
+  AdviceBuilder sayIf(boolean applies, String text, Command... commands) {
+    return applies ? say(text, commands) : this;
+  }
+
   /** Says nothing if the text is empty. */
   AdviceBuilder say(String text, List<Command> commands) {
     String stripped = text.strip();

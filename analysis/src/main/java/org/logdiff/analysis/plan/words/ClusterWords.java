@@ -8,14 +8,23 @@ import static org.logdiff.analysis.plan.Precondition.COPIES_SAVED;
 import static org.logdiff.analysis.plan.Precondition.KEYS_NOT_WRITTEN_SINCE;
 import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 import static org.logdiff.analysis.plan.Precondition.WRITERS_STOPPED;
+import static org.logdiff.analysis.plan.Provision.ACCEPT_MARKER_FINDINGS;
+import static org.logdiff.analysis.plan.Provision.ELECT_ONLY_REPLICA;
+import static org.logdiff.analysis.plan.Provision.FETCH_FROM_CLUSTER;
+import static org.logdiff.analysis.plan.Provision.PRODUCE_AGAIN;
+import static org.logdiff.analysis.plan.Provision.REBUILD_IF_COPY_IS_WHOLE;
+import static org.logdiff.analysis.plan.Provision.START_IS_UNSAFE;
+import static org.logdiff.analysis.plan.Provision.START_LETS_WRONG_REPLICA_LEAD;
+import static org.logdiff.analysis.plan.Provision.START_MAKES_LOSS_FINAL;
+import static org.logdiff.analysis.plan.Provision.START_MISSES_TOMBSTONES;
+import static org.logdiff.analysis.plan.Provision.START_TRUNCATES;
 
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.assess.KindMeaning;
-import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
@@ -24,7 +33,6 @@ import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 
@@ -55,7 +63,7 @@ record ClusterWords(Subject subject) {
       case RESUME_RECONCILIATION -> new PauseWords(subject).resumeReconciliation();
       case PAUSE_COMPACTION -> new PauseWords(subject).pause();
       case SAVE_COPIES ->
-          isFetched()
+          subject.has(FETCH_FROM_CLUSTER)
               ? fetchCopies()
               : new AdviceBuilder("Back up all replicas" + ofPartitions())
                   .say(
@@ -100,10 +108,9 @@ record ClusterWords(Subject subject) {
               .say(
                   subject.checks(COPIES_SAVED, ALL_REPLICAS_IN_ISR)
                       + " Then the owner chooses a value or a tombstone for each key, and writes it. All replicas agree on these keys from then on.")
-              .say(
-                  subject.findings().stream().allMatch(finding -> finding.key() != null)
-                      ? ""
-                      : "A finding about a transaction marker stays until compaction has removed the old records. Give its fingerprint to --known.")
+              .sayIf(
+                  subject.has(ACCEPT_MARKER_FINDINGS),
+                  "A finding about a transaction marker stays until compaction has removed the old records. Give its fingerprint to --known.")
               .build();
       case CHOOSE_REPLICA -> chooseReplica();
       case ABORT_TRANSACTION -> new TransactionWords(subject).abort();
@@ -121,11 +128,10 @@ record ClusterWords(Subject subject) {
   }
 
   private Command compare() {
-    return ofPartitions(isFetched() ? fromCluster("logdiff") : Command.of("logdiff DIR DIR..."));
-  }
-
-  private boolean isFetched() {
-    return subject.targets().stream().anyMatch(target -> target.assessment().isFetched());
+    return ofPartitions(
+        subject.has(FETCH_FROM_CLUSTER)
+            ? fromCluster("logdiff")
+            : Command.of("logdiff DIR DIR..."));
   }
 
   static Command fromCluster(String command) {
@@ -184,49 +190,36 @@ record ClusterWords(Subject subject) {
   }
 
   private Advice keepStopped() {
-    boolean mayRun =
-        subject.findings().stream()
-            .anyMatch(finding -> KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START);
+    boolean mayRun = subject.has(START_IS_UNSAFE);
     List<Finding> unlisted =
         subject.findings().stream().filter(ClusterWords::isFoundForPlan).toList();
-    String onlyHere = subject.partitions(target -> target.replica().is(ReplicaState.ONLY_COPY));
-    String wrong = subject.partitions(target -> target.replica().lacksSomething());
-    String behind =
-        subject.partitions(
-            target ->
-                target.findings().stream()
-                    .anyMatch(finding -> KindMeaning.of(finding).isOfReplicaBehind()));
+
     return new AdviceBuilder(
             "Do not start "
                 + (mayRun ? "or restart " : "")
                 + (isOfQuorum() ? "any node" : subject.broker())
                 + " yet"
                 + (unlisted.isEmpty() ? "" : ": " + alsoAtStake(unlisted)))
-        .say(
-            wrong.isEmpty() || !behind.isEmpty()
-                ? ""
-                : "Once it is back in the ISR, it can become the leader of "
-                    + wrong
-                    + ", and consumers get what is wrong there.")
-        .say(mayRun ? "With its files as they are, it fails or loses records when it starts." : "")
-        .say(
-            subject.findings().stream()
-                    .anyMatch(finding -> finding.kind() == FindingKind.UNACCOUNTED_RECORDS)
-                ? "Some of its records are not accounted for, and a start may make their loss final."
-                : "")
+        .sayIf(
+            subject.has(START_LETS_WRONG_REPLICA_LEAD),
+            "Once it is back in the ISR, it can become the leader of "
+                + subject.partitions(START_LETS_WRONG_REPLICA_LEAD)
+                + ", and consumers get what is wrong there.")
+        .sayIf(mayRun, "With its files as they are, it fails or loses records when it starts.")
+        .sayIf(
+            subject.has(START_MAKES_LOSS_FINAL),
+            "Some of its records are not accounted for, and a start may make their loss final.")
         .say(listed(unlisted))
-        .say(
-            onlyHere.isEmpty()
-                ? ""
-                : "If it starts as a follower, it truncates records of "
-                    + onlyHere
-                    + " that the other replicas do not have. If all brokers are stopped, start none of them before the backup: the broker that is elected decides which records are kept.")
-        .say(
-            behind.isEmpty()
-                ? ""
-                : "It would not get all tombstones and markers of "
-                    + behind
-                    + " that it has missed. If it is in the ISR, its copy was only older than the others: leave it running, and take new copies.")
+        .sayIf(
+            subject.has(START_TRUNCATES),
+            "If it starts as a follower, it truncates records of "
+                + subject.partitions(START_TRUNCATES)
+                + " that the other replicas do not have. If all brokers are stopped, start none of them before the backup: the broker that is elected decides which records are kept.")
+        .sayIf(
+            subject.has(START_MISSES_TOMBSTONES),
+            "It would not get all tombstones and markers of "
+                + subject.partitions(START_MISSES_TOMBSTONES)
+                + " that it has missed. If it is in the ISR, its copy was only older than the others: leave it running, and take new copies.")
         .build();
   }
 
@@ -260,10 +253,9 @@ record ClusterWords(Subject subject) {
                 + " with the broker's own"
                 + (files.isEmpty() ? "" : " (" + Words.some(files, 3) + ")")
                 + ". Copy again what differs, if possible while the broker is stopped, and run logdiff again. Do nothing to the broker before.")
-        .say(
-            subject.findings().stream().anyMatch(Finding::mayBeOfIncompleteCopy)
-                ? "If the broker's own files are the same, its replica is damaged. Compare the other replicas without it. If they agree, rebuild it as logdiff explain unexplained-loss shows."
-                : "")
+        .sayIf(
+            subject.has(REBUILD_IF_COPY_IS_WHOLE),
+            "If the broker's own files are the same, its replica is damaged. Compare the other replicas without it. If they agree, rebuild it as logdiff explain unexplained-loss shows.")
         .build();
   }
 
@@ -271,7 +263,7 @@ record ClusterWords(Subject subject) {
     return new AdviceBuilder(
             "Export the records that are only on "
                 + subject.broker()
-                + (subject.hasApplicationTopic()
+                + (subject.has(PRODUCE_AGAIN)
                     ? " (logdiff export), for their owner to produce again"
                     : " (logdiff export), to see what Kafka's coordinators lose"))
         .say(
@@ -293,7 +285,7 @@ record ClusterWords(Subject subject) {
             subject.writingAgain(
                 "Ask the application's owner which of them are still wanted, and write these again."))
         .risk(
-            subject.hasApplicationTopic()
+            subject.has(PRODUCE_AGAIN)
                 ? "A record that is written again supersedes newer ones of its key."
                 : null);
   }
@@ -304,24 +296,17 @@ record ClusterWords(Subject subject) {
   }
 
   private Advice catchUp() {
-    String broker = subject.broker();
-    long untilMs =
-        subject.targets().stream()
-            .flatMap(target -> target.assessment().needed().stream())
-            .filter(record -> record.needs().stream().anyMatch(n -> n.replica().equals(broker)))
-            .mapToLong(RecordAtRisk::earliestRemovalMs)
-            .min()
-            .orElse(Long.MAX_VALUE);
-    return new AdviceBuilder("Let " + broker + " catch up with " + subject.partitions())
+    OptionalLong untilMs = subject.action().catchUpDeadlineMs();
+    return new AdviceBuilder("Let " + subject.broker() + " catch up with " + subject.partitions())
         .say(
             "If it is stopped, simulate its start. If that is not safe, follow its plan first.",
             BrokerFiles.SIMULATE_START_IN_CLUSTER)
         .asking(SIMULATE_START)
         .say(
-            (untilMs == Long.MAX_VALUE
+            (untilMs.isEmpty()
                     ? ""
                     : "Unless compaction is paused, the others may remove what it needs from "
-                        + Figures.time(untilMs)
+                        + Figures.time(untilMs.getAsLong())
                         + " on. ")
                 + "Start it if it is stopped, and wait until it is in the ISR. If it is there already, its copy was only older than the others: leave it running, and take new copies.",
             TOOLS.describe(subject.topicNames()))
@@ -330,15 +315,12 @@ record ClusterWords(Subject subject) {
   }
 
   private Advice start() {
-    boolean truncates =
-        subject.targets().stream().anyMatch(each -> each.replica().is(ReplicaState.ONLY_COPY));
+    boolean truncates = subject.has(START_TRUNCATES);
     AdviceBuilder advice =
         new AdviceBuilder(
                 isOfQuorum()
                     ? "Start the voters, and then the other nodes"
-                    : subject.findings().stream()
-                            .anyMatch(
-                                finding -> KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START)
+                    : subject.has(START_IS_UNSAFE)
                         ? "Check with logdiff start, and only then start " + subject.broker()
                         : "Start "
                             + subject.broker()
@@ -349,13 +331,16 @@ record ClusterWords(Subject subject) {
                 "Simulate its start first, with the other nodes' log dirs after --beside. If that reports anything other than a loss that you have accepted above, follow its plan first.",
                 BrokerFiles.SIMULATE_START)
             .asking(SIMULATE_START);
-    Map<TopicPartition, List<Integer>> absent = absentOnlyReplicas();
-    if (absent.isEmpty()) {
+    if (!subject.has(ELECT_ONLY_REPLICA)) {
       advice
           .say(subject.checks(COPIES_SAVED) + " Then start it, and wait until it has caught up.")
           .asking(START, WAIT_UNTIL_IN_ISR);
     } else {
       String file = "only-replicas.json";
+      Map<TopicPartition, List<Integer>> absent = new TreeMap<>();
+      subject.targets(ELECT_ONLY_REPLICA).stream()
+          .flatMap(Subject::topicPartition)
+          .forEach(each -> absent.put(each, List.of(subject.action().broker().nodeId())));
       advice
           .say(subject.checks(COPIES_SAVED) + " Then start it.")
           .asking(START)
@@ -370,17 +355,6 @@ record ClusterWords(Subject subject) {
         truncates
             ? "It truncates what the leader lacks. Compare again before it leads: its cleaner may have removed older values because of these records."
             : null);
-  }
-
-  private Map<TopicPartition, List<Integer>> absentOnlyReplicas() {
-    Integer node = subject.action().broker() == null ? null : subject.action().broker().nodeId();
-    Map<TopicPartition, List<Integer>> absent = new TreeMap<>();
-    for (Target target : subject.targets()) {
-      if (node != null && target.needsElection()) {
-        Subject.topicPartition(target).forEach(partition -> absent.put(partition, List.of(node)));
-      }
-    }
-    return absent;
   }
 
   private Advice chooseReplica() {

@@ -2,6 +2,8 @@ package org.logdiff.analysis.plan.words;
 
 import static org.logdiff.analysis.plan.Operation.Type.STOP;
 import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
+import static org.logdiff.analysis.plan.Provision.FIND_WRONG_TOPIC_ID;
+import static org.logdiff.analysis.plan.Provision.WRITE_TOPIC_ID_BY_HAND;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,9 +65,9 @@ record DirectoryWords(Subject subject) {
   }
 
   Advice moveOfOtherTopic() {
-    boolean isOne = subject.findings().stream().allMatch(each -> Directories.of(each).size() == 1);
+
     return stopped(
-            isOne
+            !subject.has(FIND_WRONG_TOPIC_ID)
                 ? "Move "
                     + named()
                     + " on "
@@ -94,8 +96,7 @@ record DirectoryWords(Subject subject) {
                     .ifPresent(id -> commands.add(BrokerFiles.writeTopicId(partition, id)));
               });
     }
-    boolean hasIds =
-        subject.findings().stream().allMatch(each -> Directories.topicIdToWrite(each).isPresent());
+
     return new AdviceBuilder(
             "Keep " + named() + " on " + subject.broker() + ", and put it back if needed")
         .say(
@@ -106,7 +107,7 @@ record DirectoryWords(Subject subject) {
                 + " Move the directory in use out of the log dir, and give its name to the directory that has the records.",
             commands)
         .asking(STOP)
-        .say(hasIds ? "" : FileWords.WRITE_TOPIC_ID)
+        .sayIf(subject.has(WRITE_TOPIC_ID_BY_HAND), FileWords.WRITE_TOPIC_ID)
         .risk(
             "Records that were written to the directory in use are no longer served. Read them from the moved directory with logdiff export. "
                 + subject.writingAgain("Produce them again."));

@@ -10,18 +10,11 @@ import java.util.Map;
 import org.logdiff.analysis.plan.ExportedFile;
 import org.logdiff.analysis.plan.ExportedFile.Producer;
 import org.logdiff.analysis.plan.Nodes;
-import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.plan.RescueStep;
 
 /** How exported records get back into their topics. No broker has to be stopped for that. */
 final class ExportWords {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
-
-  /** Up to here it takes a few minutes at most to wait for each record's acknowledgement. */
-  private static final int MOST_SENT_ONE_BY_ONE = 50_000;
-
-  /** What both producers take by default, less room for a batch's header. */
-  private static final int USUAL_RECORD_BYTES = 990_000;
 
   private ExportWords() {}
 
@@ -40,7 +33,7 @@ final class ExportWords {
       case ACCEPT_REFUSED_RECORDS -> incomplete();
       case MOVE_DELETED_SEGMENTS -> startWithoutDeleted(files.get(0).topic(), files);
       case CHECK_RETENTION -> retention(files.get(0).topic());
-      case PRODUCE_RECORDS -> produce(files, step.producer());
+      case PRODUCE_RECORDS -> produce(step);
     };
   }
 
@@ -87,14 +80,16 @@ final class ExportWords {
         .build();
   }
 
-  private static Advice produce(List<ExportedFile> files, Producer producer) {
+  private static Advice produce(RescueStep.OfExport step) {
+    List<ExportedFile> files = step.files();
+    Producer producer = step.producer();
     Map<List<Object>, List<ExportedFile>> alike = new LinkedHashMap<>();
     for (ExportedFile file : files) {
       alike
           .computeIfAbsent(List.of(file.topic(), file.settings()), key -> new ArrayList<>())
           .add(file);
     }
-    boolean waits = files.stream().mapToLong(ExportedFile::records).sum() <= MOST_SENT_ONE_BY_ONE;
+    boolean waits = step.awaitsEachRecord();
     List<Command> commands =
         alike.values().stream()
             .map(
@@ -115,7 +110,7 @@ final class ExportWords {
     return new AdviceBuilder("Produce the records that are still wanted")
         .say(effect, commands)
         .risk(
-            files.stream().allMatch(file -> file.origin().topic() == Replacement.Topic.DELETED)
+            step.isForDeletedTopics()
                 ? "The consumer groups lost their offsets with the topic. They begin by"
                     + " auto.offset.reset, and may process records a second time. If the new"
                     + " topic already has records, the old records override their keys' values."
@@ -169,8 +164,9 @@ final class ExportWords {
   }
 
   private static List<String> ifLarge(List<ExportedFile> files, String limitOption) {
-    int largest = files.stream().mapToInt(ExportedFile::largestRecordBytes).max().orElse(0);
-    return largest > USUAL_RECORD_BYTES ? List.of(limitOption + 2L * largest) : List.of();
+    return ExportedFile.requestBytes(files).stream()
+        .mapToObj(bytes -> limitOption + bytes)
+        .toList();
   }
 
   private static String numberOf(ExportedFile file) {

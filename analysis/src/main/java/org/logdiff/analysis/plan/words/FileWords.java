@@ -4,6 +4,8 @@ import static org.logdiff.analysis.plan.Operation.Type.START_WHEN_SAFE;
 import static org.logdiff.analysis.plan.Operation.Type.STOP;
 import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
 import static org.logdiff.analysis.plan.Precondition.QUORUM_RUNS_WITHOUT_NODE;
+import static org.logdiff.analysis.plan.Provision.CONSIDER_OTHER_REPLICAS;
+import static org.logdiff.analysis.plan.Provision.INSPECT_FOREIGN_LOG;
 
 import java.util.List;
 import java.util.Objects;
@@ -183,10 +185,6 @@ record FileWords(Subject subject) {
     };
   }
 
-  private boolean mayHaveOtherReplicas() {
-    return subject.targets().stream().anyMatch(target -> !target.assessment().hasOneReplica());
-  }
-
   private Advice restoreMissingFiles() {
     AdviceBuilder advice =
         stopped(
@@ -194,20 +192,16 @@ record FileWords(Subject subject) {
                     + subject.partitions()
                     + " on "
                     + subject.broker()
-                    + (mayHaveOtherReplicas() ? ", or let another replica lead first" : ""))
+                    + (subject.has(CONSIDER_OTHER_REPLICAS)
+                        ? ", or let another replica lead first"
+                        : ""))
             .say(
-                "Put the directory or its missing files back, if they were moved away or are in a backup. If they are on a disk that was unmounted, replaced or taken out of log.dirs, bring that log dir back, and give it to logdiff too.");
-    if (subject.findings().stream()
-        .flatMap(finding -> Stream.ofNullable(finding.detail().hazard()))
-        .anyMatch(hazard -> hazard.cause() == Hazard.Cause.OTHER_PARTITIONS_LOG)) {
-      advice.say(
-          "Where a directory may hold another partition's log, look at its records with logdiff inspect first. If they are another partition's, move the directory out of the log dir and run logdiff start again: a follower does not replace such a log by itself.");
-    }
+                "Put the directory or its missing files back, if they were moved away or are in a backup. If they are on a disk that was unmounted, replaced or taken out of log.dirs, bring that log dir back, and give it to logdiff too.")
+            .sayIf(
+                subject.has(INSPECT_FOREIGN_LOG),
+                "Where a directory may hold another partition's log, look at its records with logdiff inspect first. If they are another partition's, move the directory out of the log dir and run logdiff start again: a follower does not replace such a log by itself.");
     List<Command> exports =
-        subject.findings().stream()
-            .flatMap(finding -> Stream.ofNullable(finding.detail().hazard()))
-            .filter(hazard -> hazard.cause() == Hazard.Cause.SOURCE_OF_MOVE_IS_GONE)
-            .flatMap(hazard -> hazard.details().stream())
+        subject.action().directories().futuresToExport().stream()
             .map(
                 copy ->
                     Command.of(
@@ -220,7 +214,7 @@ record FileWords(Subject subject) {
           "If that log dir is lost, the -future directory may be the last copy of the first records. Export them from the log dir that has that directory.",
           exports);
     }
-    if (mayHaveOtherReplicas()) {
+    if (subject.has(CONSIDER_OTHER_REPLICAS)) {
       advice
           .say(
               "Otherwise start the brokers that have these records first, and this one only when one of them is the leader.",
@@ -249,7 +243,7 @@ record FileWords(Subject subject) {
         .say(
             "If log-start-offset-checkpoint has a line for the partition, set it to the first restored offset.")
         .risk(
-            mayHaveOtherReplicas()
+            subject.has(CONSIDER_OTHER_REPLICAS)
                 ? "A follower takes the leader's log start offset, and deletes the segments again. With several replicas, stop all of them and restore each, or produce the exported records again."
                 : null);
   }

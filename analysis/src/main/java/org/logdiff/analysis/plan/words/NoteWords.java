@@ -1,5 +1,7 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Provision.PRODUCE_AGAIN;
+
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.plan.Note;
@@ -128,7 +130,7 @@ record NoteWords(Subject subject) {
       case ASK_ABOUT_LOST_RECORDS ->
           note(
               "Find out "
-                  + (subject.hasApplicationTopic() ? "from the producers " : "")
+                  + (subject.has(PRODUCE_AGAIN) ? "from the producers " : "")
                   + "what "
                   + partitions
                   + " may have lost",

@@ -2,6 +2,9 @@ package org.logdiff.analysis.plan.words;
 
 import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
 import static org.logdiff.analysis.plan.Precondition.COMPARISON_CLEAN;
+import static org.logdiff.analysis.plan.Provision.END_EARLIER_PAUSE;
+import static org.logdiff.analysis.plan.Provision.NOTE_DOWN_UNREAD_LAGS;
+import static org.logdiff.analysis.plan.Provision.PAUSE_AT_ONCE;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +22,7 @@ record PauseWords(Subject subject) {
   private static final String KUBECTL = "kubectl -n \"${TOPIC_NAMESPACE:?}\"";
 
   Advice pause() {
-    if (partitions().stream().allMatch(each -> each.replicas().isEmpty())) {
+    if (subject.has(PAUSE_AT_ONCE)) {
       return pauseBeforeLoss();
     }
     boolean hasLags = partitions().stream().anyMatch(each -> !each.lagsBeforePause().isEmpty());
@@ -36,20 +39,15 @@ record PauseWords(Subject subject) {
         .risk("The logs grow while compaction is paused.");
   }
 
-  /** No replica was read, so this is the warning of an outage, and each second counts. */
   private Advice pauseBeforeLoss() {
     Map<String, Map<String, String>> lags = new LinkedHashMap<>();
     partitions().forEach(each -> lags.putIfAbsent(each.topic(), each.lagsBeforePause()));
-    List<String> unread =
-        partitions().stream()
-            .filter(Assessment::hasGaps)
-            .map(Assessment::topic)
-            .distinct()
-            .toList();
+
     return new AdviceBuilder("Pause compaction of " + subject.topics())
-        .say(
-            unread.isEmpty() ? "" : "Note down any compaction lags that these topics have now.",
-            unread.isEmpty() ? List.of() : List.of(TOOLS.describeConfig(unread)))
+        .sayIf(
+            subject.has(NOTE_DOWN_UNREAD_LAGS),
+            "Note down any compaction lags that these topics have now.",
+            TOOLS.describeConfig(subject.topicNames(NOTE_DOWN_UNREAD_LAGS)))
         .say(
             "Set both compaction lags"
                 + (lags.size() == 1 ? "" : ", for the most urgent topics first")
@@ -64,11 +62,10 @@ record PauseWords(Subject subject) {
             subject.checks(ALL_REPLICAS_IN_ISR, COMPARISON_CLEAN)
                 + " Then undo the pause. Where you have noted down other values, set those.",
             byLags(partitions(), TOOLS::resumeCompaction))
-        .say(
-            paused().isEmpty()
-                ? ""
-                : stillPaused()
-                    + " If that plan has moved preferred leaders, restore them with its last step, or with the script of --plan-script.")
+        .sayIf(
+            subject.has(END_EARLIER_PAUSE),
+            stillPaused()
+                + " If that plan has moved preferred leaders, restore them with its last step, or with the script of --plan-script.")
         .risk("What a replica still lacks then can be lost for good.");
   }
 
@@ -85,7 +82,7 @@ record PauseWords(Subject subject) {
 
   private String stillPaused() {
     return "Compaction of "
-        + Subject.few(paused().stream().map(Assessment::topic).distinct().toList(), "topics")
+        + Subject.few(subject.topicNames(END_EARLIER_PAUSE), "topics")
         + " is still paused by an earlier plan of logdiff, so the logs grow.";
   }
 
@@ -125,7 +122,7 @@ record PauseWords(Subject subject) {
   }
 
   private List<Assessment> paused() {
-    return partitions().stream().filter(Assessment::isPausedByPlan).toList();
+    return subject.targets(END_EARLIER_PAUSE).stream().map(Target::assessment).toList();
   }
 
   /** One command for all topics that had the same lags. */

@@ -1,8 +1,14 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Provision.ASK_ABOUT_ELECTIONS;
+import static org.logdiff.analysis.plan.Provision.ASK_ABOUT_OUTAGES;
+import static org.logdiff.analysis.plan.Provision.FETCH_FROM_CONTROLLERS;
+import static org.logdiff.analysis.plan.Provision.LEAVE_COMPACTION_PAUSED;
+import static org.logdiff.analysis.plan.Provision.NAME_BROKERS_AWAY;
+import static org.logdiff.analysis.plan.Provision.SUGGEST_CANNOT_ANSWER;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Premises;
@@ -26,12 +32,8 @@ public final class QuestionWords {
     questions =
         subject.targets().stream().flatMap(each -> each.assessment().question().stream()).toList();
     likeliest = questions.get(0).likeliest();
-    asksOutages = asks("--away");
-    asksElections = asks("--no-unclean-election");
-  }
-
-  private boolean asks(String option) {
-    return questions.stream().anyMatch(question -> question.options().contains(option));
+    asksOutages = subject.has(ASK_ABOUT_OUTAGES);
+    asksElections = subject.has(ASK_ABOUT_ELECTIONS);
   }
 
   /** What one screen shows below the title of the step. */
@@ -47,20 +49,19 @@ public final class QuestionWords {
     if (asksElections) {
       metrics.add("UncleanLeaderElectionsPerSec");
     }
-    boolean mayControllersKnow =
-        questions.stream().anyMatch(question -> question.likeliest().mayControllersKnow());
+
     return new AdviceBuilder("")
         .say(
             "See the history of "
                 + (metrics.size() == 1 ? "the metric " : "the metrics ")
                 + Words.and(metrics)
-                + (mayControllersKnow
+                + (subject.has(FETCH_FROM_CONTROLLERS)
                     ? ", or fetch with --bootstrap-controller, which makes the question unnecessary. "
                     : ". ")
                 + condition(),
             command())
         .say(
-            (isCompactionPaused()
+            (subject.has(LEAVE_COMPACTION_PAUSED)
                     ? "Leave compaction of " + subject.topics() + " paused until then. "
                     : "")
                 + CANNOT_ANSWER)
@@ -94,7 +95,7 @@ public final class QuestionWords {
         .say(condition(), command())
         .say(
             "Follow the plan that it prints. Until then, "
-                + (isCompactionPaused() ? "leave compaction paused and " : "")
+                + (subject.has(LEAVE_COMPACTION_PAUSED) ? "leave compaction paused and " : "")
                 + "rebuild none of these replicas: the better data may be lost with one.")
         .say(
             (asksElections ? "If there was an unclean election, or if" : "If")
@@ -102,21 +103,13 @@ public final class QuestionWords {
         .risk("An answer that is not true can make a wrong replica look correct.");
   }
 
-  private boolean isCompactionPaused() {
-    return subject.findings().stream()
-        .anyMatch(finding -> KindMeaning.of(finding).isWorsenedByCompaction());
-  }
-
-  private boolean isSuggested() {
-    return asksOutages ? !likeliest.brokersAway().isEmpty() : likeliest.hadNoUncleanElection();
-  }
-
   private String condition() {
-    if (!isSuggested()) {
-      return asksOutages
-          ? (likeliest.hadNoUncleanElection() ? "If no election was unclean, run" : "Then run")
-              + " this with the node ids of those brokers for BROKERS."
-          : "The files suggest that there was one. In that case, run this.";
+    if (subject.has(SUGGEST_CANNOT_ANSWER)) {
+      return "The files suggest that there was one. In that case, run this.";
+    }
+    if (subject.has(NAME_BROKERS_AWAY)) {
+      return (likeliest.hadNoUncleanElection() ? "If no election was unclean, run" : "Then run")
+          + " this with the node ids of those brokers for BROKERS.";
     }
     List<String> clauses = new ArrayList<>();
     List<String> away = likeliest.brokersAway();
@@ -147,12 +140,12 @@ public final class QuestionWords {
     List<String> options = new ArrayList<>(likeliest.stated().stream().map(Shell::word).toList());
     if (!likeliest.brokersAway().isEmpty()) {
       options.add("--away " + Shell.word(String.join(",", likeliest.brokersAway())));
-    } else if (asksOutages) {
+    } else if (subject.has(NAME_BROKERS_AWAY)) {
       options.add("--away BROKERS");
     }
     if (likeliest.hadNoUncleanElection()) {
       options.add("--no-unclean-election");
-    } else if (!asksOutages) {
+    } else if (subject.has(SUGGEST_CANNOT_ANSWER)) {
       options.add("--cannot-answer");
     }
     return options;

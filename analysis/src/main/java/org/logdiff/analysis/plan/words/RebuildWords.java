@@ -20,6 +20,9 @@ import static org.logdiff.analysis.plan.Precondition.REPLICAS_AS_LISTED;
 import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 import static org.logdiff.analysis.plan.Precondition.SOURCE_COMPARED;
 import static org.logdiff.analysis.plan.Precondition.SOURCE_LEADS;
+import static org.logdiff.analysis.plan.Provision.CORRECT_REPLICA_ORDER;
+import static org.logdiff.analysis.plan.Provision.FOLLOWS_LIKELIEST_CAUSE;
+import static org.logdiff.analysis.plan.Provision.LIST_REPLICAS_BY_HAND;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,10 +61,9 @@ record RebuildWords(Subject subject) {
                 : " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there"));
     return new AdviceBuilder(title)
         .say(present())
-        .say(
-            away.isEmpty()
-                ? ""
-                : "No correct replica is in the ISR. Start the stopped brokers, but none that this plan keeps stopped, and each only when logdiff start says that this is safe. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
+        .sayIf(
+            !away.isEmpty(),
+            "No correct replica is in the ISR. Start the stopped brokers, but none that this plan keeps stopped, and each only when logdiff start says that this is safe. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
         .asking(START_WHEN_SAFE)
         .say(
             subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
@@ -74,7 +76,7 @@ record RebuildWords(Subject subject) {
         .say(
             "Keep the earlier assignment that kafka-reassign-partitions.sh prints. If the repair takes a second plan, that plan may not know it: then execute the earlier assignment yourself at the end, and elect the preferred leaders.")
         .risk(
-            subject.targets().stream().allMatch(target -> !target.sources().isEmpty())
+            !subject.has(FOLLOWS_LIKELIEST_CAUSE)
                 ? null
                 : "Where no replica is known to be correct, this follows the most likely cause. It loses no record, and can be undone.");
   }
@@ -121,7 +123,7 @@ record RebuildWords(Subject subject) {
 
   Advice restorePreferredLeaders() {
     String file = "original.json";
-    String unknown = subject.partitions(target -> !isPlaced(target));
+    String unknown = subject.partitions(CORRECT_REPLICA_ORDER);
     return new AdviceBuilder("Restore the preferred " + subject.one("leader", "leaders"))
         .say(
             subject.checks(COMPARISON_CLEAN)
@@ -157,10 +159,7 @@ record RebuildWords(Subject subject) {
             describe())
         .say(
             "Take " + subject.broker() + " out of the replicas." + byHand("all but its id"),
-            reassign(
-                "without-" + id + ".json",
-                target ->
-                    target.leaders().order().stream().filter(each -> !each.equals(node)).toList()))
+            reassign("without-" + id + ".json", target -> target.leaders().orderWithout(node)))
         .say(
             subject.checks(DIRECTORY_DROPPED)
                 + " Otherwise it keeps its old log."
@@ -242,7 +241,7 @@ record RebuildWords(Subject subject) {
 
   /** For the partitions whose replicas nothing tells. */
   private String byHand(String order) {
-    String unknown = subject.partitions(target -> target.leaders().assigned().isEmpty());
+    String unknown = subject.partitions(LIST_REPLICAS_BY_HAND);
     return unknown.isEmpty()
         ? ""
         : " The evidence does not tell the replicas of "

@@ -64,13 +64,13 @@ public final class RescueWords {
   }
 
   private Advice exportInstead() {
-    boolean isWholeTopic = replacement.export().contains("--topic");
+    boolean isWholeTopic = replacement.exportsWholeTopic();
     String out =
         (isWholeTopic ? replacement.partition().topic() : replacement.partition().toString())
             + "-export/";
     return new AdviceBuilder("Export the records, and follow the steps that the export prints")
         .say(
-            (replacement.topic() == Replacement.Topic.DELETED
+            (replacement.createsTopic()
                     ? "Those steps create the topic again, and produce"
                     : "Those steps produce")
                 + " the records, which get new offsets and timestamps. Export before a stopped"
@@ -138,7 +138,7 @@ public final class RescueWords {
   }
 
   private Advice replace() {
-    boolean isNewTopic = replacement.topic() != Replacement.Topic.SAME;
+
     List<String> brokers =
         replacement.brokers().stream().map(copy -> copy.broker().name()).toList();
     boolean isEmptyThere = replacement.replacesEmptyDirectory();
@@ -152,7 +152,7 @@ public final class RescueWords {
             + Figures.bytes(replacement.logBytes())
             + " of free space. The old directory is kept, and nothing is changed if the copy fails or "
             + (isEmptyThere ? "it has records." : "its log has changed since it was read.");
-    if (isNewTopic && replacement.origin().assignment().size() != 1) {
+    if (replacement.awaitsOtherPartitions()) {
       advice.say("Salvage the topic's other partitions first, so that one stop is enough for all.");
     }
     if (isEmptyThere) {
@@ -179,7 +179,7 @@ public final class RescueWords {
               reset("cleaner-offset-checkpoint"))
           .on(replacement.salvagedNodes());
     }
-    if (replacement.origin().hasDeletedRecords() && !isNewTopic) {
+    if (replacement.resetsLogStart()) {
       advice
           .say(
               "Reset the stored log start offset "
@@ -188,7 +188,7 @@ public final class RescueWords {
               reset("log-start-offset-checkpoint"))
           .on(replacement.salvagedNodes());
     }
-    return advice.risk(downtime(isEmptyThere));
+    return advice.risk(replacement.causesDowntime() ? downtime() : null);
   }
 
   private Command reset(String checkpoint) {
@@ -197,14 +197,8 @@ public final class RescueWords {
         .and(BrokerFiles.LOG_DIR + "/" + checkpoint);
   }
 
-  /** Null if only one broker of several is stopped. */
-  private String downtime(boolean isEveryReplica) {
-    List<List<Integer>> assignment = replacement.origin().assignment();
-    int number = replacement.partition().partition();
-    List<Integer> nodes = number < assignment.size() ? assignment.get(number) : List.of();
-    if (!isEveryReplica && replacement.brokers().size() == 1 && nodes.size() != 1) {
-      return null;
-    }
+  private String downtime() {
+    List<Integer> nodes = replacement.assigned();
     return "DOWNTIME. This stops every broker that has "
         + name
         + (nodes.isEmpty()
@@ -237,14 +231,14 @@ public final class RescueWords {
       // A log whose records have all expired is empty too, but its offsets have been given out.
       command = command.and("test -f " + directory + "/" + "0".repeat(20) + ".log &&");
     }
-    if (replacement.topic() == Replacement.Topic.CREATED_AGAIN) {
+    if (replacement.checksTopicId()) {
       command = command.and("cmp " + metadata, salvaged + "/partition.metadata &&");
     }
     command =
         command
             .and("rm -rf \"$new\" &&", "cp -R " + salvaged, "\"$new\" &&")
             .and(hasLogBytes("\"$new\"", replacement.logBytes()));
-    if (replacement.topic() == Replacement.Topic.DELETED) {
+    if (replacement.createsTopic()) {
       command = command.and("cp " + metadata, "\"$new\" &&");
     }
     return command
@@ -263,8 +257,7 @@ public final class RescueWords {
 
   private Advice start(List<Operation.Type> operations) {
     boolean keepsStopped = operations.contains(KEEP_STOPPED);
-    boolean isNewTopic = replacement.topic() != Replacement.Topic.SAME;
-    boolean hasNoId = !replacement.hasTopicId() && !isNewTopic;
+
     String own = replacement.brokers().get(0).broker().name();
 
     AdviceBuilder advice =
@@ -272,11 +265,10 @@ public final class RescueWords {
                 keepsStopped
                     ? "Leave " + own + " stopped, and go back to the plan that sent you here"
                     : "Check each of these brokers, and start it")
-            .say(
-                hasNoId
-                    ? "The topic id is unknown, and a KRaft broker needs it: give salvage --topic-id if"
-                        + " logdiff start says that the directory becomes a stray."
-                    : "");
+            .sayIf(
+                replacement.needsTopicId(),
+                "The topic id is unknown, and a KRaft broker needs it: give salvage --topic-id if"
+                    + " logdiff start says that the directory becomes a stray.");
     if (!keepsStopped) {
       advice
           .say(
@@ -307,11 +299,11 @@ public final class RescueWords {
     }
     return advice
         .say(
-            (isNewTopic
+            (replacement.isForNewTopic()
                     ? "If the topic was deleted, its consumer groups lost their offsets, and begin by"
                         + " auto.offset.reset. "
                     : "")
-                + (replacement.topic() == Replacement.Topic.DELETED || replacement.expires()
+                + (replacement.turnsRetentionOff()
                     ? "Turn retention on again once consumers have the records."
                     : ""))
         .build();

@@ -3,6 +3,8 @@ package org.logdiff.analysis.plan.words;
 import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
 import static org.logdiff.analysis.plan.Operation.Type.START_WHEN_SAFE;
 import static org.logdiff.analysis.plan.Operation.Type.STOP;
+import static org.logdiff.analysis.plan.Provision.CHECK_RETENTION_IS_UNCHANGED;
+import static org.logdiff.analysis.plan.Provision.SET_LOCAL_RETENTION;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,7 +61,7 @@ final class SpaceWords {
                           ? ""
                           : " (takes up to " + expiredRecords() + " out of its logs)"),
                   "The start was replayed without these files: no log ends earlier, and none loses more than its first retention check would delete."
-                      + (sum(Relief::records) == 0
+                      + (!subject.has(CHECK_RETENTION_IS_UNCHANGED)
                           ? ""
                           : " A stopped broker does not learn of later changes, so first check with kafka-configs.sh --describe that the retention of these topics has not been raised since it stopped. Once this broker is the leader, the other replicas delete the moved offsets too."))
               .say(
@@ -113,8 +115,7 @@ final class SpaceWords {
                       + topics
                       + " to tiered storage on again"
                       + frees(),
-                  subject.targets().stream()
-                          .allMatch(target -> target.relief().settings().size() > 1)
+                  !subject.has(SET_LOCAL_RETENTION)
                       ? "The command also puts back the local retention that was set before."
                       : "Then set local.retention.ms or local.retention.bytes: without a local limit, uploaded segments stay on the disk too.")
               .risk(

@@ -2,33 +2,29 @@ package org.logdiff.analysis.plan.words;
 
 import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
 import static org.logdiff.analysis.plan.Operation.Type.START_IN_ORDER;
+import static org.logdiff.analysis.plan.Provision.BACK_UP_BEFORE_START;
+import static org.logdiff.analysis.plan.Provision.BACK_UP_IF_ELECTION_IS_UNCLEAN;
+import static org.logdiff.analysis.plan.Provision.ELECTION_CAN_BE_UNCLEAN;
+import static org.logdiff.analysis.plan.Provision.ORDER_ALLOWS_WRONG_LEADER;
+import static org.logdiff.analysis.plan.Provision.ORDER_AVOIDS_WRONG_LEADER;
+import static org.logdiff.analysis.plan.Provision.ORDER_DECIDES_ON_TAIL;
 
 import java.util.List;
-import java.util.function.Predicate;
-import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.StartOrder;
-import org.logdiff.analysis.plan.Target;
 
 /** The words for starting a cluster that is wholly down. */
 record StartOrderWords(Subject subject) {
   Advice advice() {
-    List<Assessment> partitions = subject.targets().stream().map(Target::assessment).toList();
-    boolean isUnclean = partitions.stream().anyMatch(Assessment::allowsUncleanElection);
+    List<Assessment> partitions = subject.action().assessments();
+    boolean isUnclean = subject.has(ELECTION_CAN_BE_UNCLEAN);
     List<Broker> ifUnclean = StartOrder.ifUnclean(partitions);
     List<Broker> order = subject.nodes(START_IN_ORDER).brokers();
-    String losing = where(each -> StartOrder.losesRecordsIfUnclean(each, ifUnclean));
-    String losingForCertain =
-        where(
-            each ->
-                each.allowsUncleanElection() && StartOrder.losesRecordsIfUnclean(each, ifUnclean));
+    String losing = subject.partitions(BACK_UP_IF_ELECTION_IS_UNCLEAN);
+    String losingForCertain = subject.partitions(BACK_UP_BEFORE_START);
     boolean isIsrKnown = partitions.stream().allMatch(each -> each.placement().isKnown());
-    String tails = where(partition -> has(partition, StartOrder::hasTail));
-    Predicate<Assessment> hasWrongOne = each -> has(each, AssessedReplica::lacksSomething);
-    Predicate<Assessment> electsWrongOne = each -> StartOrder.elected(each, order).lacksSomething();
-    String kept = where(hasWrongOne.and(electsWrongOne.negate()));
-    String notKept = where(hasWrongOne.and(electsWrongOne));
+
     return new AdviceBuilder(
             "If the cluster is still down"
                 + (isUnclean
@@ -44,26 +40,25 @@ record StartOrderWords(Subject subject) {
         .say(
             "The first broker of the ISR or the ELR that starts is elected, and the others truncate what it lacks."
                 + (isIsrKnown ? "" : " The files do not show which brokers these are."))
-        .say(
-            tails.isEmpty()
-                ? ""
-                : "The last records of "
-                    + tails
-                    + " are kept only if the broker that has them is elected. They were never committed, so any order is safe for producers with acks=all.")
-        .say(
-            kept.isEmpty()
-                ? ""
-                : "This order keeps a wrong replica from leading "
-                    + kept
-                    + (isIsrKnown ? "." : ", if a correct one is in the ISR or the ELR."))
-        .say(
-            notKept.isEmpty()
-                ? ""
-                : "Even in this order a wrong replica can become the leader of " + notKept + ".")
+        .sayIf(
+            subject.has(ORDER_DECIDES_ON_TAIL),
+            "The last records of "
+                + subject.partitions(ORDER_DECIDES_ON_TAIL)
+                + " are kept only if the broker that has them is elected. They were never committed, so any order is safe for producers with acks=all.")
+        .sayIf(
+            subject.has(ORDER_AVOIDS_WRONG_LEADER),
+            "This order keeps a wrong replica from leading "
+                + subject.partitions(ORDER_AVOIDS_WRONG_LEADER)
+                + (isIsrKnown ? "." : ", if a correct one is in the ISR or the ELR."))
+        .sayIf(
+            subject.has(ORDER_ALLOWS_WRONG_LEADER),
+            "Even in this order a wrong replica can become the leader of "
+                + subject.partitions(ORDER_ALLOWS_WRONG_LEADER)
+                + ".")
         .say(
             (isUnclean
                     ? "unclean.leader.election.enable is true for "
-                        + where(Assessment::allowsUncleanElection)
+                        + subject.partitions(ELECTION_CAN_BE_UNCLEAN)
                         + ". There"
                     : "If unclean.leader.election.enable is true for a topic,")
                 + " the first broker to start is elected even if it is behind, and the others truncate committed records. "
@@ -98,14 +93,5 @@ record StartOrderWords(Subject subject) {
 
   private static String inWords(List<Broker> order) {
     return String.join(", then ", order.stream().map(Broker::name).toList());
-  }
-
-  private static boolean has(Assessment partition, Predicate<AssessedReplica> which) {
-    return StartOrder.dependsOnOrder(partition)
-        && StartOrder.eligible(partition).stream().anyMatch(which);
-  }
-
-  private String where(Predicate<Assessment> which) {
-    return subject.partitions(target -> which.test(target.assessment()));
   }
 }

@@ -1,5 +1,9 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Provision.NEVER_PRODUCE;
+import static org.logdiff.analysis.plan.Provision.PRODUCE_AGAIN;
+import static org.logdiff.analysis.plan.Provision.RESET_GROUP_OFFSETS;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +18,7 @@ import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Words;
@@ -37,6 +42,14 @@ record Subject(Action action, List<Action> alike) {
     return alike.stream().flatMap(each -> each.targets().stream()).toList();
   }
 
+  List<Target> targets(Provision provision) {
+    return alike.stream().flatMap(each -> each.targets(provision).stream()).toList();
+  }
+
+  boolean has(Provision provision) {
+    return !targets(provision).isEmpty();
+  }
+
   /** The name of the action's broker. */
   String broker() {
     return action.broker() == null
@@ -55,6 +68,12 @@ record Subject(Action action, List<Action> alike) {
         targets().stream().filter(which).map(Target::partition).distinct().toList(), "partitions");
   }
 
+  /** Those for which the planner has made a provision. */
+  String partitions(Provision provision) {
+    return few(
+        targets(provision).stream().map(Target::partition).distinct().toList(), "partitions");
+  }
+
   /** For a step that cannot wait until the reader has looked the names up. */
   String partitionsByName() {
     List<String> names = targets().stream().map(Target::partition).distinct().toList();
@@ -68,6 +87,13 @@ record Subject(Action action, List<Action> alike) {
 
   List<String> topicNames() {
     return targets().stream().map(target -> target.assessment().topic()).distinct().toList();
+  }
+
+  List<String> topicNames(Provision provision) {
+    return targets(provision).stream()
+        .map(target -> target.assessment().topic())
+        .distinct()
+        .toList();
   }
 
   String topics() {
@@ -148,27 +174,17 @@ record Subject(Action action, List<Action> alike) {
             .collect(Collectors.joining("; "));
   }
 
-  /** Whether any of its partitions is of a topic that applications may write to. */
-  boolean hasApplicationTopic() {
-    return targets().stream().anyMatch(target -> !target.assessment().isInternal());
-  }
-
   /** Advice to produce records again, which never applies to Kafka's own topics. */
   String writingAgain(String advice) {
-    List<String> internal =
-        targets().stream()
-            .filter(target -> target.assessment().isInternal())
-            .map(target -> target.assessment().topic())
-            .distinct()
-            .toList();
-    if (internal.isEmpty()) {
-      return advice;
+    String allowed = has(PRODUCE_AGAIN) ? advice : "";
+    if (!has(NEVER_PRODUCE)) {
+      return allowed;
     }
-    return (hasApplicationTopic() ? advice + " " : "")
+    return (allowed + " ").stripLeading()
         + "Never produce records to "
-        + Words.and(internal)
+        + Words.and(topicNames(NEVER_PRODUCE))
         + ": only Kafka itself may write there."
-        + (internal.contains("__consumer_offsets")
+        + (has(RESET_GROUP_OFFSETS)
             ? " Set lost group offsets with kafka-consumer-groups.sh --reset-offsets."
             : "");
   }

@@ -1,0 +1,185 @@
+package org.logdiff.analysis.plan;
+
+import static org.logdiff.analysis.plan.ClusterAction.CHOOSE_REPLICA;
+import static org.logdiff.analysis.plan.ClusterAction.CHOOSE_VALUES;
+import static org.logdiff.analysis.plan.ClusterAction.COMPARE;
+import static org.logdiff.analysis.plan.ClusterAction.COMPARE_FIRST;
+import static org.logdiff.analysis.plan.ClusterAction.COPY_AGAIN;
+import static org.logdiff.analysis.plan.ClusterAction.DECIDE;
+import static org.logdiff.analysis.plan.ClusterAction.EXPORT_RECORDS;
+import static org.logdiff.analysis.plan.ClusterAction.KEEP_STOPPED;
+import static org.logdiff.analysis.plan.ClusterAction.MOVE_LEADERSHIP;
+import static org.logdiff.analysis.plan.ClusterAction.PAUSE_COMPACTION;
+import static org.logdiff.analysis.plan.ClusterAction.REBUILD_BY_REASSIGNMENT;
+import static org.logdiff.analysis.plan.ClusterAction.RESTORE_PREFERRED_LEADERS;
+import static org.logdiff.analysis.plan.ClusterAction.RESUME_COMPACTION;
+import static org.logdiff.analysis.plan.ClusterAction.SAVE_COPIES;
+import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
+import static org.logdiff.analysis.plan.ClusterAction.START_IN_ORDER;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Premises;
+
+/**
+ * An instruction, a command or a warning that an action has only for some partitions. Each constant
+ * lists the actions that can have it, and {@link #rule} decides for which partitions they do.
+ */
+public enum Provision {
+  FETCH_FROM_CLUSTER(SAVE_COPIES, COMPARE_FIRST, COMPARE),
+  REBUILD_IF_COPY_IS_WHOLE(COPY_AGAIN),
+  START_IS_UNSAFE(KEEP_STOPPED, START_BROKER),
+  START_TRUNCATES(KEEP_STOPPED, START_BROKER),
+  START_MAKES_LOSS_FINAL(KEEP_STOPPED),
+  START_MISSES_TOMBSTONES(KEEP_STOPPED),
+  START_LETS_WRONG_REPLICA_LEAD(KEEP_STOPPED),
+  /**
+   * When it unfences a broker, the controller does not elect a replica whose log dir is gone. Nor
+   * does it when the broker then reports the replica in another log dir (seen on Kafka 4.4.0).
+   */
+  ELECT_ONLY_REPLICA(START_BROKER),
+  ELECTION_CAN_BE_UNCLEAN(START_IN_ORDER),
+  BACK_UP_IF_ELECTION_IS_UNCLEAN(START_IN_ORDER),
+  BACK_UP_BEFORE_START(START_IN_ORDER),
+  ORDER_DECIDES_ON_TAIL(START_IN_ORDER),
+  ORDER_AVOIDS_WRONG_LEADER(START_IN_ORDER),
+  ORDER_ALLOWS_WRONG_LEADER(START_IN_ORDER),
+  FOLLOWS_LIKELIEST_CAUSE(MOVE_LEADERSHIP),
+  LIST_REPLICAS_BY_HAND(MOVE_LEADERSHIP, REBUILD_BY_REASSIGNMENT),
+  CORRECT_REPLICA_ORDER(RESTORE_PREFERRED_LEADERS),
+  /** No replica was read, so this is the warning of an outage, and each second counts. */
+  PAUSE_AT_ONCE(PAUSE_COMPACTION),
+  NOTE_DOWN_UNREAD_LAGS(PAUSE_COMPACTION),
+  END_EARLIER_PAUSE(RESUME_COMPACTION),
+  ASK_ABOUT_OUTAGES(DECIDE),
+  ASK_ABOUT_ELECTIONS(DECIDE),
+  FETCH_FROM_CONTROLLERS(DECIDE),
+  /** The files suggest no brokers for {@code --away}. */
+  NAME_BROKERS_AWAY(DECIDE),
+  /** Only elections are in question, and the files suggest that one was unclean. */
+  SUGGEST_CANNOT_ANSWER(DECIDE),
+  LEAVE_COMPACTION_PAUSED(DECIDE),
+  ACCEPT_MARKER_FINDINGS(CHOOSE_VALUES),
+  PRODUCE_AGAIN(
+      EXPORT_RECORDS,
+      CHOOSE_REPLICA,
+      FileAction.MOVE_DUPLICATE_DIRECTORY,
+      FileAction.RESTORE_STRAY_DIRECTORY,
+      Note.ASK_ABOUT_LOST_RECORDS),
+  NEVER_PRODUCE(PRODUCE_AGAIN.types),
+  RESET_GROUP_OFFSETS(PRODUCE_AGAIN.types),
+  FIND_WRONG_TOPIC_ID(FileAction.MOVE_DIRECTORY_OF_OTHER_TOPIC),
+  WRITE_TOPIC_ID_BY_HAND(FileAction.RESTORE_STRAY_DIRECTORY),
+  CONSIDER_OTHER_REPLICAS(FileAction.RESTORE_MISSING_FILES, FileAction.RESTORE_DELETED_SEGMENTS),
+  INSPECT_FOREIGN_LOG(FileAction.RESTORE_MISSING_FILES),
+  CHECK_RETENTION_IS_UNCHANGED(SpaceAction.MAKE_ROOM),
+  SET_LOCAL_RETENTION(SpaceAction.ENABLE_UPLOADS);
+
+  private final ActionType[] types;
+
+  Provision(ActionType... types) {
+    this.types = types;
+  }
+
+  List<Target> targetsIn(Action action) {
+    return List.of(types).contains(action.type())
+        ? action.targets().stream().filter(rule(action)).toList()
+        : List.of();
+  }
+
+  private Predicate<Target> rule(Action action) {
+    return switch (this) {
+      case FETCH_FROM_CLUSTER -> partition(Assessment::isFetched);
+      case REBUILD_IF_COPY_IS_WHOLE -> finding(Finding::mayBeOfIncompleteCopy);
+      case START_IS_UNSAFE -> finding(each -> KindMeaning.of(each) == KindMeaning.UNSAFE_TO_START);
+      case START_TRUNCATES -> target -> target.replica().is(ReplicaState.ONLY_COPY);
+      case START_MAKES_LOSS_FINAL ->
+          finding(each -> each.kind() == FindingKind.UNACCOUNTED_RECORDS);
+      case START_MISSES_TOMBSTONES -> finding(each -> KindMeaning.of(each).isOfReplicaBehind());
+      case START_LETS_WRONG_REPLICA_LEAD ->
+          all(!action.has(START_MISSES_TOMBSTONES))
+              .and(target -> target.replica().lacksSomething());
+      case ELECT_ONLY_REPLICA ->
+          all(action.broker().nodeId() != null)
+              .and(partition(each -> each.hasOneReplica() && each.topicPartition().isPresent()))
+              .and(hazard(Hazard.Cause.ABSENT_REPLICA));
+      case ELECTION_CAN_BE_UNCLEAN -> partition(Assessment::allowsUncleanElection);
+      case BACK_UP_IF_ELECTION_IS_UNCLEAN -> {
+        List<Broker> order = StartOrder.ifUnclean(action.assessments());
+        yield partition(each -> StartOrder.losesRecordsIfUnclean(each, order));
+      }
+      case BACK_UP_BEFORE_START ->
+          ELECTION_CAN_BE_UNCLEAN.rule(action).and(BACK_UP_IF_ELECTION_IS_UNCLEAN.rule(action));
+      case ORDER_DECIDES_ON_TAIL ->
+          partition(each -> StartOrder.mayElect(each, StartOrder::hasTail));
+      case ORDER_AVOIDS_WRONG_LEADER, ORDER_ALLOWS_WRONG_LEADER -> {
+        List<Broker> order = StartOrder.advised(action.assessments());
+        yield partition(
+            each ->
+                StartOrder.mayElect(each, AssessedReplica::lacksSomething)
+                    && StartOrder.elected(each, order).lacksSomething()
+                        == (this == ORDER_ALLOWS_WRONG_LEADER));
+      }
+      case FOLLOWS_LIKELIEST_CAUSE -> target -> target.sources().isEmpty();
+      case LIST_REPLICAS_BY_HAND -> target -> target.leaders().assigned().isEmpty();
+      case CORRECT_REPLICA_ORDER -> partition(each -> !each.placement().isKnown());
+      case PAUSE_AT_ONCE ->
+          all(action.assessments().stream().allMatch(each -> each.replicas().isEmpty()));
+      case NOTE_DOWN_UNREAD_LAGS -> PAUSE_AT_ONCE.rule(action).and(partition(Assessment::hasGaps));
+      case END_EARLIER_PAUSE -> partition(Assessment::isPausedByPlan);
+      case ASK_ABOUT_OUTAGES -> question("--away");
+      case ASK_ABOUT_ELECTIONS -> question("--no-unclean-election");
+      case FETCH_FROM_CONTROLLERS ->
+          partition(each -> each.question().orElseThrow().likeliest().mayControllersKnow());
+      case NAME_BROKERS_AWAY ->
+          all(action.has(ASK_ABOUT_OUTAGES) && likeliest(action).brokersAway().isEmpty());
+      case SUGGEST_CANNOT_ANSWER ->
+          all(!action.has(ASK_ABOUT_OUTAGES) && !likeliest(action).hadNoUncleanElection());
+      case LEAVE_COMPACTION_PAUSED ->
+          finding(each -> KindMeaning.of(each).isWorsenedByCompaction());
+      case ACCEPT_MARKER_FINDINGS -> finding(each -> each.key() == null);
+      case PRODUCE_AGAIN -> partition(each -> !each.isInternal());
+      case NEVER_PRODUCE -> partition(Assessment::isInternal);
+      case RESET_GROUP_OFFSETS -> partition(each -> each.topic().equals("__consumer_offsets"));
+      case FIND_WRONG_TOPIC_ID -> finding(each -> Directories.of(each).size() != 1);
+      case WRITE_TOPIC_ID_BY_HAND -> finding(each -> Directories.topicIdToWrite(each).isEmpty());
+      case CONSIDER_OTHER_REPLICAS -> partition(each -> !each.hasOneReplica());
+      case INSPECT_FOREIGN_LOG -> hazard(Hazard.Cause.OTHER_PARTITIONS_LOG);
+      case CHECK_RETENTION_IS_UNCHANGED -> target -> target.relief().records() > 0;
+      case SET_LOCAL_RETENTION -> target -> target.relief().settings().size() <= 1;
+    };
+  }
+
+  private static Predicate<Target> all(boolean applies) {
+    return target -> applies;
+  }
+
+  private static Predicate<Target> partition(Predicate<Assessment> which) {
+    return target -> which.test(target.assessment());
+  }
+
+  private static Predicate<Target> finding(Predicate<Finding> which) {
+    return target -> target.findings().stream().anyMatch(which);
+  }
+
+  private static Predicate<Target> hazard(Hazard.Cause cause) {
+    return finding(
+        each -> each.detail().hazard() != null && each.detail().hazard().cause() == cause);
+  }
+
+  private static Predicate<Target> question(String option) {
+    return partition(each -> each.question().orElseThrow().options().contains(option));
+  }
+
+  private static Premises.Answer likeliest(Action action) {
+    return action.assessments().get(0).question().orElseThrow().likeliest();
+  }
+}
