@@ -2,8 +2,10 @@ package org.logdiff.analysis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.logdiff.analysis.plan.ClusterAction.CATCH_UP;
+import static org.logdiff.analysis.plan.ClusterAction.COMPARE;
 import static org.logdiff.analysis.plan.ClusterAction.KEEP_STOPPED;
 import static org.logdiff.analysis.plan.ClusterAction.REBUILD_ON_DISK;
+import static org.logdiff.analysis.plan.ClusterAction.SAVE_COPIES;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,6 +16,8 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.RecordAtRisk;
 
@@ -46,6 +50,53 @@ class WholePlanTest {
     assertEquals(
         List.of(KEEP_STOPPED, REBUILD_ON_DISK),
         doneToBroker2(wrong.withAboutToStart(List.of(new Broker("kafka2", 2)))));
+  }
+
+  /** Whoever has fetched the replicas may have no access to the brokers' hosts. */
+  @Test
+  void fetchedReplicasAreBackedUpAndComparedThroughTheCluster() {
+    PartitionFacts copied = compared("k=1 | away 2 | k=- | clean 1 3 | back 2");
+    PartitionFacts.OfComparison of = copied.comparison();
+    Coverage.UnknownEvidence borders =
+        new Coverage.UnknownEvidence("segment-borders", "", false, List.of("kafka1"));
+    PartitionFacts fetched =
+        new PartitionFacts(
+            copied.partition(),
+            copied.topicId(),
+            copied.replicas(),
+            copied.placement(),
+            copied.findings(),
+            copied.knownFindings(),
+            copied.verdict(),
+            new PartitionFacts.OfComparison(
+                of.clusterId(),
+                false,
+                of.notExamined(),
+                new Coverage(3, 0, List.of(), false, List.of(borders)),
+                List.of(),
+                of.premises()),
+            copied.command());
+
+    assertEquals(
+        List.of("(cd", "logdiff"),
+        firstCommands(copied).stream().map(each -> each.split(" ")[0]).toList());
+    String cluster =
+        " --bootstrap-server \"$BOOTSTRAP_SERVER\" --command-config \"${COMMAND_CONFIG:-/dev/null}\" -p foo-0";
+    assertEquals(
+        List.of(
+            "logdiff collect --whole"
+                + cluster
+                + " --to \"$(mktemp -d \"${BACKUP_DIR:?}\"/fetched.XXXXXX)\"",
+            "logdiff" + cluster),
+        firstCommands(fetched));
+  }
+
+  /** Those of the backup and of the last comparison. */
+  private static List<String> firstCommands(PartitionFacts partition) {
+    return Planner.resultOf(partition).plan().actions().stream()
+        .filter(action -> action.type() == SAVE_COPIES || action.type() == COMPARE)
+        .map(action -> PlanWords.of(action).instructions().get(0).commands().get(0).text())
+        .toList();
   }
 
   private static PartitionFacts compared(String history) {

@@ -49,6 +49,14 @@ final class AdviceBuilder {
     return this;
   }
 
+  /** The simulation of a start, and then the start. Both arguments are sentences. */
+  AdviceBuilder checkAndStart(String check, String start) {
+    return say(check + " " + BrokerFiles.BEFORE_START, BrokerFiles.SIMULATE_START)
+        .asking(Operation.Type.SIMULATE_START)
+        .say(start)
+        .asking(Operation.Type.START);
+  }
+
   /** The commands of the instruction that was said last run on these brokers' hosts. */
   AdviceBuilder on(Nodes hosts) {
     return placed(hosts, null);

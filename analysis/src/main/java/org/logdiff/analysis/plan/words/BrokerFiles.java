@@ -137,7 +137,8 @@ final class BrokerFiles {
         .and(newFolder(folder) + ")");
   }
 
-  private static String newFolder(String name) {
+  /** A shell expression that makes a new directory for a backup, and gives its path. */
+  static String newFolder(String name) {
     return "\"$(mktemp -d \"${BACKUP_DIR:?}\"/" + Shell.word(name + ".XXXXXX") + ")\"";
   }
 

@@ -128,10 +128,10 @@ record ClusterWords(Subject subject) {
   }
 
   private Command compare() {
-    return ofPartitions(
-        subject.has(FETCH_FROM_CLUSTER)
+    return (subject.has(FETCH_FROM_CLUSTER)
             ? fromCluster("logdiff")
-            : Command.of("logdiff DIR DIR..."));
+            : Command.of("logdiff DIR DIR..."))
+        .and(subject.partitionOptions());
   }
 
   static Command fromCluster(String command) {
@@ -145,14 +145,10 @@ record ClusterWords(Subject subject) {
     return new AdviceBuilder("Back up all replicas" + ofPartitions())
         .say(
             "Fetch whole copies from the running brokers. Copy a stopped broker's directories before it starts. A slim copy is not a backup.",
-            ofPartitions(fromCluster("logdiff collect --whole"))
-                .and("--to \"$(mktemp -d \"${BACKUP_DIR:?}\"/fetched.XXXXXX)\""))
+            fromCluster("logdiff collect --whole")
+                .and(subject.partitionOptions())
+                .and("--to " + BrokerFiles.newFolder("fetched")))
         .build();
-  }
-
-  private Command ofPartitions(Command command) {
-    return command.and(
-        subject.directories().stream().map(name -> "-p " + Shell.word(name)).toList());
   }
 
   private static boolean isFoundForPlan(Finding finding) {

@@ -1,8 +1,5 @@
 package org.logdiff.analysis.plan.words;
 
-import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
-import static org.logdiff.analysis.plan.Operation.Type.START;
-
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,16 +21,13 @@ final class DeletedTopicWords {
             "A broker erases them when it starts, or a minute after the deletion if it is running."
                 + " Run this in each log dir that still has some. logdiff export and logdiff salvage"
                 + " read them from their new place too.",
-            Command.of("(cd " + BrokerFiles.LOG_DIR + " &&", "old=" + newBackup(topic) + " &&")
+            Command.of(
+                    "(cd " + BrokerFiles.LOG_DIR + " &&",
+                    "old=" + BrokerFiles.newFolder(topic) + " &&")
                 .and("find . -maxdepth 1 -name " + Shell.quoted(topic + "-[0-9]*-delete"))
                 .and(MOVE_FOUND + ")"))
         .on(Nodes.REPLICAS)
         .build();
-  }
-
-  /** A shell expression that makes a new directory for a backup, and gives its path. */
-  static String newBackup(String name) {
-    return "\"$(mktemp -d \"${BACKUP_DIR:?}\"/" + Shell.word(name + ".XXXXXX") + ")\"";
   }
 
   /**
@@ -62,12 +56,7 @@ final class DeletedTopicWords {
       command = command.and("--config " + Shell.word(setting.getKey() + "=" + setting.getValue()));
     }
     return new AdviceBuilder("Create " + topic + " again")
-        .say(
-            "Check each broker that is stopped. " + BrokerFiles.BEFORE_START,
-            BrokerFiles.SIMULATE_START)
-        .asking(SIMULATE_START)
-        .say("Start the brokers that are stopped.")
-        .asking(START)
+        .checkAndStart("Check each broker that is stopped.", "Start the brokers that are stopped.")
         .say(
             "Keep the topic's producers and consumers stopped, and create it. "
                 + (isKnown

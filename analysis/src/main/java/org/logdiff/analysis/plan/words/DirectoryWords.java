@@ -24,7 +24,7 @@ record DirectoryWords(Subject subject) {
     List<String> undecided =
         directories.undecidedDuplicates().stream().map(copies -> Words.or(shown(copies))).toList();
     AdviceBuilder advice =
-        stopped(
+        subject.stopped(
             older.isEmpty()
                 ? "Choose "
                     + Words.some(undecided, 1)
@@ -59,14 +59,16 @@ record DirectoryWords(Subject subject) {
   }
 
   Advice moveFuture() {
-    return stopped("Move " + named() + " on " + subject.broker() + " away")
+    return subject
+        .stopped("Move " + named() + " on " + subject.broker() + " away")
         .say("Leave the replica itself where it is.", BrokerFiles.moveAway(subject.files()))
         .build();
   }
 
   Advice moveOfOtherTopic() {
 
-    return stopped(
+    return subject
+        .stopped(
             !subject.has(FIND_WRONG_TOPIC_ID)
                 ? "Move "
                     + named()
@@ -123,10 +125,6 @@ record DirectoryWords(Subject subject) {
                     .limit(1)
                     .map(id -> BrokerFiles.writeTopicId(target.partition(), id)))
         .toList();
-  }
-
-  private AdviceBuilder stopped(String title) {
-    return new AdviceBuilder(title).say(subject.checks(BROKER_STOPPED));
   }
 
   private String named() {

@@ -1,8 +1,5 @@
 package org.logdiff.analysis.plan.words;
 
-import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
-import static org.logdiff.analysis.plan.Operation.Type.START;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,18 +52,13 @@ final class ExportWords {
                 .map(file -> moveDeleted(file.partition().orElseThrow().toString()))
                 .toList())
         .on(Nodes.STOPPED)
-        .say(
-            "Check each broker that is stopped. " + BrokerFiles.BEFORE_START,
-            BrokerFiles.SIMULATE_START)
-        .asking(SIMULATE_START)
-        .say("Start the brokers that are stopped.")
-        .asking(START)
+        .checkAndStart("Check each broker that is stopped.", "Start the brokers that are stopped.")
         .build();
   }
 
   private static Command moveDeleted(String partition) {
     return Command.of("(cd " + BrokerFiles.LOG_DIR + "/" + Shell.word(partition) + " &&")
-        .and("old=" + DeletedTopicWords.newBackup(partition) + " &&")
+        .and("old=" + BrokerFiles.newFolder(partition) + " &&")
         .and("find . -maxdepth 1 -name '*.deleted'", DeletedTopicWords.MOVE_FOUND + ")");
   }
 

@@ -9,7 +9,6 @@ import static org.logdiff.analysis.plan.Provision.INSPECT_FOREIGN_LOG;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.replica.slim.SlimCopies;
@@ -44,7 +43,8 @@ record FileWords(Subject subject) {
                   KEEP_METADATA
                       + " An observer would only fetch it again, but a voter without it can elect a leader that lacks topics.");
       case REPLACE_METADATA_SNAPSHOT ->
-          stopped("Replace the damaged metadata snapshot of " + broker)
+          subject
+              .stopped("Replace the damaged metadata snapshot of " + broker)
               .say(
                   "Keep a copy of it, and put the snapshot of the same name from another controller or broker in its place.")
               .risk(
@@ -67,14 +67,16 @@ record FileWords(Subject subject) {
                   "Only a quorum that has never run needs it. Move it if the metadata log has records.")
               .build();
       case WRITE_CLUSTER_ID ->
-          stopped("Find out why " + broker + " has another cluster id than the voters")
+          subject
+              .stopped("Find out why " + broker + " has another cluster id than the voters")
               .say(
                   "Do not format or clear it. See first whether its settings name the right controllers, and whether this volume is the right one.")
               .say(
                   "If both are right, write the voters' cluster.id into meta.properties of each of its log dirs.")
               .risk("Directories of topics that the voters do not have become stray.");
       case WRITE_META_PROPERTIES ->
-          stopped("Restore meta.properties of " + broker)
+          subject
+              .stopped("Restore meta.properties of " + broker)
               .say(
                   "If this is a copy, only copy the file again. Otherwise node.id and cluster.id are those of the broker's configuration and of the other brokers, and directory.id is in __cluster_metadata.")
               .build();
@@ -96,7 +98,8 @@ record FileWords(Subject subject) {
               .risk(
                   "Without a recovery point, more is recovered. Without a stored log start, deleted records can be read again.");
       case CORRECT_LOG_START ->
-          stopped(
+          subject
+              .stopped(
                   "Correct the checkpointed log start offset of "
                       + subject.partitions()
                       + " on "
@@ -105,7 +108,8 @@ record FileWords(Subject subject) {
                   "If the records were not meant to be deleted, correct the partition's line in log-start-offset-checkpoint.")
               .build();
       case WRITE_PARTITION_METADATA ->
-          stopped("Restore partition.metadata of " + subject.partitions() + " on " + broker)
+          subject
+              .stopped("Restore partition.metadata of " + subject.partitions() + " on " + broker)
               .say(
                   "If this is a copy, see first whether the broker's own file is intact. If the records are of an earlier topic of that name, do nothing.")
               .say(WRITE_TOPIC_ID, new DirectoryWords(subject).writeTopicIds())
@@ -135,7 +139,8 @@ record FileWords(Subject subject) {
               .build();
       case RECREATE_TOPICS -> new RecreateWords(subject).advice();
       case SALVAGE ->
-          stopped(
+          subject
+              .stopped(
                   "If no other replica has the records, salvage "
                       + subject.partitions()
                       + " on "
@@ -187,7 +192,8 @@ record FileWords(Subject subject) {
 
   private Advice restoreMissingFiles() {
     AdviceBuilder advice =
-        stopped(
+        subject
+            .stopped(
                 "Restore the lost records of "
                     + subject.partitions()
                     + " on "
@@ -229,7 +235,8 @@ record FileWords(Subject subject) {
   }
 
   private Advice restoreDeletedSegments() {
-    return stopped(
+    return subject
+        .stopped(
             "Unless the deletion was intended, put the deleted segments of "
                 + subject.partitions()
                 + " on "
@@ -248,12 +255,8 @@ record FileWords(Subject subject) {
                 : null);
   }
 
-  private AdviceBuilder stopped(String title) {
-    return new AdviceBuilder(title).say(subject.checks(BROKER_STOPPED));
-  }
-
   private AdviceBuilder move(String title, String why) {
-    return stopped(title).say(why, BrokerFiles.moveAway(subject.files()));
+    return subject.stopped(title).say(why, BrokerFiles.moveAway(subject.files()));
   }
 
   private String files() {
@@ -265,12 +268,7 @@ record FileWords(Subject subject) {
         new AdviceBuilder("Restore the latest metadata log on the voters, with their earlier ids")
             .say("Stop all nodes.");
     List<Hazard.Restore> restores =
-        subject.findings().stream()
-            .flatMap(finding -> Stream.ofNullable(finding.detail().hazard()))
-            .map(Hazard::restore)
-            .filter(Objects::nonNull)
-            .limit(1)
-            .toList();
+        subject.hazards().map(Hazard::restore).filter(Objects::nonNull).limit(1).toList();
     for (Hazard.Restore restore : restores) {
       if (restore.from() != null) {
         advice

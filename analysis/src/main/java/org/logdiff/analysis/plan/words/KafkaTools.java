@@ -146,17 +146,25 @@ public final class KafkaTools {
 
   /** Writes the file that a reassignment and an election take. */
   Command writeAssignment(String file, Map<TopicPartition, List<Integer>> replicas) {
+    return writePartitions(file, "replicas", replicas);
+  }
+
+  /**
+   * @param values numbers, or lists of numbers
+   */
+  private static Command writePartitions(String file, String field, Map<TopicPartition, ?> values) {
     List<String> entries = new ArrayList<>();
-    replicas.forEach(
-        (partition, nodes) ->
+    values.forEach(
+        (partition, value) ->
             entries.add(
                 Shell.quoted(
-                    "%s{\"topic\":\"%s\",\"partition\":%d,\"replicas\":%s}"
+                    "%s{\"topic\":\"%s\",\"partition\":%d,\"%s\":%s}"
                         .formatted(
                             entries.isEmpty() ? "" : ",",
                             partition.topic().replaceAll("[\"\\\\]", "\\\\$0"),
                             partition.partition(),
-                            nodes.toString().replace(" ", "")))));
+                            field,
+                            value.toString().replace(" ", "")))));
     return Command.of("echo", "'{\"version\":1,\"partitions\":['")
         .and(entries)
         .and("']}' >" + file);
@@ -201,21 +209,8 @@ public final class KafkaTools {
 
   /** Writes the file of offsets, and moves each log start there. */
   List<Command> deleteRecords(Map<TopicPartition, Long> offsets) {
-    List<String> entries = new ArrayList<>();
-    offsets.forEach(
-        (partition, offset) ->
-            entries.add(
-                Shell.quoted(
-                    "%s{\"topic\":\"%s\",\"partition\":%d,\"offset\":%d}"
-                        .formatted(
-                            entries.isEmpty() ? "" : ",",
-                            partition.topic().replaceAll("[\"\\\\]", "\\\\$0"),
-                            partition.partition(),
-                            offset))));
     return List.of(
-        Command.of("echo", "'{\"version\":1,\"partitions\":['")
-            .and(entries)
-            .and("']}' >delete-records.json"),
+        writePartitions("delete-records.json", "offset", offsets),
         tool("kafka-delete-records").and("--offset-json-file delete-records.json"));
   }
 

@@ -2,11 +2,9 @@ package org.logdiff.analysis.plan.words;
 
 import static org.logdiff.analysis.plan.Operation.Type.START;
 import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OBSERVER;
-import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Words;
 
@@ -18,7 +16,8 @@ record NodeWords(Subject subject) {
       "Do not format a log dir or delete __cluster_metadata-0 to get past Kafka's error: it may be the only copy of the metadata.";
 
   Advice correctProperties() {
-    return stopped(
+    return subject
+        .stopped(
             "Correct the properties file of "
                 + subject.broker()
                 + (settings().isEmpty() ? "" : ": set " + Words.and(settings())))
@@ -32,7 +31,8 @@ record NodeWords(Subject subject) {
   }
 
   Advice restoreNodeId() {
-    return stopped(
+    return subject
+        .stopped(
             "Put "
                 + Words.and(settings())
                 + " back in the properties file and in every meta.properties of "
@@ -43,14 +43,16 @@ record NodeWords(Subject subject) {
   }
 
   Advice removeDirectoryId() {
-    return stopped("Remove the line directory.id from " + paths())
+    return subject
+        .stopped("Remove the line directory.id from " + paths())
         .say(
             "That file was copied from another log dir. The node generates a new id for the directory when it starts. Leave the other lines, and the other log dir's file, as they are.")
         .build();
   }
 
   Advice formatNewDisk() {
-    return stopped("Mount the disk of " + paths() + ", or format it if it is new")
+    return subject
+        .stopped("Mount the disk of " + paths() + ", or format it if it is new")
         .say(
             "If the disk is only unmounted, mount it and run logdiff start again. If it is new, format it with the cluster.id from meta.properties of another log dir: kafka-storage.sh format --ignore-formatted leaves the other log dirs alone.")
         .risk(
@@ -58,7 +60,8 @@ record NodeWords(Subject subject) {
   }
 
   Advice restorePermissions() {
-    return stopped("Give the files in " + paths() + " back to the user that the broker runs as")
+    return subject
+        .stopped("Give the files in " + paths() + " back to the user that the broker runs as")
         .say(
             "If this is a copy, look at the owners of the broker's own files first. Run this as root, for each of these log dirs.",
             Command.of("chown -R \"${BROKER_USER:?}\"", BrokerFiles.LOG_DIR + "/"),
@@ -84,17 +87,9 @@ record NodeWords(Subject subject) {
             "Do not write the old directory.id into meta.properties: the node would vote without the records that it has acknowledged. Keep all other voters running until it is added.");
   }
 
-  private AdviceBuilder stopped(String title) {
-    return new AdviceBuilder(title).say(subject.checks(BROKER_STOPPED));
-  }
-
-  private Stream<Hazard> hazards() {
-    return subject.findings().stream()
-        .flatMap(finding -> Stream.ofNullable(finding.detail().hazard()));
-  }
-
   private List<String> settings() {
-    return hazards()
+    return subject
+        .hazards()
         .flatMap(hazard -> Stream.ofNullable(hazard.restore()))
         .flatMap(restore -> restore.identities().stream())
         .distinct()
@@ -103,6 +98,10 @@ record NodeWords(Subject subject) {
 
   private String paths() {
     return Words.and(
-        hazards().map(each -> Shell.path(SlimCopies.originalOf(each.path()))).distinct().toList());
+        subject
+            .hazards()
+            .map(each -> Shell.path(SlimCopies.originalOf(each.path())))
+            .distinct()
+            .toList());
   }
 }

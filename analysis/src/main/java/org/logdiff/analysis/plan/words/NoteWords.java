@@ -81,13 +81,7 @@ record NoteWords(Subject subject) {
                   "The evidence shows that it was committed. An ABORT would hide committed records for good.")
               .say(
                   "If no replica has its COMMIT, save its records. The same producer's next COMMIT in this partition then releases them.",
-                  subject.targets().stream()
-                      .map(
-                          target ->
-                              ClusterWords.export(target)
-                                  .and("--isolation read_uncommitted")
-                                  .and("--offsets " + target.offsets().get(0) + ".."))
-                      .toList())
+                  new TransactionWords(subject).exports())
               .build();
       case WAIT_FOR_TRANSACTION ->
           note(

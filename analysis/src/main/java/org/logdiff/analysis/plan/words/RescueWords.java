@@ -1,7 +1,6 @@
 package org.logdiff.analysis.plan.words;
 
 import static org.logdiff.analysis.plan.Operation.Type.KEEP_STOPPED;
-import static org.logdiff.analysis.plan.Operation.Type.SIMULATE_START;
 import static org.logdiff.analysis.plan.Operation.Type.START;
 import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_RUNNING;
 
@@ -242,7 +241,7 @@ public final class RescueWords {
       command = command.and("cp " + metadata, "\"$new\" &&");
     }
     return command
-        .and("sync &&", "old=" + DeletedTopicWords.newBackup(name) + " &&")
+        .and("sync &&", "old=" + BrokerFiles.newFolder(name) + " &&")
         .and("mv " + directory + " \"$old\" &&", "mv \"$new\" " + directory + " &&", "sync ||")
         .and("if test -z \"$old\" ||", "test " + files, "= \"$before\"; then", "rm -rf \"$new\";")
         .and("echo " + Shell.quoted(name + " is NOT replaced") + "; false; else")
@@ -270,26 +269,15 @@ public final class RescueWords {
                 "The topic id is unknown, and a KRaft broker needs it: give salvage --topic-id if"
                     + " logdiff start says that the directory becomes a stray.");
     if (!keepsStopped) {
-      advice
-          .say(
-              "Once all have the new directory, check each. " + BrokerFiles.BEFORE_START,
-              BrokerFiles.SIMULATE_START)
-          .asking(SIMULATE_START)
-          .say("Start the brokers.")
-          .asking(START);
-    } else {
-      if (operations.contains(START)) {
-        advice
-            .say(
-                "Check each of the other brokers. " + BrokerFiles.BEFORE_START,
-                BrokerFiles.SIMULATE_START)
-            .asking(SIMULATE_START)
-            .say("Start the brokers that are stopped, but none that the plan keeps stopped.")
-            .asking(START);
-      }
-      advice.say(
-          "A later step of that plan starts " + own + ", when its other partitions are ready too.");
+      advice.checkAndStart("Once all have the new directory, check each.", "Start the brokers.");
+    } else if (operations.contains(START)) {
+      advice.checkAndStart(
+          "Check each of the other brokers.",
+          "Start the brokers that are stopped, but none that the plan keeps stopped.");
     }
+    advice.sayIf(
+        keepsStopped,
+        "A later step of that plan starts " + own + ", when its other partitions are ready too.");
     if (operations.contains(WAIT_UNTIL_RUNNING)) {
       advice
           .say(

@@ -150,10 +150,7 @@ final class SpaceWords {
               .say(
                   "Compaction goes on once the replica is repaired and the broker has been restarted.",
                   Command.of("logdiff check", BrokerFiles.LOG_DIRS, "--deep")
-                      .and(
-                          subject.directories().stream()
-                              .map(name -> "-p " + Shell.word(name))
-                              .toList()))
+                      .and(subject.partitionOptions()))
               .build();
       case MOVE_STRAY_DIRECTORIES ->
           move(
@@ -396,8 +393,7 @@ final class SpaceWords {
   }
 
   private AdviceBuilder move(String title, String why) {
-    AdviceBuilder advice =
-        new AdviceBuilder(title).say(subject.checks(Precondition.BROKER_STOPPED)).say(why);
+    AdviceBuilder advice = subject.stopped(title).say(why);
     remarks().forEach(advice::say);
     logDirs()
         .forEach(

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Operation;
@@ -195,5 +196,19 @@ record Subject(Action action, List<Action> alike) {
         .filter(action.preconditions()::contains)
         .map(precondition -> PreconditionWords.of(precondition, this))
         .collect(Collectors.joining(" "));
+  }
+
+  /** The beginning of advice for a broker that has to be stopped. */
+  AdviceBuilder stopped(String title) {
+    return new AdviceBuilder(title).say(checks(Precondition.BROKER_STOPPED));
+  }
+
+  /** The options that make a command of logdiff take just its partitions. */
+  List<String> partitionOptions() {
+    return directories().stream().map(name -> "-p " + Shell.word(name)).toList();
+  }
+
+  Stream<Hazard> hazards() {
+    return findings().stream().flatMap(finding -> Stream.ofNullable(finding.detail().hazard()));
   }
 }

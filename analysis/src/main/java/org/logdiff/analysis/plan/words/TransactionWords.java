@@ -73,21 +73,26 @@ record TransactionWords(Subject subject) {
                 + " was committed; do not abort it before")
         .say(
             "Save its records, and ask the application's owner whether they belong to a transaction that was committed.",
-            subject.targets().stream()
-                .map(
-                    target ->
-                        ClusterWords.export(target)
-                            .and("--isolation read_uncommitted")
-                            .and("--offsets " + target.offsets().get(0) + ".."))
-                .toList())
+            exports())
         .say(
             "If they do, the same producer's next COMMIT in this partition releases them. If they do not, abort the transaction as logdiff explain open-on-all-replicas shows.")
         .build();
   }
 
+  /** The commands that save the records of the open transactions. */
+  List<Command> exports() {
+    return subject.targets().stream()
+        .map(
+            target ->
+                ClusterWords.export(target)
+                    .and("--isolation read_uncommitted")
+                    .and("--offsets " + target.offsets().get(0) + ".."))
+        .toList();
+  }
+
   private Command askCluster() {
     return ClusterWords.fromCluster("logdiff txns")
-        .and(subject.directories().stream().map(name -> "-p " + Shell.word(name)).toList())
+        .and(subject.partitionOptions())
         .and("--open", "--plan");
   }
 }

@@ -19,6 +19,7 @@ import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Fault;
@@ -32,6 +33,8 @@ import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** The tombstones and transaction markers that one broker missed, or is about to miss. */
 final class MissedRecords implements Cause {
+  private static final String ANY_MARKER_NAME = "transaction marker";
+
   private static final int OUTAGES_SHOWN = 2;
   private static final int SYMPTOMS_SHOWN = 3;
 
@@ -213,7 +216,7 @@ final class MissedRecords implements Cause {
         (name, count) ->
             counts.add(
                 Phrases.count(count, name, name + "s")
-                    + (meaning == KindMeaning.MISSED && name.equals("transaction marker")
+                    + (meaning == KindMeaning.MISSED && name.equals(ANY_MARKER_NAME)
                         ? " of unknown outcome"
                         : "")));
     byChoice.forEach(
@@ -235,12 +238,16 @@ final class MissedRecords implements Cause {
             placed -> placed.assessment() != null && placed.assessment().hasUnlistedFindings());
   }
 
+  private static boolean isOfTombstone(PlacedFinding placed) {
+    return KindTable.of(placed.finding().kind()).lack() == Lack.TOMBSTONE;
+  }
+
   private static String name(FindingKind kind) {
     return switch (KindTable.of(kind).lack()) {
       case TOMBSTONE -> "tombstone";
       case ABORT -> "ABORT marker";
       case COMMIT -> "COMMIT marker";
-      case ANY_MARKER, RECORDS, NONE -> "transaction marker";
+      case ANY_MARKER, RECORDS, NONE -> ANY_MARKER_NAME;
     };
   }
 
@@ -262,9 +269,7 @@ final class MissedRecords implements Cause {
     String it =
         findings.size() > 1
             ? "them"
-            : name(findings.get(0).finding().kind()).equals("tombstone")
-                ? "the tombstone"
-                : "the marker";
+            : isOfTombstone(findings.get(0)) ? "the tombstone" : "the marker";
     Optional<String> outages = outages();
     if (events.equals(EnumSet.of(LifeEvent.MADE_ANEW))) {
       return "It was reassigned or rebuilt, and fetched from a leader that already lacked "
@@ -282,10 +287,8 @@ final class MissedRecords implements Cause {
   }
 
   private String untilReturn() {
-    boolean hasTombstones =
-        findings.stream().anyMatch(placed -> name(placed.finding().kind()).equals("tombstone"));
-    boolean hasMarkers =
-        findings.stream().anyMatch(placed -> !name(placed.finding().kind()).equals("tombstone"));
+    boolean hasTombstones = findings.stream().anyMatch(MissedRecords::isOfTombstone);
+    boolean hasMarkers = !findings.stream().allMatch(MissedRecords::isOfTombstone);
     return outages().map(times -> "It has been out of the ISR " + times + ". ").orElse("")
         + (meaning == KindMeaning.AT_RISK
             ? "If it fetches from one of those, it"
