@@ -171,7 +171,7 @@ class IndexVerificationTest {
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     PrintStream out = System.out;
     PrintStream err = System.err;
-    PrintStream both = new PrintStream(said, true, StandardCharsets.UTF_8);
+    PrintStream both = KafkaDump.ofThisThread(said, out);
     System.setOut(both);
     System.setErr(both);
     try {

@@ -38,7 +38,7 @@ final class KafkaDump {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     PrintStream before = System.out;
     PrintStream complaints = System.err;
-    System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+    System.setOut(ofThisThread(printed, before));
     System.setErr(new PrintStream(OutputStream.nullOutputStream())); // of each gap, in any log
     try {
       DumpLogSegments.main(arguments.toArray(String[]::new));
@@ -48,6 +48,24 @@ final class KafkaDump {
       System.setErr(complaints);
     }
     return printed.toString(StandardCharsets.UTF_8);
+  }
+
+  /** Other tests run meanwhile, and Kafka's tools in them print to the same stream. */
+  static PrintStream ofThisThread(OutputStream own, OutputStream others) {
+    Thread owner = Thread.currentThread();
+    OutputStream divided =
+        new OutputStream() {
+          @Override
+          public void write(int value) throws IOException {
+            write(new byte[] {(byte) value}, 0, 1);
+          }
+
+          @Override
+          public void write(byte[] bytes, int at, int length) throws IOException {
+            (Thread.currentThread() == owner ? own : others).write(bytes, at, length);
+          }
+        };
+    return new PrintStream(divided, true, StandardCharsets.UTF_8);
   }
 
   private static Map<Path, String> sections(String printed) {
