@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,11 +28,14 @@ import org.logdiff.samples.Effort;
 
 /**
  * Random lives of a cluster with the scheduled runs, and with runs by hand. The model knows which
- * replicas serve a deleted key, and nothing of the state file. Two laws hold:
+ * replicas have a deleted value or an aborted record without its marker, and nothing of the state
+ * file. Two laws hold:
  *
  * <ul>
  *   <li>While a loss that any run has found remains, the metrics of no run are green.
- *   <li>Once the losses of a partition are repaired, one comparison of it ends its findings.
+ *   <li>Once the losses of a partition are repaired, one comparison of it ends its findings. A
+ *       stuck transaction that only an observation has seen can need {@code --known}, because
+ *       nothing tells how it should have ended.
  * </ul>
  *
  * {@code -Dlogdiff.lives=N} runs more lives, from the seed {@code -Dlogdiff.seed}.
@@ -45,8 +49,17 @@ class AlarmLawTest {
   @TempDir Path folder;
   private final Map<String, Integer> checked = new TreeMap<>();
 
-  /** A value whose tombstone is gone from all replicas. */
-  private record Loss(ProtocolMock.Partition log, String topic, String key, long offset) {
+  /**
+   * A value whose tombstone or ABORT marker is gone from all replicas.
+   *
+   * @param producerId of the aborted transaction; null for a deleted value
+   */
+  private record Loss(
+      ProtocolMock.Partition log, String topic, String key, long offset, Long producerId) {
+    String kind() {
+      return producerId == null ? "tombstone" : "marker";
+    }
+
     long holders() {
       return log.replicas().stream().filter(node -> log.has(node, offset)).count();
     }
@@ -60,11 +73,18 @@ class AlarmLawTest {
         seed++) {
       try (WatchedCluster cluster =
           new WatchedCluster(Files.createDirectory(folder.resolve("life-" + seed)), 1)) {
-        new Life(cluster, seed).live();
+        Life life = new Life(cluster, seed);
+        if (seed % 4 < 2) { // a few lives may not come to that by chance
+          life.beginWithSpreadLoss(seed % 4 == 1);
+        }
+        life.live();
       }
     }
     System.out.println("Runs that were checked: " + checked);
-    assertTrue(checked.containsKey("with a found loss on all replicas"), checked::toString);
+    for (String kind : List.of("tombstone", "marker")) {
+      assertTrue(
+          checked.containsKey("with a lost " + kind + " on all replicas"), checked::toString);
+    }
   }
 
   private final class Life {
@@ -74,6 +94,7 @@ class AlarmLawTest {
     private final Map<String, ProtocolMock.Topic> topics = new TreeMap<>();
     private final List<Loss> losses = new ArrayList<>();
     private final Set<Loss> found = new HashSet<>();
+    private final Set<Loss> stuck = new HashSet<>();
     private final Set<String> hidden = new HashSet<>();
     private boolean isBrokerDown;
 
@@ -84,6 +105,13 @@ class AlarmLawTest {
       TOPICS.forEach(this::create);
     }
 
+    void beginWithSpreadLoss(boolean isOfMarker) throws IOException {
+      lose("orders", isOfMarker);
+      compare();
+      spread(losses.get(0));
+      compare();
+    }
+
     void live() throws IOException {
       for (int i = 0; i < EVENTS; i++) {
         next(TOPICS.get(random.nextInt(TOPICS.size())));
@@ -92,19 +120,22 @@ class AlarmLawTest {
       topics.values().forEach(each -> each.settings().put("cleanup.policy", "compact"));
       TOPICS.forEach(topic -> assign(topic, BROKERS));
       List.copyOf(losses).forEach(this::mend);
-      Run last = compare();
+      String known =
+          "--known="
+              + Files.write(cluster.state.resolveSibling("known"), unproven(compare(), ".*"));
+      Run last = compare(known);
       assertEquals(0, last.gauge("logdiff_exit_status"), () -> describe(last));
-      Run after = check("risk --metadata-only", cluster.watch(), "logdiff_risk_");
+      Run after = observe(known);
       assertEquals(0, after.gauge("logdiff_risk_exit_status"), () -> describe(after));
     }
 
     private void next(String topic) throws IOException {
       ProtocolMock.Partition log = logOf(topic);
-      switch (random.nextInt(22)) {
-        case 0, 1, 2 -> lose(topic);
+      switch (random.nextInt(24)) {
+        case 0, 1, 2 -> lose(topic, random.nextBoolean());
         case 3 -> toggleOutage();
         case 4, 5 -> reassign(topic);
-        case 6 -> copyOneReplicaToAll(topic);
+        case 6 -> copyToAll(topic, any(log.replicas()));
         case 7 -> rebuild(topic);
         case 8 -> losses.stream().filter(each -> each.log == log).findFirst().ifPresent(this::mend);
         case 9 -> toggleHidden(topic);
@@ -119,9 +150,15 @@ class AlarmLawTest {
         case 15 -> compare("--budget=" + (1 + random.nextInt(6)) + "k");
         case 16 -> compare("--partition=" + topic + "-0");
         case 17 -> compare((random.nextBoolean() ? "--topic=" : "--exclude-topic=") + topic);
-        case 18 -> check("risk --metadata-only", cluster.watch(), "logdiff_risk_");
-        case 19 -> check("risk -t " + topic, cluster.watch("--topic=" + topic), "logdiff_risk_");
+        case 18 -> observe();
+        case 19 -> observe("--topic=" + topic);
         case 20 -> riskWithRecords(topic);
+        case 21 -> losses.stream().filter(stuck::contains).findFirst().ifPresent(this::commit);
+        case 22 ->
+            losses.stream()
+                .filter(each -> each.holders() > 0)
+                .reduce((first, last) -> last)
+                .ifPresent(this::spread);
         default -> restore();
       }
     }
@@ -143,27 +180,41 @@ class AlarmLawTest {
       losses.removeIf(each -> each.topic.equals(topic));
     }
 
-    /** A follower misses a tombstone, in an outage that a run may or may not observe. */
-    private void lose(String topic) throws IOException {
+    /**
+     * A follower misses a tombstone or a marker, in an outage that a run may or may not observe.
+     */
+    private void lose(String topic, boolean isOfMarker) throws IOException {
       ProtocolMock.Partition log = logOf(topic);
       if (isBrokerDown || log.replicas().size() < 2) {
         return;
       }
       int node = any(log.replicas());
-      events.add("broker " + node + " misses a tombstone of " + topic);
-      Loss loss = new Loss(log, topic, "key-" + events.size(), log.endOffset());
-      log.append(loss.key, "deleted", node);
+      Long producerId = isOfMarker ? Long.valueOf(events.size()) : null;
+      Loss loss = new Loss(log, topic, "key-" + events.size(), log.endOffset(), producerId);
+      events.add(
+          "broker "
+              + node
+              + " misses the %s of %s at offset %d of %s"
+                  .formatted(loss.kind(), loss.key, loss.offset, topic));
+      if (producerId == null) {
+        log.append(loss.key, "deleted", node);
+      } else {
+        log.appendInTransaction(producerId, loss.key, "aborted", node);
+        stuck.add(loss);
+      }
       cluster.brokers.stop(node);
       if (random.nextBoolean()) {
-        check("risk --metadata-only", cluster.watch(), "logdiff_risk_");
+        observe();
       }
       cluster.idleFor(Duration.ofDays(2));
       log.skipOffset();
       log.append("later-" + events.size(), "1");
       cluster.brokers.startAll();
       losses.add(loss);
-      if (random.nextInt(3) > 0) {
-        compare();
+      switch (random.nextInt(4)) {
+        case 0, 1 -> compare();
+        case 2 -> observe();
+        default -> events.add("no run sees it");
       }
     }
 
@@ -184,8 +235,17 @@ class AlarmLawTest {
       assign(topic, nodes.subList(0, any(List.of(1, 2, 3, 3))));
     }
 
-    private void copyOneReplicaToAll(String topic) {
-      assign(topic, List.of(any(logOf(topic).replicas())));
+    private void spread(Loss loss) {
+      copyToAll(
+          loss.topic,
+          any(
+              loss.log.replicas().stream()
+                  .filter(node -> loss.log.has(node, loss.offset))
+                  .toList()));
+    }
+
+    private void copyToAll(String topic, int node) {
+      assign(topic, List.of(node));
       assign(topic, BROKERS);
       if (!isBrokerDown) {
         logOf(topic).elect(any(BROKERS));
@@ -215,16 +275,30 @@ class AlarmLawTest {
         assign(topic, all);
         log.elect(any(all));
         Run run = compare("--partition=" + topic + "-0");
-        assertEquals(0, run.gauge(errorsOf(topic)), () -> describe(run));
+        assertEquals(unproven(run, topic).size(), run.gauge(errorsOf(topic)), () -> describe(run));
         checked.merge("after a rebuild", 1, Integer::sum);
       }
     }
 
-    /** By a new value or a tombstone, which a cleaner may or may not have reached. */
+    /** The producer's next transaction commits the aborted record where the marker is missing. */
+    private void commit(Loss loss) {
+      events.add("producer " + loss.producerId + " commits");
+      loss.log.appendInTransaction(loss.producerId, "next-" + events.size(), "1");
+      loss.log.appendMarker(loss.producerId, true);
+      stuck.remove(loss);
+    }
+
+    /**
+     * By a new value or a tombstone, which a cleaner may or may not have reached. A lost marker is
+     * only mended once a cleaner has removed the record.
+     */
     private void mend(Loss loss) {
       events.add("mend " + loss.key);
+      if (stuck.remove(loss)) {
+        loss.log.appendMarker(loss.producerId, false);
+      }
       loss.log.append(loss.key, random.nextBoolean() ? null : "new");
-      if (random.nextBoolean()) {
+      if (random.nextBoolean() || loss.producerId != null) {
         loss.log.replicas().forEach(node -> loss.log.remove(node, loss.offset));
       }
       losses.remove(loss);
@@ -272,6 +346,28 @@ class AlarmLawTest {
       return run;
     }
 
+    private Run observe(String... options) throws IOException {
+      Run run = cluster.watch(options);
+      for (JsonNode each : run.json().path("stuckTransactions")) {
+        losses.stream()
+            .filter(loss -> Objects.equals(loss.producerId, each.path("producerId").asLong()))
+            .forEach(found::add);
+      }
+      return check("risk --metadata-only " + String.join(" ", options), run, "logdiff_risk_");
+    }
+
+    /** The fingerprints of observed stuck transactions whose repair nothing can prove. */
+    private List<String> unproven(Run run, String topic) {
+      return run.json()
+          .at("/state/earlierFindings")
+          .valueStream()
+          .filter(each -> each.path("partition").asText().matches(topic + "-0"))
+          .filter(each -> each.path("id").asText().equals("lost-end-marker"))
+          .filter(each -> each.path("doubt").asText().equals("unproven"))
+          .map(each -> each.path("fingerprint").asText())
+          .toList();
+    }
+
     private void riskWithRecords(String topic) throws IOException {
       Run run = cluster.run(Stream.of("risk", "--state=" + cluster.state, "--topic=" + topic));
       noteFound(run);
@@ -282,7 +378,7 @@ class AlarmLawTest {
     private void noteFound(Run run) {
       for (JsonNode partition : run.json().path("partitions")) {
         for (JsonNode finding : partition.findParents("fingerprint")) {
-          if (finding.path("id").asText().equals("lost-tombstone")) {
+          if (finding.path("id").asText().startsWith("lost-")) {
             losses.stream()
                 .filter(each -> partition.path("partition").asText().equals(each.topic + "-0"))
                 .filter(
@@ -290,7 +386,7 @@ class AlarmLawTest {
                         finding
                             .path("summary")
                             .asText()
-                            .matches(".*offset " + each.offset + "\\b.*"))
+                            .matches(".*offsets? " + each.offset + "\\b.*"))
                 .forEach(found::add);
           }
         }
@@ -307,10 +403,13 @@ class AlarmLawTest {
       assertTrue(!run.err().contains("internal error"), () -> describe(run));
       if (!remaining().isEmpty()) {
         assertNotEquals(0, run.gauge(prefix + "exit_status"), () -> describe(run));
-        boolean hasSpread =
-            remaining().stream().anyMatch(each -> each.holders() == each.log.replicas().size());
-        checked.merge(
-            hasSpread ? "with a found loss on all replicas" : "with a found loss", 1, Integer::sum);
+        remaining().stream()
+            .map(
+                each ->
+                    each.kind()
+                        + (each.holders() == each.log.replicas().size() ? " on all replicas" : ""))
+            .distinct()
+            .forEach(what -> checked.merge("with a lost " + what, 1, Integer::sum));
       }
       checked.merge("in all", 1, Integer::sum);
       return run;

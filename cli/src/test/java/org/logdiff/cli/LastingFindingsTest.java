@@ -73,6 +73,18 @@ class LastingFindingsTest {
   }
 
   @Test
+  void aFurtherLossThatOnlyRiskHasFoundOutlastsTheFirst() throws IOException {
+    log.append("second-key", "v", 2);
+    log.skipOffset();
+    log.append("later", "2");
+    cluster.run(Stream.of("risk", "--state=" + cluster.state));
+    assertEquals(2, cluster.watch().gauge("logdiff_risk_findings"));
+    log.append("secret-key", null);
+    log.reassign(List.of(2));
+    expect(1, cluster.compare(), "The wrong value is at offset 4.");
+  }
+
+  @Test
   void removingTheWrongReplicaEndsIt() throws IOException {
     log.reassign(List.of(1));
     assertEquals(0, expect(0, cluster.compare()).gauge(ERRORS));

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,14 +51,14 @@ class QuietRunsTest {
 
   @Test
   void aGapInTheObservationsIsAnOutageOfUnknownLength() throws IOException {
-    cluster.orders.settings().put("delete.retention.ms", "60000");
+    cluster.orders.settings().put("delete.retention.ms", "3600000");
     expect(0, cluster.compare());
-    busyFor(ofMinutes(8));
-    Run watched = expect(3, cluster.watch(), "No run observed orders-0 and orders-1 for 8 min");
+    busyFor(ofHours(8));
+    Run watched = expect(3, cluster.watch(), "No run observed orders-0 and orders-1 for 8 h");
     assertEquals(2, watched.gauge("logdiff_risk_unobserved_partitions"));
     // Both are equally urgent, so either one is left over.
     Run first = expect(3, cluster.compare(ONE_PARTITION));
-    assertTrue(first.text().matches("(?s).*No run observed orders-[01] for 8 min.*"), first.out());
+    assertTrue(first.text().matches("(?s).*No run observed orders-[01] for 8 h.*"), first.out());
     assertEquals(1, first.gauge("logdiff_state_partitions.*\"outdated\""));
     expect(0, cluster.compare(ONE_PARTITION));
     expect(0, cluster.watch());
@@ -102,6 +103,19 @@ class QuietRunsTest {
     expect(3, cluster.compare(ONE_PARTITION), "Not compared since a long outage");
     expect(0, cluster.compare(ONE_PARTITION));
     assertTrue(expect(0, cluster.watch()).json().path("outages").isEmpty());
+  }
+
+  /** {@code watch} also observes whenever a comparison has ended. */
+  @Test
+  void extraObservationsDoNotMakeARestartPage() throws IOException {
+    cluster.orders.settings().put("delete.retention.ms", "60000");
+    for (int seconds : List.of(60, 1, 60, 1, 60, 1, 60)) {
+      cluster.watch();
+      busyFor(ofSeconds(seconds));
+    }
+    cluster.brokers.stop(2);
+    expect(0, cluster.watch(), "No warning can come in time for orders");
+    expect(0, cluster.watch(), "No warning can come in time for orders");
   }
 
   @ParameterizedTest

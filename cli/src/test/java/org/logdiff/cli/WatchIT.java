@@ -54,10 +54,6 @@ class WatchIT {
     }
     Process first = start("", "--io-nice=1m");
     ProcessHandle comparison = fetching(first);
-    Process second = start("");
-    assertEquals(2, second.waitFor());
-    assertTrue(printed(second).contains("another logdiff watch"), printed(second));
-
     first.destroy();
     assertEquals(0, first.waitFor(), printed(first));
     assertTrue(!comparison.isAlive() && scratch().isEmpty(), scratch().toString());
@@ -70,6 +66,10 @@ class WatchIT {
     Process last = start("");
     until(last, () -> metrics(last).matches("(?s).*\nlogdiff_partitions\\{.*"));
     assertTrue(metrics(last).contains("id=\"lost-tombstone\""), metrics(last));
+
+    Process second = start("");
+    assertEquals(2, second.waitFor());
+    assertTrue(printed(second).contains("another logdiff watch"), printed(second));
   }
 
   @Test

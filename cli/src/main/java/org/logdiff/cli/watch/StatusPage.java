@@ -9,6 +9,7 @@ import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.html.PageHead;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.RememberedText;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.cli.watch.Observer.Observed;
 import org.logdiff.cli.watch.WatchStatus.Comparisons;
@@ -85,16 +86,7 @@ final class StatusPage {
       throws IOException {
     html.element("h3", "Findings").begin("ul");
     for (StateSummary.Remembered each : all.subList(0, Math.min(MOST_FINDINGS, all.size()))) {
-      String severity = Phrases.name(each.stored().severity());
-      html.element(
-          "li",
-          "%s: %s%s (%s, found %s)"
-              .formatted(
-                  each.partition(),
-                  each.stored().id(),
-                  each.stored().replica() == null ? "" : " on " + each.stored().replica(),
-                  Phrases.count(each.count(), severity, severity + "s"),
-                  Times.readable(each.stored().foundAtMs())));
+      html.element("li", RememberedText.line(each, true));
     }
     html.endLine();
     if (all.size() > MOST_FINDINGS) {

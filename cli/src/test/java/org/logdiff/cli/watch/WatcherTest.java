@@ -162,25 +162,30 @@ class WatcherTest implements Runs {
 
   @Test
   void aRepairThatNobodyHasReportedIsFoundByARepeatedFollowUp() throws Exception {
-    startWithLoss("--compare-every=48s");
+    startWithLoss();
     repair();
-    roundsUntil(() -> value(ERRORS) == 0);
+    settle();
+    assertEquals(1, comparisons.size());
+
+    cluster.idleFor(Duration.ofHours(2));
+    settle();
+    assertEquals(0, value(ERRORS));
     assertTrue(comparisons.get(1).contains("--partition=orders-0"), comparisons::toString);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "exec sleep 600, no progress for 1 s",
-    "kill -9 $$, lack of memory",
-    "echo 'logdiff: out of memory' >&2; exit 2, out of memory",
-    "exit 1, ended with status 1"
+    "exec sleep 600, 1s, no progress for 1 s",
+    "kill -9 $$, 1h, lack of memory",
+    "echo 'logdiff: out of memory' >&2; exit 2, 1h, out of memory",
+    "exit 1, 1h, ended with status 1"
   })
-  void aComparisonThatFailsHidesNoFindingAndStopsNoObservation(String mishap, String said)
-      throws Exception {
+  void aComparisonThatFailsHidesNoFindingAndStopsNoObservation(
+      String mishap, String stallLimit, String said) throws Exception {
     cluster.loseTombstone(0);
     cluster.compare();
     mishaps.add(mishap);
-    start("--stall-limit=1s");
+    start("--stall-limit=" + stallLimit);
     roundsUntil(() -> value("logdiff_watch_failed_comparisons") == 1);
     assertEquals(1, value(ERRORS));
     assertEquals(1, value("logdiff_failures"));
@@ -250,6 +255,16 @@ class WatcherTest implements Runs {
     Files.delete(known);
     watcher.round();
     assertEquals(1, value(ERRORS));
+  }
+
+  @Test
+  void theStatusPageSaysThatALossHasSpread() throws Exception {
+    startWithLoss();
+    cluster.orders.partitions().get(0).reassign(List.of(2));
+    cluster.compare();
+    watcher.round();
+    String findings = watcher.pages().status().replaceAll("(?s)The last observation.*", "");
+    assertTrue(findings.matches("(?s).*fingerprint .*Every replica now has.*"), findings);
   }
 
   @Test

@@ -10,7 +10,10 @@ import java.util.stream.IntStream;
  * @param intervalMs the usual time between two runs; 0 until there have been a few
  */
 record Cadence(long intervalMs) {
-  /** So many runs are remembered. The median ignores a missed run, and one that is run by hand. */
+  /**
+   * So many runs are remembered. The second longest of their intervals is the usual one: a run can
+   * be missed, and further ones are made by hand and by {@code watch} after each comparison.
+   */
   static final int RUNS = 6;
 
   private static final int LEAST_INTERVALS = 3;
@@ -35,7 +38,7 @@ record Cadence(long intervalMs) {
     return new Cadence(
         intervalsMs.length < LEAST_INTERVALS
             ? 0
-            : Math.min(LONGEST_INTERVAL_MS, intervalsMs[(intervalsMs.length - 1) / 2]));
+            : Math.min(LONGEST_INTERVAL_MS, intervalsMs[intervalsMs.length - 2]));
   }
 
   /** Whether some run falls into the second half of the horizon, in which the warning is due. */

@@ -3,10 +3,12 @@ package org.logdiff.live.state;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
@@ -14,6 +16,7 @@ import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.live.state.Symptoms.Transaction;
 
 /** What one replica's committed records say about some keys, and how some transactions end. */
 final class CommittedView {
@@ -24,35 +27,35 @@ final class CommittedView {
   record End(long offset, boolean isCommit) {}
 
   private final Set<Long> hashes;
-  private final Set<Long> transactionOffsets;
+  private final Map<Long, List<Transaction>> transactionsByProducer;
   private final Map<Long, Last> lastByHash = new HashMap<>();
   private final Map<Long, Long> firstOffsetsByHash = new HashMap<>();
   private final Map<Long, Map<Long, Last>> openByProducer = new HashMap<>();
-  private final Map<Long, Long> producersByOpenOffset = new HashMap<>();
-  private final Map<Long, End> endsByOffset = new HashMap<>();
+  private final Set<Transaction> open = new HashSet<>();
+  private final Map<Transaction, End> ends = new HashMap<>();
   private final RecordCursor records = new RecordCursor();
   private long startOffset;
 
-  private CommittedView(Set<Long> hashes, Set<Long> transactionOffsets) {
+  private CommittedView(Set<Long> hashes, Set<Transaction> transactions) {
     this.hashes = hashes;
-    this.transactionOffsets = transactionOffsets;
+    transactionsByProducer =
+        transactions.stream().collect(Collectors.groupingBy(Transaction::producerId));
   }
 
   /**
    * Reads a partition directory once.
    *
    * @param hashes of the keys, by {@link Symptoms#hashOf}
-   * @param transactionOffsets an offset of each transaction
    * @return empty if some records cannot be read
    */
   static Optional<CommittedView> read(
-      Path directory, Set<Long> hashes, Set<Long> transactionOffsets) throws IOException {
+      Path directory, Set<Long> hashes, Set<Transaction> transactions) throws IOException {
     List<SegmentFiles> segments =
         PartitionDirectory.list(directory).map(PartitionDirectory::segments).orElse(List.of());
     if (segments.isEmpty()) {
       return Optional.empty();
     }
-    CommittedView view = new CommittedView(hashes, transactionOffsets);
+    CommittedView view = new CommittedView(hashes, transactions);
     view.startOffset = segments.get(0).baseOffset();
     SegmentCursor batches = new SegmentCursor();
     for (SegmentFiles segment : segments) {
@@ -86,9 +89,13 @@ final class CommittedView {
       }
     }
     if (batch.isTransactional() && !batch.isControl()) {
-      transactionOffsets.stream()
-          .filter(offset -> batch.baseOffset() <= offset && offset <= batch.lastOffset())
-          .forEach(offset -> producersByOpenOffset.put(offset, batch.producerId()));
+      for (Transaction each : transactionsOf(batch.producerId())) {
+        if (batch.baseOffset() <= each.lastOffset()
+            && each.firstOffset() <= batch.lastOffset()
+            && !ends.containsKey(each)) {
+          open.add(each);
+        }
+      }
     }
     return records.trouble() == null;
   }
@@ -116,11 +123,15 @@ final class CommittedView {
               lastByHash.merge(
                   hash, last, (one, other) -> one.offset > other.offset ? one : other));
     }
-    for (long offset : transactionOffsets) {
-      if (producersByOpenOffset.remove(offset, producerId)) {
-        endsByOffset.put(offset, end);
+    for (Transaction each : transactionsOf(producerId)) {
+      if (open.remove(each)) {
+        ends.put(each, end);
       }
     }
+  }
+
+  private List<Transaction> transactionsOf(long producerId) {
+    return transactionsByProducer.getOrDefault(producerId, List.of());
   }
 
   long startOffset() {
@@ -136,12 +147,12 @@ final class CommittedView {
     return firstOffsetsByHash.getOrDefault(hash, Long.MAX_VALUE) <= offset;
   }
 
-  boolean isOpen(long transactionOffset) {
-    return producersByOpenOffset.containsKey(transactionOffset);
+  boolean isOpen(Transaction transaction) {
+    return open.contains(transaction);
   }
 
-  /** Empty if the transaction is open, or the log has no batch at that offset. */
-  Optional<End> endOf(long transactionOffset) {
-    return Optional.ofNullable(endsByOffset.get(transactionOffset));
+  /** Empty if the transaction is open, or the log has none of its batches. */
+  Optional<End> endOf(Transaction transaction) {
+    return Optional.ofNullable(ends.get(transaction));
   }
 }

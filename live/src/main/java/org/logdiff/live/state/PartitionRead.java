@@ -107,11 +107,16 @@ record PartitionRead(
         || !before.history().isOfTopic(report.get().topicId())) {
       return before;
     }
-    Stream<StoredFindings> further =
+    List<StoredFindings> further =
         found(stored, report.get()).stream()
             .filter(each -> each.severity() == Severity.ERROR)
-            .filter(each -> stored.findings().stream().noneMatch(each::isAmong));
-    return before.with(stored.with(Stream.concat(stored.findings().stream(), further).toList()));
+            .filter(each -> stored.findings().stream().noneMatch(each::isAmong))
+            .toList();
+    Stream<StoredFindings> kept =
+        stored.findings().stream()
+            .filter(
+                old -> !old.symptoms().isComplete() || further.stream().noneMatch(old::isAmong));
+    return before.with(stored.with(Stream.concat(kept, further.stream()).toList()));
   }
 
   private boolean lacksOnlyAbsentReplicas() {

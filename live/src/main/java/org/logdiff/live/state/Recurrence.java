@@ -51,11 +51,13 @@ record Recurrence(
             .flatMap(each -> each.symptoms().keys().stream())
             .map(Symptoms.Key::hash)
             .collect(Collectors.toSet());
-    Set<Long> offsets =
-        wanted.stream().map(each -> each.symptoms().stuckOffset()).collect(Collectors.toSet());
+    Set<Symptoms.Transaction> stuck =
+        wanted.stream()
+            .flatMap(each -> each.symptoms().stuck().stream())
+            .collect(Collectors.toSet());
     List<CommittedView> views = new ArrayList<>();
     for (Path replica : replicas) {
-      Optional<CommittedView> view = CommittedView.read(replica, hashes, offsets);
+      Optional<CommittedView> view = CommittedView.read(replica, hashes, stuck);
       if (view.isEmpty()) {
         return all;
       }
@@ -88,24 +90,23 @@ record Recurrence(
         }
       } else if (last.offset() == key.correctOffset()) {
         // The wrong replica had the values beyond a stuck transaction, and only did not serve them.
-        hasLostValue |=
-            symptoms.stuckOffset() == Symptoms.NO_OFFSET || last.offset() <= symptoms.stuckOffset();
+        hasLostValue |= !symptoms.isStuckBelow(last.offset());
       } else if (last.offset() < symptoms.newFromOffset()
           && (last.hasValue() || key.correctOffset() != Symptoms.NO_OFFSET)) {
         wrong.add(key);
       }
     }
     // A value that the wrong replica had lost shows that this log is a copy of a correct one.
-    boolean isStuck = showsTransaction(view, findings);
+    boolean isStuck = symptoms.stuck().stream().anyMatch(each -> shows(view, each, findings));
     return new Recurrence(wrong, wrong, hasLostValue ? Set.of() : absent, isStuck, isStuck);
   }
 
   /** The producer's next marker ends a stuck transaction, and need not be the one that was lost. */
-  private static boolean showsTransaction(CommittedView view, StoredFindings findings) {
-    Symptoms symptoms = findings.symptoms();
-    return view.isOpen(symptoms.stuckOffset())
-        || view.endOf(symptoms.stuckOffset())
-            .filter(end -> end.offset() >= symptoms.newFromOffset())
+  private static boolean shows(
+      CommittedView view, Symptoms.Transaction stuck, StoredFindings findings) {
+    return view.isOpen(stuck)
+        || view.endOf(stuck)
+            .filter(end -> end.offset() >= findings.symptoms().newFromOffset())
             .filter(end -> findings.lack() != (end.isCommit() ? Lack.COMMIT : Lack.ABORT))
             .isPresent();
   }

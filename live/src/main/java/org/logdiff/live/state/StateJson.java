@@ -122,7 +122,12 @@ final class StateJson {
         out.writeArray(new long[] {key.hash(), key.correctOffset(), key.wrongOffset()}, 0, 3);
       }
       out.writeEndArray();
-      out.writeNumber(each.symptoms().stuckOffset());
+      out.writeStartArray();
+      for (Symptoms.Transaction stuck : each.symptoms().stuck()) {
+        out.writeArray(
+            new long[] {stuck.producerId(), stuck.firstOffset(), stuck.lastOffset()}, 0, 3);
+      }
+      out.writeEndArray();
       out.writeNumber(each.symptoms().newFromOffset());
       out.writeBoolean(each.symptoms().isComplete());
       out.writeEndArray();
@@ -296,7 +301,10 @@ final class StateJson {
       Doubt doubt = Doubt.valueOf(text().toUpperCase(Locale.ROOT));
       next(JsonToken.START_ARRAY);
       List<Symptoms.Key> keys = entries(() -> new Symptoms.Key(number(), number(), number()));
-      findings.add(each.with(new Symptoms(keys, number(), number(), flag()), doubt));
+      next(JsonToken.START_ARRAY);
+      List<Symptoms.Transaction> stuck =
+          entries(() -> new Symptoms.Transaction(number(), number(), number()));
+      findings.add(each.with(new Symptoms(keys, stuck, number(), flag()), doubt));
       next(JsonToken.END_ARRAY);
     }
     next(JsonToken.END_ARRAY);

@@ -155,6 +155,13 @@ public record StoredVerdict(
       return kind().map(KindTable::lack).orElse(Lack.NONE);
     }
 
+    /** The first offsets of the stuck transactions that are not known to have been aborted. */
+    public List<Long> stuckAndPerhapsCommitted() {
+      return lack() == Lack.ABORT
+          ? List.of()
+          : symptoms.stuck().stream().map(Symptoms.Transaction::firstOffset).sorted().toList();
+    }
+
     /** Whether a follower copies the fault from a leader that has it. */
     boolean canBeCopied() {
       return severity == Severity.ERROR
@@ -170,7 +177,8 @@ public record StoredVerdict(
           || (id.equals(other.id)
               && blamesSameAs(other)
               && other.doubt == Doubt.NONE
-              && !other.isOfProbe());
+              && !other.isOfProbe()
+              && (!other.symptoms.isComplete() || other.symptoms.includes(symptoms)));
     }
 
     boolean blamesSameAs(StoredFindings other) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -11,9 +12,11 @@ import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.report.DifferingKeys;
+import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 
@@ -23,16 +26,16 @@ import org.logdiff.analysis.report.ReplicaSummary;
  * for these symptoms instead.
  *
  * @param keys on which the wrong replica differed from the others
- * @param stuckOffset the first offset of the transaction that was open only on the wrong replica,
- *     or {@link #NO_OFFSET}
+ * @param stuck the transactions that the wrong replica did not serve for lack of a marker
  * @param newFromOffset a record from this offset on was written after the loss, and mends its key
  * @param isComplete whether these are all symptoms, and not a sample of them
  */
-public record Symptoms(List<Key> keys, long stuckOffset, long newFromOffset, boolean isComplete) {
+public record Symptoms(
+    List<Key> keys, List<Transaction> stuck, long newFromOffset, boolean isComplete) {
   static final long NO_OFFSET = -1;
 
   /** Of a finding that an earlier release has stored, or that no key or transaction shows. */
-  public static final Symptoms NONE = new Symptoms(List.of(), NO_OFFSET, Long.MAX_VALUE, false);
+  public static final Symptoms NONE = new Symptoms(List.of(), List.of(), Long.MAX_VALUE, false);
 
   /** The file is rewritten every minute. The lowest hashes are a random sample of the keys. */
   private static final int MOST_KEYS = 500;
@@ -43,8 +46,12 @@ public record Symptoms(List<Key> keys, long stuckOffset, long newFromOffset, boo
    */
   public record Key(long hash, long correctOffset, long wrongOffset) {}
 
+  /** A cleaner can remove any of a transaction's records, so each of them counts. */
+  public record Transaction(long producerId, long firstOffset, long lastOffset) {}
+
   public Symptoms {
     keys = List.copyOf(keys);
+    stuck = List.copyOf(stuck);
   }
 
   /** Only the key's hash is stored. */
@@ -55,10 +62,10 @@ public record Symptoms(List<Key> keys, long stuckOffset, long newFromOffset, boo
   /**
    * @param highWatermark which the lost marker lies below; negative if it is unknown
    */
-  static Symptoms ofStuckTransaction(long firstOffset, long highWatermark) {
+  static Symptoms ofStuckTransaction(long producerId, long firstOffset, long highWatermark) {
     return new Symptoms(
         List.of(),
-        firstOffset,
+        List.of(new Transaction(producerId, firstOffset, firstOffset)),
         highWatermark > firstOffset ? highWatermark : Long.MAX_VALUE,
         false);
   }
@@ -84,8 +91,13 @@ public record Symptoms(List<Key> keys, long stuckOffset, long newFromOffset, boo
     DifferingKeys differing = report.background().differingKeys();
     boolean areDeleted = KindTable.of(group.first()).lack() == Lack.TOMBSTONE;
     List<Key> keys = areDeleted ? deletedKeys(group) : differingKeys(differing, wrong, others);
-    long stuckOffset = stuckOffset(group, replicas.get(wrong));
-    if (keys.isEmpty() && stuckOffset == NO_OFFSET) {
+    boolean isBlocked = isBlocked(group, replicas.get(wrong));
+    List<Transaction> stuck =
+        group.findings().stream()
+            .filter(each -> isBlocked && each.fault() != null)
+            .flatMap(each -> stuck(each.fault(), replicas.get(wrong).lastStableOffset()).stream())
+            .toList();
+    if (keys.isEmpty() && stuck.isEmpty()) {
       return NONE;
     }
     long newFromOffset = Objects.requireNonNullElse(replicas.get(wrong).logEndOffset(), 0L);
@@ -98,10 +110,10 @@ public record Symptoms(List<Key> keys, long stuckOffset, long newFromOffset, boo
     }
     return new Symptoms(
         keys.stream().sorted(Comparator.comparingLong(Key::hash)).limit(MOST_KEYS).toList(),
-        stuckOffset,
+        stuck.stream().limit(MOST_KEYS).toList(),
         newFromOffset,
-        keys.size() <= MOST_KEYS
-            && (stuckOffset != NO_OFFSET || !isBlocked(group, replicas.get(wrong)))
+        Math.max(keys.size(), stuck.size()) <= MOST_KEYS
+            && (!stuck.isEmpty() || !isBlocked)
             && report.findingsNotListed() == 0
             && (areDeleted ? keys.size() == group.findings().size() : differing.notListed() == 0));
   }
@@ -141,23 +153,35 @@ public record Symptoms(List<Key> keys, long stuckOffset, long newFromOffset, boo
   }
 
   /** An earlier transaction, even one below the log start, can hold the last stable offset. */
-  private static long stuckOffset(FindingGroup group, ReplicaSummary wrong) {
-    return group.findings().stream()
-        .filter(each -> isBlocked(group, wrong) && each.fault() != null)
-        .flatMap(each -> each.fault().records().stream())
-        .filter(records -> records.last() >= wrong.lastStableOffset())
-        .mapToLong(records -> Math.max(records.first(), wrong.lastStableOffset()))
-        .min()
-        .orElse(NO_OFFSET);
+  private static Optional<Transaction> stuck(Fault fault, long lastStableOffset) {
+    List<OffsetRange> ranges =
+        fault.records().stream().filter(each -> each.last() >= lastStableOffset).toList();
+    if (ranges.isEmpty() || fault.producerId() == null) {
+      return Optional.empty();
+    }
+    long first = ranges.stream().mapToLong(OffsetRange::first).min().orElseThrow();
+    long last = ranges.stream().mapToLong(OffsetRange::last).max().orElseThrow();
+    return Optional.of(
+        new Transaction(fault.producerId(), Math.max(first, lastStableOffset), last));
   }
 
   boolean isEmpty() {
-    return keys.isEmpty() && stuckOffset == NO_OFFSET;
+    return keys.isEmpty() && stuck.isEmpty();
+  }
+
+  /** Whether the wrong replica had a stuck transaction that begins below an offset. */
+  boolean isStuckBelow(long offset) {
+    return stuck.stream().anyMatch(each -> each.firstOffset() < offset);
+  }
+
+  /** Whether these symptoms show the loss wherever some others do. */
+  boolean includes(Symptoms others) {
+    return Set.copyOf(keys).containsAll(others.keys) && Set.copyOf(stuck).containsAll(others.stuck);
   }
 
   Symptoms withOnly(Set<Key> some) {
     return new Symptoms(
-        keys.stream().filter(some::contains).toList(), stuckOffset, newFromOffset, isComplete);
+        keys.stream().filter(some::contains).toList(), stuck, newFromOffset, isComplete);
   }
 
   /** The offsets of the values that consumers should not end with, in order. */

@@ -80,7 +80,7 @@ final class TransactionRecords {
             StoredFindings.ofStuck(
                 fingerprint(FindingKind.LOST_END_MARKER, stuck, "stuck on node " + node, before),
                 node,
-                Symptoms.ofStuckTransaction(stuck.firstOffset(), highWatermark),
+                Symptoms.ofStuckTransaction(stuck.producerId(), stuck.firstOffset(), highWatermark),
                 atMs));
       }
     }
@@ -91,8 +91,19 @@ final class TransactionRecords {
   static List<StoredFindings> findingsOf(Transaction stuck, int node, PartitionState state) {
     return state.verdict().findings().stream()
         .filter(each -> each.lack().isMarker() && each.node().equals(OptionalInt.of(node)))
-        .filter(each -> !each.isOfProbe() || each.symptoms().stuckOffset() == stuck.firstOffset())
+        .filter(each -> isListedIn(each.symptoms(), stuck) || mayHaveRead(each, stuck))
         .toList();
+  }
+
+  private static boolean isListedIn(Symptoms symptoms, Transaction stuck) {
+    return symptoms.stuck().stream()
+        .filter(each -> each.producerId() == stuck.producerId())
+        .anyMatch(each -> stuck.firstOffset() <= each.lastOffset());
+  }
+
+  /** A transaction that began after a comparison is another loss than the comparison has found. */
+  private static boolean mayHaveRead(StoredFindings findings, Transaction stuck) {
+    return !findings.isOfProbe() && stuck.firstOffset() < findings.symptoms().newFromOffset();
   }
 
   static String fingerprint(

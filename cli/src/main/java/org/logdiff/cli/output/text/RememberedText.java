@@ -64,10 +64,23 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
                           ? " The wrong value is at offset "
                           : " The wrong values are at offsets ")
                       + Words.some(offsets, MOST_OFFSETS)
-                      + ".");
+                      + ".")
+              + costOfAbort(stored);
       case UNPROVEN ->
           ". No replica differs now, but each of them may be the wrong one or a copy of it.";
     };
+  }
+
+  /** A transaction that is open on all replicas looks like a hanging one, which is aborted. */
+  private static String costOfAbort(StoredFindings stored) {
+    List<String> offsets =
+        stored.stuckAndPerhapsCommitted().stream().map(Object::toString).toList();
+    return offsets.isEmpty()
+        ? ""
+        : " The producer may have committed the %s %s, and an abort discards those records: copy them first."
+            .formatted(
+                offsets.size() == 1 ? "transaction at offset" : "transactions at offsets",
+                Words.some(offsets, MOST_OFFSETS));
   }
 
   /** Lists the findings, and says how those end that no comparison can show any more. */

@@ -35,7 +35,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
@@ -80,6 +83,7 @@ public final class ProtocolMock implements AutoCloseable {
   public static final class Partition {
     private final Map<Integer, Map<Long, MemoryRecords>> logs = new ConcurrentHashMap<>();
     private final Map<Integer, Long> openSince = new ConcurrentHashMap<>();
+    private final Map<Long, Integer> sequences = new ConcurrentHashMap<>();
     private volatile List<Integer> replicas;
     private volatile List<Integer> isr;
     private volatile int leader;
@@ -135,14 +139,38 @@ public final class ProtocolMock implements AutoCloseable {
     /** Takes the next offset, at which only some replicas have a record; all if none is named. */
     public void append(String key, String value, Integer... holders) {
       MemoryRecords batch =
-          MemoryRecords.withRecords(
-              endOffset,
-              Compression.NONE,
-              0,
-              new SimpleRecord(
-                  1_000,
-                  key.getBytes(StandardCharsets.UTF_8),
-                  value == null ? null : value.getBytes(StandardCharsets.UTF_8)));
+          MemoryRecords.withRecords(endOffset, Compression.NONE, 0, record(key, value));
+      add(batch, holders);
+    }
+
+    /** The same for a record of a producer's transaction. */
+    public void appendInTransaction(long producerId, String key, String value, Integer... holders) {
+      int sequence = sequences.merge(producerId, 1, Integer::sum) - 1;
+      add(
+          MemoryRecords.withTransactionalRecords(
+              endOffset, Compression.NONE, producerId, (short) 0, sequence, 0, record(key, value)),
+          holders);
+    }
+
+    /** The same for the marker that ends a producer's transaction. */
+    public void appendMarker(long producerId, boolean isCommit, Integer... holders) {
+      EndTransactionMarker marker =
+          new EndTransactionMarker(
+              isCommit ? ControlRecordType.COMMIT : ControlRecordType.ABORT, 0);
+      add(
+          MemoryRecords.withEndTransactionMarker(
+              endOffset, 1_000, 0, producerId, (short) 0, marker),
+          holders);
+    }
+
+    private static SimpleRecord record(String key, String value) {
+      return new SimpleRecord(
+          1_000,
+          key.getBytes(StandardCharsets.UTF_8),
+          value == null ? null : value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void add(MemoryRecords batch, Integer... holders) {
       for (int node : holders.length == 0 ? replicas : List.of(holders)) {
         logs.computeIfAbsent(node, any -> new ConcurrentSkipListMap<>()).put(endOffset, batch);
       }
@@ -164,6 +192,23 @@ public final class ProtocolMock implements AutoCloseable {
     public void openTransaction(long firstOffset, Integer... nodes) {
       openSince.clear();
       List.of(nodes).forEach(node -> openSince.put(node, firstOffset));
+    }
+
+    /** By producer id, the first offsets of the transactions that a replica has open. */
+    private Map<Long, Long> open(int node) {
+      Map<Long, Long> open = new TreeMap<>();
+      for (MemoryRecords each : log(node).values()) {
+        RecordBatch batch = each.firstBatch();
+        if (batch.isControlBatch()) {
+          open.remove(batch.producerId());
+        } else if (batch.isTransactional()) {
+          open.putIfAbsent(batch.producerId(), batch.baseOffset());
+        }
+      }
+      if (openSince.containsKey(node)) {
+        open.put(7L, openSince.get(node));
+      }
+      return open;
     }
 
     private Map<Long, MemoryRecords> log(int node) {
@@ -489,20 +534,20 @@ public final class ProtocolMock implements AutoCloseable {
       DescribeProducersResponseData.TopicResponse answer =
           new DescribeProducersResponseData.TopicResponse().setName(topic.name());
       for (int number : topic.partitionIndexes()) {
-        Long firstOffset = partition(topic.name(), number).openSince.get(node);
         answer
             .partitions()
             .add(
                 new DescribeProducersResponseData.PartitionResponse()
                     .setPartitionIndex(number)
                     .setActiveProducers(
-                        firstOffset == null
-                            ? List.of()
-                            : List.of(
-                                new DescribeProducersResponseData.ProducerState()
-                                    .setProducerId(7)
-                                    .setLastTimestamp(1_000)
-                                    .setCurrentTxnStartOffset(firstOffset))));
+                        partition(topic.name(), number).open(node).entrySet().stream()
+                            .map(
+                                open ->
+                                    new DescribeProducersResponseData.ProducerState()
+                                        .setProducerId(open.getKey())
+                                        .setLastTimestamp(1_000)
+                                        .setCurrentTxnStartOffset(open.getValue()))
+                            .toList()));
       }
       response.topics().add(answer);
     }
