@@ -201,6 +201,31 @@ class LastingFindingsTest {
     expect(0, cluster.watch());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void thePlanForASpreadLossOfACommitMarkerDoesNotLeadToAnAbort(boolean isCommit)
+      throws IOException {
+    cluster.brokers.deleteTopic("orders");
+    ProtocolMock.Partition ledger = cluster.brokers.createTopic("ledger", 1).partitions().get(0);
+    ledger.appendInTransaction(7, "paid", "v");
+    ledger.appendMarker(7, isCommit, 1, 3);
+    ledger.appendInTransaction(8, "later", "v");
+    ledger.appendMarker(8, true);
+    Path known =
+        Files.writeString(folder.resolve("known"), expect(1, cluster.compare()).json().toString());
+    ledger.reassign(List.of(2));
+    ledger.reassign(ALL);
+
+    for (Run run :
+        List.of(
+            cluster.compare("--partition=ledger-0", "--plan"),
+            cluster.compare("--partition=ledger-0", "--plan", "--known=" + known))) {
+      assertEquals(!isCommit, run.text().contains("logdiff txns --bootstrap-server"), run.out());
+      assertEquals(
+          isCommit, run.text().contains("was committed; do not abort it before"), run.out());
+    }
+  }
+
   @Test
   void theScriptKnowsTheStateFileAndTheFileHasNoKey() throws IOException {
     Path plan = folder.resolve("plan.sh");

@@ -231,10 +231,12 @@ public final class CompareCommand extends ConsoleCommand {
       }
       Result<ComparisonReport> result =
           fetched.compare(stream, run.request(), pages::needsReplicasOf);
+      Optional<ShownState> remembered =
+          run.finish(result.report(), fingerprints, !redact.redacts());
       return tell(
           fetched.fetch().addedTo(request),
-          result,
-          run.finish(result.report(), fingerprints, !redact.redacts()),
+          run.withStoredOutcomes(result),
+          remembered,
           fingerprints,
           privacy,
           keys,

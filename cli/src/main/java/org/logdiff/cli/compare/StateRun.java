@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.live.ClientSettings;
@@ -50,6 +53,16 @@ record StateRun(ComparisonRequest request, FetchSchedule schedule, Optional<Stat
         new StateSchedule(
             observed.shared(), observed.observation(), wanted, System::currentTimeMillis),
         file);
+  }
+
+  /**
+   * The result with what earlier runs know of the open transactions. Call it after {@link #finish}.
+   */
+  Result<ComparisonReport> withStoredOutcomes(Result<ComparisonReport> result) {
+    return schedule instanceof StateSchedule remembering
+        ? Results.revised(
+            result, remembering.withStoredOutcomes(result.report()), Comparison::resultOf)
+        : result;
   }
 
   /**

@@ -230,6 +230,11 @@ public final class StateSchedule implements FetchSchedule {
         .orElse(before);
   }
 
+  /** See {@link StoredOutcomes}. */
+  public ComparisonReport withStoredOutcomes(ComparisonReport report) {
+    return StoredOutcomes.addedTo(report, shared.state());
+  }
+
   /**
    * Stores the end of the run.
    *

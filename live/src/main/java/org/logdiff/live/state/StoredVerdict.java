@@ -155,11 +155,9 @@ public record StoredVerdict(
       return kind().map(KindTable::lack).orElse(Lack.NONE);
     }
 
-    /** The first offsets of the stuck transactions that are not known to have been aborted. */
-    public List<Long> stuckAndPerhapsCommitted() {
-      return lack() == Lack.ABORT
-          ? List.of()
-          : symptoms.stuck().stream().map(Symptoms.Transaction::firstOffset).sorted().toList();
+    /** The stuck transactions that are not known to have been aborted. */
+    public List<Symptoms.Transaction> stuckAndPerhapsCommitted() {
+      return lack() == Lack.ABORT ? List.of() : symptoms.stuck();
     }
 
     /** Whether a follower copies the fault from a leader that has it. */

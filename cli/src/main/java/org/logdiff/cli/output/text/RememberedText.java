@@ -13,6 +13,7 @@ import org.logdiff.live.state.Gap;
 import org.logdiff.live.state.StateSummary.Remembered;
 import org.logdiff.live.state.StoredVerdict.Doubt;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
+import org.logdiff.live.state.Symptoms;
 
 /**
  * The findings and gaps of a state file, as both scheduled runs print them.
@@ -74,7 +75,11 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
   /** A transaction that is open on all replicas looks like a hanging one, which is aborted. */
   private static String costOfAbort(StoredFindings stored) {
     List<String> offsets =
-        stored.stuckAndPerhapsCommitted().stream().map(Object::toString).toList();
+        stored.stuckAndPerhapsCommitted().stream()
+            .map(Symptoms.Transaction::firstOffset)
+            .sorted()
+            .map(Object::toString)
+            .toList();
     return offsets.isEmpty()
         ? ""
         : " The producer may have committed the %s %s, and an abort discards those records: copy them first."
