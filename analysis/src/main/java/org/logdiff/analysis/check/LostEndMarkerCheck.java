@@ -174,15 +174,15 @@ final class LostEndMarkerCheck implements BatchCheck {
   private FindingDraft draft(ProducerReplay.State producer, List<OffsetRange> candidates) {
     String data =
         producer.openEpochOffset == producer.openLastOffset
-            ? "" + producer.openLastOffset
-            : producer.openEpochOffset + " to " + producer.openLastOffset;
+            ? "offset " + producer.openLastOffset
+            : "offsets " + producer.openEpochOffset + " to " + producer.openLastOffset;
     return findings
         .draft(
             FindingKind.LOST_END_MARKER,
             findings.context().name()
                 + " missed the transaction marker of producer "
                 + producer.producerId
-                + " for offsets "
+                + " for "
                 + data)
         .about(producer.openEpochOffset)
         .among(candidates)

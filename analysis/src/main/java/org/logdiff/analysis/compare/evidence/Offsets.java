@@ -15,6 +15,11 @@ public final class Offsets {
     return range.count() == 1 ? Long.toString(range.first()) : range.first() + "-" + range.last();
   }
 
+  /** As in "offset 5" and "offsets 5-7". */
+  public static String named(OffsetRange range) {
+    return (range.count() == 1 ? "offset " : "offsets ") + text(range);
+  }
+
   /** As of a list, and that it was cut, if so. */
   public static String text(Candidates candidates) {
     return text(candidates.ranges())

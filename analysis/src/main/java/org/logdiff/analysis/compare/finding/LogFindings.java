@@ -219,8 +219,8 @@ public final class LogFindings {
             context.fingerprint(FindingKind.UNEXPLAINED_LOSS, replica, null, range.first()),
             replica.name(),
             replica.name()
-                + " lacks offsets "
-                + Offsets.text(range)
+                + " lacks "
+                + Offsets.named(range)
                 + " in a log that was never compacted")
         .confidence(Confidence.DERIVED)
         .among(range.count() == 1 ? range.first() : null, List.of(range))

@@ -278,8 +278,8 @@ public final class MarkerFindings {
       FindingKind kind, String replica, TransactionPart part, Long offset) {
     String marker = MarkerKinds.marker(kind);
     String transaction =
-        " for offsets "
-            + Offsets.text(new OffsetRange(part.firstOffset(), part.lastOffset()))
+        " for "
+            + Offsets.named(new OffsetRange(part.firstOffset(), part.lastOffset()))
             + ", producer "
             + part.producerId();
     String at = offset == null ? "" : " (offset " + offset + ")";

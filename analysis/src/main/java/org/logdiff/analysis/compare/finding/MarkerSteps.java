@@ -37,8 +37,8 @@ final class MarkerSteps {
             + part.producerId()
             + ", epoch "
             + part.producerEpoch()
-            + ", at offsets "
-            + Offsets.text(new OffsetRange(part.firstOffset(), part.lastOffset())),
+            + ", at "
+            + Offsets.named(new OffsetRange(part.firstOffset(), part.lastOffset())),
         null);
   }
 

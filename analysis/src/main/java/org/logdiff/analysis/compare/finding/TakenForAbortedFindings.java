@@ -54,7 +54,7 @@ final class TakenForAbortedFindings {
     CutCandidates.note(notes, candidates, replica.name(), "the marker");
     OffsetRange data = new OffsetRange(part.firstOffset(), part.lastOffset());
     String transaction =
-        "producer " + part.producerId() + "'s transaction at offsets " + Offsets.text(data);
+        "producer " + part.producerId() + "'s transaction at " + Offsets.named(data);
     boolean isReceived =
         taken.hasReceived(key.history.at(judgement.tombstoneOffset()).batchBaseOffset());
     Confidence confidence = taken.isInIndex() ? Confidence.DERIVED : Confidence.INFERRED;
