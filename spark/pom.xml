@@ -79,6 +79,7 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/logdiff-spark.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
               <!-- The codecs, Jackson and SnakeYAML are those of Spark. Its commons-compress is too old in 3.5. -->
               <artifactSet>
                 <includes>
