@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.snapshot.ProducerSnapshot;
+import org.logdiff.samples.Effort;
 
 /**
  * The launcher on samples in the forms in which people bring them, made by the tools that people
@@ -40,6 +42,7 @@ class BroughtEvidenceIT {
         "healthy",
         "healthy-transactions-tv2"
       })
+  @Tag(Effort.LONG)
   void eachFormGivesTheFindingsOfCleanDirectories(String sample) throws Exception {
     String compare = "; logdiff \"$@\" -p foo-0 | grep -E '^foo-0: [a-zA-Z]+(,|$)|Fingerprint'";
     String clean = run(sample, "set kafka?" + compare);

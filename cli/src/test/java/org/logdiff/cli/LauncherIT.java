@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.verify.PublishedSchema;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** The script {@code bin/logdiff}, started as users start it, from the distribution archive. */
@@ -166,6 +168,7 @@ class LauncherIT {
   }
 
   @Test
+  @Tag(Effort.LONG)
   void aReleaseIsPackedTheSameTwiceAndRunsTheMainJobWithoutJava() throws Exception {
     String script = packagingScript();
     for (String place : List.of("first", "second")) {
@@ -194,6 +197,7 @@ class LauncherIT {
   }
 
   @Test
+  @Tag(Effort.LONG)
   void packagesForHostsNeedNeitherJavaNorTmp() throws Exception {
     Outcome packed = run(List.of(packagingScript(), "first"), environment, current);
     assertEquals(0, packed.status(), packed.err());
@@ -244,6 +248,7 @@ class LauncherIT {
   }
 
   @Test
+  @Tag(Effort.LONG)
   void archivesClassesOnceAndThenUsesThem() throws Exception {
     environment.put("XDG_CACHE_HOME", folder.resolve("a cache").toString());
     environment.put("LOGDIFF_ARCHIVE", "now");
@@ -276,6 +281,7 @@ class LauncherIT {
   /** The archive's maker is held up until the starts have ended, and all their pipes are closed. */
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Tag(Effort.LONG)
   void noStartWaitsForTheArchiveAndOfTwoOneHasItMade() throws Exception {
     Path cache = folder.resolve("cache");
     useJavaThatArchivesOnceThereIs(cache, folder.resolve("go"));
@@ -318,6 +324,7 @@ class LauncherIT {
   }
 
   @Test
+  @Tag(Effort.LONG)
   void onlyTheTwoNewestArchivesAreKept() throws Exception {
     Path cache = folder.resolve("cache");
     useJavaThatArchivesOnceThereIs(cache, Files.createFile(folder.resolve("go")));
@@ -384,6 +391,7 @@ class LauncherIT {
   }
 
   @Test
+  @Tag(Effort.LONG)
   void damagedArchiveIsSilentlyDoneWithout() throws Exception {
     environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
     environment.put("LOGDIFF_ARCHIVE", "now");

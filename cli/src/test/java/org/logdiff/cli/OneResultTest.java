@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Hazard;
@@ -31,8 +32,10 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.cli.compare.CompareCommand;
+import org.logdiff.samples.Effort;
 
 /** Only the commands have partitions assessed and planned. The renderers receive the result. */
+@Tag(Effort.SLOW)
 class OneResultTest {
   private static final String RELEASED = "org.logdiff.analysis.report";
 

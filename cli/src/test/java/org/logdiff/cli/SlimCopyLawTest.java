@@ -77,7 +77,7 @@ class SlimCopyLawTest {
 
   @ParameterizedTest
   @MethodSource("someCases")
-  @Tag(Effort.SLOW)
+  @Tag(Effort.LONG)
   void ofAllPartitions(Path sample) throws IOException {
     List<Path> brokers = directories(sample, "kafka.*");
     List<Path> slim = collect(brokers, folder);

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,10 +44,12 @@ import org.logdiff.analysis.rescue.ExportReport;
 import org.logdiff.analysis.rescue.ExportRequest;
 import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /** Fetches from a model cluster that changes between two requests, and judges the result. */
+@Tag(Effort.SLOW)
 class ClusterFetchTest {
   private static final TopicPartition FOO = new TopicPartition("foo", 0);
 

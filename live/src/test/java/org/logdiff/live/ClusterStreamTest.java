@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,10 +49,12 @@ import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /** Compares a model cluster part by part, and holds the result against that of a whole fetch. */
+@Tag(Effort.SLOW)
 class ClusterStreamTest {
   private static final long PLENTY_BYTES = 1L << 30;
   private static final String LARGE_VALUE = "v".repeat(50_000);

@@ -8,14 +8,17 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.format.Bytes;
+import org.logdiff.samples.Effort;
 
 /** Whatever a user's program does, inspecting goes on. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag(Effort.SLOW)
 class ProgramDecoderTest {
   /** More than the pipes to and from a program hold. */
   private static final Bytes LARGE = Bytes.copyOf(new byte[500_000], 0, 500_000);

@@ -43,6 +43,7 @@ import org.logdiff.samples.Samples;
 /**
  * What a release has offered and written goes on working. {@code bin/record-release} records it.
  */
+@Tag(Effort.SLOW)
 class ReleasedTest {
   private static final Path RELEASED = Golden.RESOURCES.resolve("released");
   private static final ObjectMapper MAPPER = new ObjectMapper();

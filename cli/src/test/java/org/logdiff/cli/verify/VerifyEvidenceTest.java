@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,10 +22,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /** Evidence of a captured case holds, and no change to it goes unnoticed. */
+@Tag(Effort.SLOW)
 class VerifyEvidenceTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
