@@ -31,7 +31,7 @@ import org.logdiff.samples.Effort;
 
 /** What is listed of written and of random histories, against a model that knows them. */
 class ReplicaTransactionsTest {
-  // Fewer than 150 histories do not reach every kind of remark.
+  // An eighth of these histories does not reach every kind of remark.
   private static final int RUNS =
       Integer.getInteger("logdiff.listed.histories", Math.max(150, Effort.of(150, 300)));
   private static final int ALL = Integer.MAX_VALUE;
