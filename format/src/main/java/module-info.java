@@ -15,6 +15,4 @@ module org.logdiff.format {
   exports org.logdiff.format.layout;
   exports org.logdiff.format.message;
   exports org.logdiff.format.snapshot;
-  exports org.logdiff.format.view to
-      org.logdiff.analysis;
 }

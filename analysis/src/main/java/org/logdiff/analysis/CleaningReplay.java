@@ -32,7 +32,7 @@ import org.logdiff.analysis.replica.request.ReplicaChoice;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.Internal;
-import org.logdiff.format.view.EvidenceView;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Replays the log cleaner over one replica. The evidence is only read. */
 public final class CleaningReplay {
@@ -52,6 +52,7 @@ public final class CleaningReplay {
 
   private static final int MOST_ATTEMPTS = 5;
 
+  private final EvidenceView view;
   private final CleaningRequest request;
   private final Outputs outputs;
   private final BrokerNames names;
@@ -67,7 +68,12 @@ public final class CleaningReplay {
   private CleaningPasses passes;
 
   private CleaningReplay(
-      CleaningRequest request, Outputs outputs, BrokerNames names, Progress progress) {
+      EvidenceView view,
+      CleaningRequest request,
+      Outputs outputs,
+      BrokerNames names,
+      Progress progress) {
+    this.view = view;
     this.names = names;
     this.request = request;
     this.outputs = outputs;
@@ -79,7 +85,16 @@ public final class CleaningReplay {
 
   /** Replays what the request asks for. Bad input is in the report's failures. */
   public static CleaningReport run(CleaningRequest request, Outputs outputs, Progress progress) {
-    return run(request, outputs, BrokerNames.STORED, progress);
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return run(view, request, outputs, progress);
+    }
+  }
+
+  /** As {@link #run(CleaningRequest, Outputs, Progress)}, in the view of a run. */
+  @Internal
+  public static CleaningReport run(
+      EvidenceView view, CleaningRequest request, Outputs outputs, Progress progress) {
+    return run(view, request, outputs, BrokerNames.STORED, progress);
   }
 
   /** The same, with brokers named as the command line names them. */
@@ -87,11 +102,25 @@ public final class CleaningReplay {
   @SuppressWarnings("exports")
   public static CleaningReport run(
       CleaningRequest request, Outputs outputs, BrokerNames names, Progress progress) {
-    return EvidenceView.inRun(new CleaningReplay(request, outputs, names, progress)::run);
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return run(view, request, outputs, names, progress);
+    }
+  }
+
+  /** As {@link #run(CleaningRequest, Outputs, BrokerNames, Progress)}, in the view of a run. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static CleaningReport run(
+      EvidenceView view,
+      CleaningRequest request,
+      Outputs outputs,
+      BrokerNames names,
+      Progress progress) {
+    return new CleaningReplay(view, request, outputs, names, progress).run();
   }
 
   private CleaningReport run() {
-    ReplicaChoice.of(request.directories(), request.partition(), names, notes, failures)
+    ReplicaChoice.of(view, request.directories(), request.partition(), names, notes, failures)
         .ifPresent(this::replay);
     return report();
   }
@@ -106,7 +135,7 @@ public final class CleaningReplay {
       return;
     }
     try {
-      FetchManifest.requireBrokersOwn(choice.source().directory(), "clean");
+      FetchManifest.requireBrokersOwn(view, choice.source().directory(), "clean");
       replayBesideBroker(choice);
     } catch (UnwritableOutputException e) {
       failures.add(e.getMessage());
@@ -144,7 +173,7 @@ public final class CleaningReplay {
           return;
         }
         if (!isLast) {
-          log = LogStateReader.after(log, passes.last(), outputs.directory(i), reopened);
+          log = LogStateReader.after(view, log, passes.last(), outputs.directory(i), reopened);
         }
       }
     } finally {
@@ -168,7 +197,8 @@ public final class CleaningReplay {
   private ReplicaConfig settings(ReplicaChoice choice, Replica replica) {
     String topic = choice.source().partition().topic();
     ClusterMetadataLog metadata =
-        ClusterMetadataLog.read(choice.logDirs(), Set.of(topic), request.config().isMigrating());
+        ClusterMetadataLog.read(
+            view, choice.logDirs(), Set.of(topic), request.config().isMigrating());
     notes.addAll(metadata.notes());
     Optional<Integer> metadataVersion = replica.nodeId().flatMap(metadata::metadataVersion);
     if (!isProfileKnown && metadataVersion.isPresent()) {

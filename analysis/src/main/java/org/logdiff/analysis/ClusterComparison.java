@@ -33,13 +33,15 @@ import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.replica.request.Scope;
 import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.witness.GroupLogs;
+import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.view.EvidenceView;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * A comparison in steps, for more partitions than one report should hold. The log dirs are listed,
@@ -49,7 +51,7 @@ public final class ClusterComparison {
   /** A page with more pictures is read by nobody. */
   private static final int MOST_OUTLINES = 100;
 
-  private final EvidenceView view = EvidenceView.ofRun();
+  private final EvidenceView view;
   private final ComparisonRequest request;
   private final PagePool memory;
   private final RequestResolver resolver;
@@ -96,51 +98,62 @@ public final class ClusterComparison {
 
   /** Finds the partitions. Bad input is in the failures, never an exception. */
   public ClusterComparison(ComparisonRequest request) {
-    this(request, new PagePool(request.memoryBytes()), Scope.WHOLE);
+    this(EvidenceView.shared().newRun(), request);
   }
 
-  ClusterComparison(ComparisonRequest request, PagePool memory, Scope scope) {
+  /** As {@link #ClusterComparison(ComparisonRequest)}, in the view of a run. */
+  @Internal
+  public ClusterComparison(EvidenceView view, ComparisonRequest request) {
+    this(view, request, new PagePool(request.memoryBytes()), Scope.WHOLE);
+  }
+
+  ClusterComparison(EvidenceView view, ComparisonRequest request, PagePool memory, Scope scope) {
+    this.view = view;
     this.memory = memory;
     resolver =
-        view.enter(
-            () ->
-                new RequestResolver(
-                    request.directories(),
-                    new PartitionSelection(request.partitions(), request.topicGlobs()),
-                    request.namesNodes(),
-                    request.brokerNames(),
-                    request.ignoresIds(),
-                    scope));
-    sources = view.enter(resolver::resolve);
+        new RequestResolver(
+            view,
+            request.directories(),
+            new PartitionSelection(request.partitions(), request.topicGlobs()),
+            request.namesNodes(),
+            request.brokerNames(),
+            request.ignoresIds(),
+            scope);
+    sources = resolver.resolve();
     named = new NamedBrokers(request.statement(), resolver, sources.values());
     this.request =
         request
             .withStatement(named.usable())
             .with(request.config().with(resolver.given().fetched()), request.ignoresIds());
     witnesses =
-        view.enter(
-            () ->
-                new Witnesses(
-                    resolver.logDirs(),
-                    resolver.namesByNodeId(),
-                    Stream.of(sources.keySet(), resolver.lone().keySet(), scope.elsewhere())
-                        .flatMap(Set::stream)
-                        .map(TopicPartition::topic)
-                        .distinct()
-                        .toList(),
-                    sources.values().stream()
-                        .flatMap(List::stream)
-                        .filter(source -> source.logDir().hasCleaned(source.partition().topic()))
-                        .map(source -> source.partition().topic())
-                        .collect(Collectors.toSet()),
-                    request.config(),
-                    resolver.given().fetched(),
-                    request.threads()));
+        new Witnesses(
+            view,
+            resolver.logDirs(),
+            resolver.namesByNodeId(),
+            Stream.of(sources.keySet(), resolver.lone().keySet(), scope.elsewhere())
+                .flatMap(Set::stream)
+                .map(TopicPartition::topic)
+                .distinct()
+                .toList(),
+            sources.values().stream()
+                .flatMap(List::stream)
+                .filter(source -> source.logDir().hasCleaned(source.partition().topic()))
+                .map(source -> source.partition().topic())
+                .collect(Collectors.toSet()),
+            request.config(),
+            resolver.given().fetched(),
+            request.threads());
   }
 
   /** The next cluster, in the memory of this one: the JVM is slow to give that back. */
   public ClusterComparison then(ComparisonRequest next) {
-    return new ClusterComparison(next, memory, Scope.WHOLE);
+    return then(view.newRun(), next);
+  }
+
+  /** As {@link #then(ComparisonRequest)}, in the view of a run. */
+  @Internal
+  public ClusterComparison then(EvidenceView nextView, ComparisonRequest next) {
+    return new ClusterComparison(nextView, next, memory, Scope.WHOLE);
   }
 
   /** Those that at least two brokers hold, in order. */
@@ -172,10 +185,6 @@ public final class ClusterComparison {
    * Of partitions that only one given broker holds, or whose directories were left out of a copy.
    */
   public List<Uncompared> uncompared() {
-    return view.enter(this::findUncompared);
-  }
-
-  private List<Uncompared> findUncompared() {
     List<Uncompared> uncompared = new ArrayList<>();
     resolver.lone().forEach((partition, source) -> uncompared.add(lone(partition, source)));
     resolver.unread().forEach(partition -> uncompared.add(uncompared(partition, List.of())));
@@ -229,7 +238,7 @@ public final class ClusterComparison {
 
   /** Compares some of the {@link #partitions}, several at once. */
   public Outcomes compare(List<TopicPartition> partitions, Progress progress) {
-    return view.enter(() -> compare(partitions, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE));
+    return compare(partitions, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
   }
 
   /**
@@ -239,6 +248,7 @@ public final class ClusterComparison {
   Outcomes compare(
       List<TopicPartition> partitions, Progress progress, long chunkBytes, Sequel sequel) {
     return planned(
+        view,
         complete(
             examine(partitions, progress, chunkBytes, sequel, Examined.NOTHING).partitions(),
             sequel),
@@ -303,6 +313,7 @@ public final class ClusterComparison {
     for (TopicPartition partition : partitions) {
       jobs.add(
           new PartitionJob(
+              view,
               work,
               partition,
               Objects.requireNonNull(sources.get(partition), "no longer on two brokers"),
@@ -338,9 +349,9 @@ public final class ClusterComparison {
     if (sequel == Sequel.NONE) {
       Readers.addTo(
           drafts,
-          new GroupLogs(resolver.logDirs(), notes),
+          new GroupLogs(view, resolver.logDirs(), notes),
           draft -> witnesses.eventsOf(draft.topicPartition(), draft.topicId()),
-          new ExhibitReader(resolver.logDirs(), request.exhibitBytes(), failures));
+          new ExhibitReader(view, resolver.logDirs(), request.exhibitBytes(), failures));
     }
     LikeliestAnswer.addTo(drafts, request.statement(), request.brokerNames());
     Iterator<PartitionDraft> next = drafts.iterator();
@@ -366,18 +377,21 @@ public final class ClusterComparison {
   }
 
   /** The last part of {@link #compare}: assesses and plans each partition, unless a sequel will. */
-  static Outcomes planned(Outcomes complete, Sequel sequel) {
+  static Outcomes planned(EvidenceView view, Outcomes complete, Sequel sequel) {
     return sequel != Sequel.NONE
         ? complete
         : new Outcomes(
-            complete.partitions().stream().map(ClusterComparison::planned).toList(),
+            complete.partitions().stream().map(outcome -> planned(view, outcome)).toList(),
             complete.failures(),
             complete.notes());
   }
 
-  private static Outcome planned(Outcome outcome) {
+  private static Outcome planned(EvidenceView view, Outcome outcome) {
     Optional<PartitionResult> result =
-        outcome.report().map(PartitionFacts::of).map(Planner::resultOf);
+        outcome
+            .report()
+            .map(each -> PartitionFacts.of(SlimCopies.of(view), each))
+            .map(Planner::resultOf);
     return new Outcome(
         outcome.partition(),
         outcome.report().map(report -> ReleasedRecords.report(report, result.orElseThrow())),

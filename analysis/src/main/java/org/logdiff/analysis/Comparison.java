@@ -13,13 +13,14 @@ import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.StartOrder;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.Internal;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
-import org.logdiff.format.view.EvidenceView;
 
 /** The main job: compares the replicas of partitions. */
 public final class Comparison {
@@ -28,14 +29,33 @@ public final class Comparison {
 
   /** Compares what the request names. Bad input is in the report's failures, never an exception. */
   public static ComparisonReport run(ComparisonRequest request, Progress progress) {
-    return result(request, progress).report();
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return run(view, request, progress);
+    }
+  }
+
+  /** As {@link #run(ComparisonRequest, Progress)}, in the view of a run. */
+  @Internal
+  public static ComparisonReport run(
+      EvidenceView view, ComparisonRequest request, Progress progress) {
+    return result(view, request, progress).report();
   }
 
   /** The report of {@link #run}, with the assessments and the plan. */
   @Internal
   @SuppressWarnings("exports")
   public static Result<ComparisonReport> result(ComparisonRequest request, Progress progress) {
-    return result(request, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return result(view, request, progress);
+    }
+  }
+
+  /** As {@link #result(ComparisonRequest, Progress)}, in the view of a run. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<ComparisonReport> result(
+      EvidenceView view, ComparisonRequest request, Progress progress) {
+    return result(view, request, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
   }
 
   /** The same for replicas that are never all on the disk at once. */
@@ -43,16 +63,34 @@ public final class Comparison {
   @SuppressWarnings("exports")
   public static ComparisonInParts<ComparisonReport> inParts(
       ComparisonRequest request, Progress progress) {
-    return new PartwiseComparison<>(request, progress, Sequel.NONE, result -> result);
+    return inParts(EvidenceView.shared().newRun(), request, progress);
+  }
+
+  /** As {@link #inParts(ComparisonRequest, Progress)}, in the view of a run. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static ComparisonInParts<ComparisonReport> inParts(
+      EvidenceView view, ComparisonRequest request, Progress progress) {
+    return new PartwiseComparison<>(view, request, progress, Sequel.NONE, result -> result);
   }
 
   /** The result of a report that was changed, for example by redaction. */
   @Internal
   @SuppressWarnings("exports")
   public static Result<ComparisonReport> resultOf(ComparisonReport report) {
+    return resultOf(EvidenceView.shared(), report);
+  }
+
+  /** As {@link #resultOf(ComparisonReport)}, in the view of a run. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<ComparisonReport> resultOf(EvidenceView view, ComparisonReport report) {
     return resultOf(
         report,
-        report.partitions().stream().map(PartitionFacts::of).map(Planner::resultOf).toList());
+        report.partitions().stream()
+            .map(each -> PartitionFacts.of(SlimCopies.of(view), each))
+            .map(Planner::resultOf)
+            .toList());
   }
 
   /** The result of a report that was put together from these outcomes. */
@@ -82,26 +120,26 @@ public final class Comparison {
   }
 
   /** As {@link #run(ComparisonRequest, Progress)}, cut into chunks of another size. */
-  static ComparisonReport run(ComparisonRequest request, Progress progress, long chunkBytes) {
-    return result(request, progress, chunkBytes, Sequel.NONE).report();
+  static ComparisonReport run(
+      EvidenceView view, ComparisonRequest request, Progress progress, long chunkBytes) {
+    return result(view, request, progress, chunkBytes, Sequel.NONE).report();
   }
 
   /** As above, with something to follow for each partition. */
   static Result<ComparisonReport> result(
-      ComparisonRequest request, Progress progress, long chunkBytes, Sequel sequel) {
-    return EvidenceView.inRun(() -> compare(request, progress, chunkBytes, sequel));
-  }
-
-  private static Result<ComparisonReport> compare(
-      ComparisonRequest request, Progress progress, long chunkBytes, Sequel sequel) {
-    ClusterComparison cluster = new ClusterComparison(request);
+      EvidenceView view,
+      ComparisonRequest request,
+      Progress progress,
+      long chunkBytes,
+      Sequel sequel) {
+    ClusterComparison cluster = new ClusterComparison(view, request);
     progress.planned(
         ": comparing",
         () ->
             cluster.partitions().stream()
                 .map(cluster::directories)
                 .flatMap(List::stream)
-                .mapToLong(Comparison::sizeBytes)
+                .mapToLong(replica -> sizeBytes(view, replica))
                 .sum());
     ClusterComparison.Outcomes outcomes =
         cluster.compare(cluster.partitions(), progress, chunkBytes, sequel);
@@ -135,9 +173,9 @@ public final class Comparison {
         uncompared.stream().mapToLong(ClusterComparison.Uncompared::replicas).sum());
   }
 
-  private static long sizeBytes(Path replica) {
+  private static long sizeBytes(EvidenceView view, Path replica) {
     try {
-      return PartitionDirectory.list(replica).stream()
+      return PartitionDirectory.list(view, replica).stream()
           .flatMap(directory -> directory.segments().stream())
           .mapToLong(segment -> segment.log().sizeBytes())
           .sum();

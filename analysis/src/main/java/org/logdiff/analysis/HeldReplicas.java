@@ -13,6 +13,7 @@ import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Which replicas directories hold, by partition and node. Only listings and the small files of log
@@ -48,13 +49,27 @@ public record HeldReplicas(List<HeldReplica> replicas, List<String> failures) {
    * @param directories as of a {@link ComparisonRequest}; one is enough
    */
   public static HeldReplicas of(List<List<Path>> directories) {
-    return of(directories, BrokerNames.STORED);
+    return of(EvidenceView.shared(), directories);
+  }
+
+  /** As {@link #of(List)}, in the view of a run. */
+  @Internal
+  public static HeldReplicas of(EvidenceView view, List<List<Path>> directories) {
+    return of(view, directories, BrokerNames.STORED);
   }
 
   /** The same, with brokers named as the command line names them. */
   @SuppressWarnings("exports")
   public static HeldReplicas of(List<List<Path>> directories, BrokerNames names) {
-    RequestResolver resolver = new RequestResolver(directories, names);
+    return of(EvidenceView.shared(), directories, names);
+  }
+
+  /** As {@link #of(List, BrokerNames)}, in the view of a run. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static HeldReplicas of(
+      EvidenceView view, List<List<Path>> directories, BrokerNames names) {
+    RequestResolver resolver = new RequestResolver(view, directories, names);
     SortedMap<TopicPartition, List<ReplicaSource>> held = resolver.held();
     List<HeldReplica> replicas = new ArrayList<>();
     held.values().forEach(sources -> sources.forEach(source -> replicas.add(replica(source))));

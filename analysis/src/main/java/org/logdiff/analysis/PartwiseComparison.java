@@ -22,9 +22,11 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Keeps the reports of a run's parts, and completes them as a {@link Comparison} does. */
 final class PartwiseComparison<R> implements ComparisonInParts<R> {
+  private final EvidenceView view;
   private final ComparisonRequest request;
   private final Progress progress;
   private final Function<Result<ComparisonReport>, Result<R>> conclusion;
@@ -46,10 +48,12 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
    * @param conclusion makes the run's result of the comparison's
    */
   PartwiseComparison(
+      EvidenceView view,
       ComparisonRequest request,
       Progress progress,
       Sequel sequel,
       Function<Result<ComparisonReport>, Result<R>> conclusion) {
+    this.view = view;
     this.request = request;
     this.progress = progress;
     this.sequel = sequel;
@@ -70,7 +74,8 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
   private ClusterComparison examine(List<Path> fetched, Scope scope, Set<TopicPartition> part) {
     List<List<Path>> all = new ArrayList<>(request.directories());
     fetched.forEach(directory -> all.add(List.of(directory)));
-    ClusterComparison cluster = new ClusterComparison(request.withDirectories(all), memory, scope);
+    ClusterComparison cluster =
+        new ClusterComparison(view, request.withDirectories(all), memory, scope);
     if (last != null && !hasCoordinatorLog(last.partitions()) && !hasCoordinatorLog(part)) {
       cluster.witnesses().shareCoordinatorLogOf(last.cluster().witnesses());
     }
@@ -139,7 +144,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
               true));
     }
     ClusterComparison.Outcomes all =
-        ClusterComparison.planned(cluster.complete(outcomes.values(), sequel), sequel);
+        ClusterComparison.planned(view, cluster.complete(outcomes.values(), sequel), sequel);
     ComparisonReport report =
         Comparison.reportOf(
             List.copyOf(failures),

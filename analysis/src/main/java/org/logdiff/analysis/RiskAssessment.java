@@ -22,6 +22,7 @@ import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
@@ -30,10 +31,11 @@ import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.view.EvidenceView;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Compares the replicas of partitions, and finds what is about to be lost. */
 public final class RiskAssessment {
+  private final EvidenceView view;
   private final RiskRequest request;
   private final Progress progress;
 
@@ -42,7 +44,9 @@ public final class RiskAssessment {
 
   private final LongSupplier clock;
 
-  private RiskAssessment(RiskRequest request, LongSupplier clock, Progress progress) {
+  private RiskAssessment(
+      EvidenceView view, RiskRequest request, LongSupplier clock, Progress progress) {
+    this.view = view;
     this.clock = clock;
     this.request = request;
     this.progress = progress;
@@ -50,40 +54,61 @@ public final class RiskAssessment {
 
   /** Assesses what the request names. Bad input is in the report's failures. */
   public static RiskReport run(RiskRequest request, Progress progress) {
-    return run(request, progress, ParallelWalk.CHUNK_BYTES);
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return run(view, request, progress, ParallelWalk.CHUNK_BYTES);
+    }
   }
 
   /** The report of {@link #run}, with the assessments and the plan. */
   @Internal
   @SuppressWarnings("exports")
   public static Result<RiskReport> result(RiskRequest request, Progress progress) {
-    return result(request, progress, ParallelWalk.CHUNK_BYTES);
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return result(view, request, progress);
+    }
+  }
+
+  /** As {@link #result(RiskRequest, Progress)}, in the view of a run. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<RiskReport> result(
+      EvidenceView view, RiskRequest request, Progress progress) {
+    return result(view, request, progress, ParallelWalk.CHUNK_BYTES);
   }
 
   private static Result<RiskReport> result(
-      RiskRequest request, Progress progress, long chunkBytes) {
-    return EvidenceView.inRun(
-        () -> new RiskAssessment(request, request::atMs, progress).run(chunkBytes));
+      EvidenceView view, RiskRequest request, Progress progress, long chunkBytes) {
+    return new RiskAssessment(view, request, request::atMs, progress).run(chunkBytes);
   }
 
   /** The result of a report that was changed, for example by redaction. */
   @Internal
   @SuppressWarnings("exports")
   public static Result<RiskReport> resultOf(RiskReport report) {
-    return Results.of(
-        report, report.partitions().stream().map(risk -> resultOf(risk, risk.compared())).toList());
+    return resultOf(EvidenceView.shared(), report);
   }
 
-  private static PartitionResult resultOf(PartitionRisk risk, PartitionReport compared) {
+  /** As {@link #resultOf(RiskReport)}, in the view of a run. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<RiskReport> resultOf(EvidenceView view, RiskReport report) {
+    return Results.of(
+        report,
+        report.partitions().stream().map(risk -> resultOf(view, risk, risk.compared())).toList());
+  }
+
+  private static PartitionResult resultOf(
+      EvidenceView view, PartitionRisk risk, PartitionReport compared) {
     return Planner.resultOf(
-        PartitionFacts.of(compared)
+        PartitionFacts.of(SlimCopies.of(view), compared)
             .withFindings(risk.findings())
             .withNeeded(Stream.concat(risk.atRisk().stream(), risk.kept().stream()).toList()));
   }
 
   /** As {@link #run(RiskRequest, Progress)}, cut into chunks of another size. */
-  static RiskReport run(RiskRequest request, Progress progress, long chunkBytes) {
-    return result(request, progress, chunkBytes).report();
+  static RiskReport run(
+      EvidenceView view, RiskRequest request, Progress progress, long chunkBytes) {
+    return result(view, request, progress, chunkBytes).report();
   }
 
   /**
@@ -96,8 +121,17 @@ public final class RiskAssessment {
   @SuppressWarnings("exports")
   public static ComparisonInParts<RiskReport> inParts(
       RiskRequest request, LongSupplier clock, Progress progress) {
-    RiskAssessment assessment = new RiskAssessment(request, clock, progress);
+    return inParts(EvidenceView.shared().newRun(), request, clock, progress);
+  }
+
+  /** As {@link #inParts(RiskRequest, LongSupplier, Progress)}, in the view of a run. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static ComparisonInParts<RiskReport> inParts(
+      EvidenceView view, RiskRequest request, LongSupplier clock, Progress progress) {
+    RiskAssessment assessment = new RiskAssessment(view, request, clock, progress);
     return new PartwiseComparison<>(
+        view,
         request.comparison().withItemized(false),
         progress,
         assessment::assess,
@@ -116,7 +150,7 @@ public final class RiskAssessment {
 
   private Result<RiskReport> run(long chunkBytes) {
     return resultOf(
-        Comparison.result(request.comparison(), progress, chunkBytes, this::assess).report());
+        Comparison.result(view, request.comparison(), progress, chunkBytes, this::assess).report());
   }
 
   private Result<RiskReport> resultOf(ComparisonReport report) {
@@ -126,7 +160,7 @@ public final class RiskAssessment {
     List<PartitionResult> results = new ArrayList<>();
     for (PartitionRisk risk : risks.values()) {
       PartitionReport unknown = compared.get(risk.partition()).without(request.known());
-      PartitionResult result = resultOf(risk, unknown);
+      PartitionResult result = resultOf(view, risk, unknown);
       results.add(result);
       partitions.add(ReleasedRecords.risk(risk, unknown, result));
     }

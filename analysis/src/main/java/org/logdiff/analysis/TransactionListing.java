@@ -37,13 +37,14 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.view.EvidenceView;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Lists the transactions of one replica. */
 public final class TransactionListing {
   /** The log is read once for what is open at its end, and once for what consumers see. */
   private static final int PASSES = 2;
 
+  private final EvidenceView view;
   private final TransactionsRequest request;
   private final OtherBrokers others;
   private final BrokerNames names;
@@ -58,7 +59,12 @@ public final class TransactionListing {
   private Fates fates = Fates.NONE;
 
   private TransactionListing(
-      TransactionsRequest request, OtherBrokers others, BrokerNames names, Progress progress) {
+      EvidenceView view,
+      TransactionsRequest request,
+      OtherBrokers others,
+      BrokerNames names,
+      Progress progress) {
+    this.view = view;
     this.names = names;
     this.others = others;
     this.request = request;
@@ -78,7 +84,9 @@ public final class TransactionListing {
   @SuppressWarnings("exports")
   public static TransactionsReport run(
       TransactionsRequest request, OtherBrokers others, Progress progress) {
-    return run(request, others, BrokerNames.STORED, progress);
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return run(view, request, others, BrokerNames.STORED, progress);
+    }
   }
 
   /** The same, with brokers named as the command line names them. */
@@ -86,11 +94,28 @@ public final class TransactionListing {
   @SuppressWarnings("exports")
   public static TransactionsReport run(
       TransactionsRequest request, OtherBrokers others, BrokerNames names, Progress progress) {
-    return EvidenceView.inRun(new TransactionListing(request, others, names, progress)::run);
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return run(view, request, others, names, progress);
+    }
+  }
+
+  /**
+   * As {@link #run(TransactionsRequest, OtherBrokers, BrokerNames, Progress)}, in the view of a
+   * run.
+   */
+  @Internal
+  @SuppressWarnings("exports")
+  public static TransactionsReport run(
+      EvidenceView view,
+      TransactionsRequest request,
+      OtherBrokers others,
+      BrokerNames names,
+      Progress progress) {
+    return new TransactionListing(view, request, others, names, progress).run();
   }
 
   private TransactionsReport run() {
-    ReplicaChoice.of(request.directories(), request.partition(), names, notes, failures)
+    ReplicaChoice.of(view, request.directories(), request.partition(), names, notes, failures)
         .ifPresent(this::list);
     return report();
   }
@@ -134,13 +159,16 @@ public final class TransactionListing {
     TopicPartition held = choice.source().partition();
     ClusterMetadataLog metadata =
         ClusterMetadataLog.read(
+            view,
             found.orElseThrow().standstill().isPresent() ? choice.logDirs() : List.of(),
             Set.of(held.topic()));
     placement = Placement.of(held, metadata, GivenConfig.NONE);
     ReplicaFacts facts =
-        pass.finish(new CopyTimes(choice.logDirs()).inSyncUntilMs(replica, held, metadata), held);
+        pass.finish(
+            new CopyTimes(view, choice.logDirs()).inSyncUntilMs(replica, held, metadata), held);
     Outlooks outlooks =
         new Outlooks(
+            view,
             Stream.concat(choice.logDirs().stream(), others.logDirs().stream()).distinct().toList(),
             facts.open().stream().map(OpenData::producerId).collect(Collectors.toSet())::contains,
             others.statePartitions(),

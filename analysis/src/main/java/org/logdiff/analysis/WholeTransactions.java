@@ -27,7 +27,7 @@ import org.logdiff.analysis.transaction.survey.SurveyRequest;
 import org.logdiff.analysis.transaction.survey.TransactionSurvey;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.Internal;
-import org.logdiff.format.view.EvidenceView;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Lists the transactions of a producer across partitions and replicas. */
 public final class WholeTransactions {
@@ -45,7 +45,9 @@ public final class WholeTransactions {
       Optional<String> transactionalId,
       TransactionFilter filter,
       int listed) {
-    return run(directories, transactionalId, filter, listed, BrokerNames.STORED);
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return run(view, directories, transactionalId, filter, listed, BrokerNames.STORED);
+    }
   }
 
   /** The same, with brokers named as the command line names them. */
@@ -57,21 +59,28 @@ public final class WholeTransactions {
       TransactionFilter filter,
       int listed,
       BrokerNames names) {
-    return EvidenceView.inRun(() -> list(directories, transactionalId, filter, listed, names));
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return run(view, directories, transactionalId, filter, listed, names);
+    }
   }
 
-  private static WholeTransactionsReport list(
+  /** As {@link #run(List, Optional, TransactionFilter, int, BrokerNames)}, in the view of a run. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static WholeTransactionsReport run(
+      EvidenceView view,
       List<List<Path>> directories,
       Optional<String> transactionalId,
       TransactionFilter filter,
       int listed,
       BrokerNames names) {
-    RequestResolver resolver = new RequestResolver(directories, names);
+    RequestResolver resolver = new RequestResolver(view, directories, names);
     resolver.held();
     List<String> failures = new ArrayList<>(resolver.failures());
     CoordinatorDigest digest = new CoordinatorDigest();
     TransactionCoordinatorLog coordinator =
         TransactionCoordinatorLog.read(
+            view,
             List.copyOf(resolver.logDirs().keySet()),
             id -> filter.producerId().orElse(id) == id,
             digest);
@@ -86,7 +95,7 @@ public final class WholeTransactions {
               + "' is not in any __transaction_state in these log dirs; copy __transaction_state-*"
               + " from all brokers, or use --producer");
     }
-    Siblings siblings = new Siblings(resolver.logDirs());
+    Siblings siblings = new Siblings(view, resolver.logDirs());
     List<WholeTransaction> all = new ArrayList<>();
     for (long producerId : producerIds) {
       siblings
@@ -139,7 +148,7 @@ public final class WholeTransactions {
         Stream.of(resolver.notes(), coordinator.notes(), siblings.notes())
             .flatMap(List::stream)
             .toList(),
-        new WholeFates(outlooks(directories, shown, names), causes));
+        new WholeFates(outlooks(view, directories, shown, names), causes));
   }
 
   private static Optional<AbortCause> causeOf(WholeTransaction whole, CoordinatorDigest digest) {
@@ -150,7 +159,10 @@ public final class WholeTransactions {
 
   /** Surveys the partitions in which a transaction is open. */
   private static List<WholeFates.Open> outlooks(
-      List<List<Path>> directories, List<WholeTransaction> transactions, BrokerNames names) {
+      EvidenceView view,
+      List<List<Path>> directories,
+      List<WholeTransaction> transactions,
+      BrokerNames names) {
     List<String> partitions =
         transactions.stream()
             .flatMap(each -> each.parts().stream())
@@ -172,7 +184,7 @@ public final class WholeTransactions {
             1,
             OptionalInt.empty(),
             names);
-    return TransactionSurvey.run(request, Progress.NONE::advanced).blocked().stream()
+    return TransactionSurvey.run(view, request, Progress.NONE::advanced).blocked().stream()
         .flatMap(
             blocked ->
                 blocked.open().stream()

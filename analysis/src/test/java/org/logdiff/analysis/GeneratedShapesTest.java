@@ -19,6 +19,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.generate.GenerateReplicas;
 
@@ -127,7 +128,8 @@ class GeneratedShapesTest {
 
   private static ComparisonReport compare(
       List<Path> brokers, int threads, long memoryBytes, long chunkBytes) {
-    return Comparison.run(request(brokers, threads, memoryBytes), Progress.NONE, chunkBytes);
+    return Comparison.run(
+        EvidenceView.shared(), request(brokers, threads, memoryBytes), Progress.NONE, chunkBytes);
   }
 
   private static ComparisonRequest request(List<Path> brokers, int threads, long memoryBytes) {

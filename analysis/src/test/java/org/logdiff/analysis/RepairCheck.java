@@ -22,6 +22,7 @@ import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
@@ -61,7 +62,7 @@ final class RepairCheck {
     return report.partitions().stream()
         .filter(partition -> !partition.findings().isEmpty())
         .map(partition -> cannotAnswer ? declined(partition) : partition)
-        .map(PartitionFacts::of)
+        .map(each -> PartitionFacts.of(SlimCopies.none(), each))
         .map(Planner::resultOf)
         .toList();
   }

@@ -25,9 +25,11 @@ import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.plan.SpacePlanner;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Plans, carried out on the model. {@link RepairsCampaign} shows and shortens what fails here. */
 class RepairsTest {
@@ -129,6 +131,7 @@ class RepairsTest {
             Knowledge.METADATA,
             Planner.resultOf(
                     PartitionFacts.ofDirectory(
+                        SlimCopies.none(),
                         "foo-0",
                         new Broker("kafka2", 2),
                         null,
@@ -156,6 +159,7 @@ class RepairsTest {
     Plan plan =
         ignored == Precondition.RECORDS_NOT_NEEDED
             ? SpacePlanner.of(
+                EvidenceView.shared(),
                 broker,
                 List.of(
                     new SpacePlanner.Need(
@@ -167,7 +171,12 @@ class RepairsTest {
                 1)
             : Planner.resultOf(
                     PartitionFacts.ofDirectory(
-                        "__cluster_metadata-0", broker, null, List.of(damage), Placement.UNKNOWN))
+                        SlimCopies.none(),
+                        "__cluster_metadata-0",
+                        broker,
+                        null,
+                        List.of(damage),
+                        Placement.UNKNOWN))
                 .plan();
     RepairCheck check =
         new RepairCheck(new RealLife(History.history(history), 0), 0, Knowledge.METADATA, plan);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.TouchedTransactions;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
@@ -121,6 +122,7 @@ class SameAnswerTest {
     AtomicInteger chunks = new AtomicInteger();
     List<Path> brokers = Samples.named("healthy").brokers();
     Comparison.run(
+        EvidenceView.shared(),
         request(brokers, 1, MEMORY_BYTES),
         (step, done, total) -> chunks.addAndGet(step.equals("foo-0: comparing") ? 1 : 0),
         64);
@@ -197,7 +199,8 @@ class SameAnswerTest {
 
   private static ComparisonReport compare(
       List<Path> brokers, int threads, long memoryBytes, long chunkBytes) {
-    return Comparison.run(request(brokers, threads, memoryBytes), Progress.NONE, chunkBytes);
+    return Comparison.run(
+        EvidenceView.shared(), request(brokers, threads, memoryBytes), Progress.NONE, chunkBytes);
   }
 
   private static ComparisonRequest request(List<Path> brokers, int threads, long memoryBytes) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -53,6 +54,9 @@ class SameRiskTest {
             memoryBytes,
             1000);
     return RiskAssessment.run(
-        new RiskRequest(comparison, AT_MS, GivenConfig.NONE), Progress.NONE, chunkBytes);
+        EvidenceView.shared(),
+        new RiskRequest(comparison, AT_MS, GivenConfig.NONE),
+        Progress.NONE,
+        chunkBytes);
   }
 }

@@ -17,6 +17,7 @@ import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -75,7 +76,8 @@ class WholePlanTest {
                 new Coverage(3, 0, List.of(), false, List.of(borders)),
                 List.of(),
                 of.premises()),
-            copied.command());
+            copied.command(),
+            copied.copies());
 
     assertEquals(
         List.of("(cd", "logdiff"),
@@ -101,6 +103,7 @@ class WholePlanTest {
 
   private static PartitionFacts compared(String history) {
     return PartitionFacts.of(
+        SlimCopies.none(),
         new RealLife(History.history(history), 0).compare(Knowledge.METADATA).partitions().get(0));
   }
 

@@ -105,7 +105,10 @@ final class CommandTree {
   }
 
   private static Object comparison(Console console) {
-    return new CompareCommand(console, Comparison::result, questions());
+    return new CompareCommand(
+        console,
+        (request, progress) -> Comparison.result(console.view(), request, progress),
+        questions());
   }
 
   private CommandTree() {}

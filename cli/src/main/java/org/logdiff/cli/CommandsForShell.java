@@ -48,7 +48,7 @@ final class CommandsForShell implements CommandLineCommands {
                         console,
                         // The session may export the report as JSON or HTML later.
                         (request, progress) ->
-                            Comparison.result(request.withItemized(true), progress),
+                            Comparison.result(console.view(), request.withItemized(true), progress),
                         CommandTree.questions())
                     .keptBy(keeper),
                 console)

@@ -8,7 +8,7 @@ import java.util.Locale;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.input.unpack.Unpacker;
-import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Where the JVM enters. */
 public final class Main {
@@ -43,8 +43,8 @@ public final class Main {
   private static int run(String[] arguments) throws Exception {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     TemporaryFiles.removeAbandoned(temporary);
-    StandIns.unpackWith(new Unpacker(temporary));
     Console console = Console.ofProcess();
+    console.use(new EvidenceView(new Unpacker(temporary)));
     FailedRun.reportOnSignals(console, arguments);
     return Program.run(console, arguments);
   }

@@ -5,7 +5,7 @@ import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.option.ConfigOption;
-import org.logdiff.format.view.EvidenceView;
+import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -25,8 +25,13 @@ public final class Program {
       console.out().println(Build.current());
       return finish(console, ExitStatus.CLEAN);
     }
-    return EvidenceView.newRun(
-        () -> run(console, () -> CommandTree.of(console, arguments), arguments));
+    EvidenceView ofProcess = console.view();
+    try (EvidenceView ofRun = ofProcess.newRun()) {
+      console.use(ofRun);
+      return run(console, () -> CommandTree.of(console, arguments), arguments);
+    } finally {
+      console.use(ofProcess);
+    }
   }
 
   static int run(Console console, Supplier<CommandLine> commands, String... arguments) {

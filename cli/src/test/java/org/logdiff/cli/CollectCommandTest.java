@@ -46,6 +46,7 @@ import org.logdiff.analysis.compare.evidence.FileDigest;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopy;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
@@ -236,6 +237,7 @@ class CollectCommandTest {
       Map<String, ByteBuffer> logs = new TreeMap<>();
       copies.add(logs);
       SlimCollector.run(
+          EvidenceView.shared(),
           new CollectRequest(
               brokers.subList(0, 1),
               new PartitionSelection(List.of("foo-0"), List.of()),
@@ -254,7 +256,9 @@ class CollectCommandTest {
             } else if (path.endsWith(SlimCopy.MANIFEST)) {
               assertTrue(
                   out.toString(StandardCharsets.UTF_8)
-                      .contains(new FileDigest().of(brokers.get(0).resolve(FIRST))));
+                      .contains(
+                          new FileDigest()
+                              .of(EvidenceView.shared(), brokers.get(0).resolve(FIRST))));
             }
           },
           Progress.NONE);

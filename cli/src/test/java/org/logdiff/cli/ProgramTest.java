@@ -144,7 +144,7 @@ class ProgramTest {
     AtomicReference<ReadingPace> seen = new AtomicReference<>();
     run(
         (request, progress) -> {
-          seen.set(ReadingPace.current());
+          seen.set(test.console.view().pace());
           return BROKEN;
         },
         "/x",
@@ -152,7 +152,7 @@ class ProgramTest {
         "--io-nice",
         "500G");
     assertNotNull(seen.get());
-    assertNull(ReadingPace.current());
+    assertNull(test.console.view().pace());
   }
 
   @Test

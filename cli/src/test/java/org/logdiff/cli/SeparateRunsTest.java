@@ -26,9 +26,9 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.Mounts;
 import org.logdiff.format.disk.ReadOnlyFile;
-import org.logdiff.format.view.EvidenceView;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -98,13 +98,12 @@ class SeparateRunsTest {
     List<Callable<Verdict>> runs = new ArrayList<>();
     for (Sample sample : List.of(BROKEN, HEALTHY)) {
       runs.add(
-          () ->
-              EvidenceView.newRun(
-                  () -> {
-                    Mounts.mount(root, new Folder(root, sample.directory()));
-                    bothMounted.await(5, TimeUnit.MINUTES);
-                    return Comparison.run(request, Progress.NONE).verdict();
-                  }));
+          () -> {
+            EvidenceView view = new EvidenceView();
+            view.mount(root, new Folder(root, sample.directory()));
+            bothMounted.await(5, TimeUnit.MINUTES);
+            return Comparison.run(view, request, Progress.NONE).verdict();
+          });
     }
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try {
@@ -117,7 +116,7 @@ class SeparateRunsTest {
     assertFalse(Mounts.holds(root));
   }
 
-  /** Several threads, so that the view has to reach the workers. */
+  /** Several threads, so that the workers read through the view too. */
   private static ComparisonRequest request(List<Path> brokers) {
     ComparisonRequest.Builder request = ComparisonRequest.builder().partition("foo-0").threads(3);
     brokers.forEach(request::broker);

@@ -12,14 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.cli.input.unpack.Unpacker;
-import org.logdiff.format.disk.StandIns;
 
 /** Makes slim copies by the command, and says what is compared of the results. */
 final class SlimRuns {
-  static {
-    StandIns.unpackWith(new Unpacker(Path.of(System.getProperty("java.io.tmpdir"))));
-  }
-
   private SlimRuns() {}
 
   record Run(int status, String out, String err) {}

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.cli.input.unpack.Unpacker;
-import org.logdiff.format.disk.StandIns;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -282,7 +280,6 @@ class StartAccountTest {
   @Test
   void aCompressedSegmentIsNotGreenBecauseABrokerDoesNotLoadIt() throws IOException {
     Path logDir = copy("not-compacted").broker("kafka1");
-    StandIns.unpackWith(new Unpacker(Path.of(System.getProperty("java.io.tmpdir"))));
     Path segment = logDir.resolve("foo-0/" + base(6) + ".log");
     try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(Path.of(segment + ".gz")))) {
       Files.copy(segment, out);

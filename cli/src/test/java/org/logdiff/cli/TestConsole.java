@@ -3,11 +3,18 @@ package org.logdiff.cli;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.input.unpack.Unpacker;
+import org.logdiff.format.disk.EvidenceView;
 
 /** A console that keeps what is written. */
 public final class TestConsole {
+  /** Unpacks archives, as the program does. */
+  private static final EvidenceView UNPACKING =
+      new EvidenceView(new Unpacker(Path.of(System.getProperty("java.io.tmpdir"))));
+
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   public final Console console;
@@ -29,11 +36,13 @@ public final class TestConsole {
 
   public TestConsole(boolean terminal, Map<String, String> environment) {
     this.console = new Console(out, err, terminal, terminal, true, environment);
+    console.use(UNPACKING);
   }
 
   /** One whose standard output is another. */
   public TestConsole(OutputStream results) {
     this.console = new Console(results, err, false, false, true, Map.of());
+    console.use(UNPACKING);
   }
 
   public String out() {

@@ -32,6 +32,7 @@ import org.logdiff.analysis.transaction.survey.TransactionSurvey;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.txns.TransactionsJson;
+import org.logdiff.format.disk.EvidenceView;
 
 /** {@code logdiff txns} where a transcript on a sample cannot show it. */
 class TxnsCommandTest {
@@ -101,6 +102,7 @@ class TxnsCommandTest {
                 TransactionsRequest.builder().broker(replica).build(), Progress.NONE);
         SurveyReport survey =
             TransactionSurvey.run(
+                EvidenceView.shared(),
                 new SurveyRequest(
                     List.of(List.of(replica)),
                     PartitionSelection.ALL,
@@ -238,6 +240,7 @@ class TxnsCommandTest {
     JsonDocument.write(
         TransactionsJson.of(
             OpenTransactionResults.of(
+                EvidenceView.shared(),
                 TransactionListing.run(
                     new TransactionsRequest(
                         List.of(CAPTURED.resolve(sample).resolve(broker)),

@@ -7,11 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type or method that is public only because logdiff's own packages use it. It will not be
- * removed, but it is not part of the API that docs/reference/library.md describes, and new code
- * should not use it.
+ * Marks a type, a method or a constructor that is public only because logdiff's own packages use
+ * it. It will not be removed, but it is not part of the API that docs/reference/library.md
+ * describes, and new code should not use it.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target({ElementType.TYPE, ElementType.METHOD})
+@Target({ElementType.TYPE, ElementType.METHOD, ElementType.CONSTRUCTOR})
 public @interface Internal {}

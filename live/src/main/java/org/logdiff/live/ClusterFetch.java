@@ -23,6 +23,7 @@ import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Fetches evidence from a running cluster into a directory: all at once by {@link #run}, or part by
@@ -33,6 +34,7 @@ public final class ClusterFetch implements AutoCloseable {
 
   private static final TopicPartition METADATA_LOG = new TopicPartition("__cluster_metadata", 0);
 
+  private final EvidenceView view;
   private final Brokers brokers;
   private final Optional<Brokers> controllers;
   private final FetchPlan plan;
@@ -66,12 +68,14 @@ public final class ClusterFetch implements AutoCloseable {
   private List<ListedPartition> postponedState;
 
   ClusterFetch(
+      EvidenceView view,
       Brokers brokers,
       Optional<Brokers> controllers,
       FetchPlan plan,
       Path directory,
       ScratchSpace scratch,
       FetchProgress progress) {
+    this.view = view;
     this.brokers = brokers;
     this.controllers = controllers;
     this.plan = plan;
@@ -89,6 +93,7 @@ public final class ClusterFetch implements AutoCloseable {
    * @throws IOException if the client's settings are unusable
    */
   public static ClusterFetch of(
+      EvidenceView view,
       ClientSettings brokers,
       Optional<ClientSettings> controllers,
       FetchPlan plan,
@@ -99,6 +104,7 @@ public final class ClusterFetch implements AutoCloseable {
     Brokers wire = new KafkaWire(brokers);
     try {
       return new ClusterFetch(
+          view,
           wire,
           controllers.isPresent()
               ? Optional.of(new KafkaWire(controllers.get()))
@@ -580,6 +586,7 @@ public final class ClusterFetch implements AutoCloseable {
         metadataLog =
             Optional.of(
                 MetadataLogFetch.run(
+                    view,
                     controllers.get(),
                     evidence,
                     plan.selection(),

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Fetches a cluster part by part. The disk holds the coordinators' topics and one part: a few
@@ -57,11 +58,12 @@ public final class ClusterStream {
    *
    * @throws IOException if the cluster is not described, or has nothing that the plan asks for
    */
-  public ClusterStream(ClusterFetch fetch, FetchSchedule schedule) throws IOException {
-    this(fetch, schedule, MOST_PARTITIONS_IN_PART);
+  public ClusterStream(EvidenceView view, ClusterFetch fetch, FetchSchedule schedule)
+      throws IOException {
+    this(view, fetch, schedule, MOST_PARTITIONS_IN_PART);
   }
 
-  ClusterStream(ClusterFetch fetch, FetchSchedule schedule, int partitionsInPart)
+  ClusterStream(EvidenceView view, ClusterFetch fetch, FetchSchedule schedule, int partitionsInPart)
       throws IOException {
     this.partitionsInPart = partitionsInPart;
     this.fetch = fetch;
@@ -69,7 +71,7 @@ public final class ClusterStream {
     scratch = fetch.scratch();
     plan = fetch.list(schedule);
     estimate = plan.inParts();
-    siblings = new SiblingFetch(fetch);
+    siblings = new SiblingFetch(view, fetch);
   }
 
   public FetchEstimate estimate() {

@@ -14,6 +14,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Reads a partition again before its findings count. A fetch takes time: the reader may get a
@@ -43,12 +44,13 @@ public final class Confirmation {
    *
    * @param request without the fetched directories
    */
-  public static void run(ClusterFetch fetch, ComparisonRequest request) throws IOException {
+  public static void run(EvidenceView view, ClusterFetch fetch, ComparisonRequest request)
+      throws IOException {
     run(
         fetch,
-        Comparison.run(fetch.addedTo(request), fetch.progress()),
+        Comparison.run(view, fetch.addedTo(request), fetch.progress()),
         partitions ->
-            Comparison.run(fetch.addedTo(narrowed(request, partitions)), fetch.progress()));
+            Comparison.run(view, fetch.addedTo(narrowed(request, partitions)), fetch.progress()));
   }
 
   /**

@@ -15,6 +15,7 @@ import java.util.Locale;
 import org.logdiff.analysis.collect.MetadataWithoutSecrets;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 
 /**
@@ -26,13 +27,16 @@ final class MetadataLogFetch {
 
   private static final int FILE_BYTES = 256 << 20;
 
+  private final EvidenceView view;
   private final Brokers controllers;
   private final Path directory;
   private final List<Path> files = new ArrayList<>();
   private final ReplicaFetch.Meter meter;
   private long totalBytes;
 
-  private MetadataLogFetch(Brokers controllers, Path directory, ReplicaFetch.Meter meter) {
+  private MetadataLogFetch(
+      EvidenceView view, Brokers controllers, Path directory, ReplicaFetch.Meter meter) {
+    this.view = view;
     this.meter = meter;
     this.controllers = controllers;
     this.directory = directory;
@@ -40,6 +44,7 @@ final class MetadataLogFetch {
 
   /** Returns the controller's directory. Credentials in the log are left out, as in a slim copy. */
   static Path run(
+      EvidenceView view,
       Brokers controllers,
       EvidenceDirectory evidence,
       PartitionSelection selection,
@@ -48,7 +53,8 @@ final class MetadataLogFetch {
     Brokers.MetadataRecords first = controllers.fetchMetadata(0, 0);
     Path node = evidence.controller(first.controllerId());
     MetadataLogFetch fetch =
-        new MetadataLogFetch(controllers, Files.createDirectories(node.resolve(DIRECTORY)), meter);
+        new MetadataLogFetch(
+            view, controllers, Files.createDirectories(node.resolve(DIRECTORY)), meter);
     try {
       fetch.copy(first);
       fetch.removeSecrets(selection);
@@ -122,7 +128,7 @@ final class MetadataLogFetch {
   }
 
   private void removeSecrets(PartitionSelection selection) throws IOException {
-    MetadataWithoutSecrets cut = new MetadataWithoutSecrets(selection);
+    MetadataWithoutSecrets cut = new MetadataWithoutSecrets(view, selection);
     Path next = directory.resolve("next");
     for (Path file : files) {
       try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(next))) {

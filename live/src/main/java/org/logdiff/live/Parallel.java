@@ -7,13 +7,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.logdiff.format.view.EvidenceView;
 
 /** Works on several things at once. After a failure nothing further is begun. */
 final class Parallel {
@@ -41,7 +41,7 @@ final class Parallel {
     ExecutorService threads = Executors.newFixedThreadPool(atOnce);
     AtomicBoolean hasFailed = new AtomicBoolean();
     List<Future<?>> results = new ArrayList<>();
-    EvidenceView.Work<Void, IOException> work =
+    Callable<Void> work =
         () -> {
           boolean isDone = false;
           try {
@@ -57,9 +57,8 @@ final class Parallel {
           }
           return null;
         };
-    EvidenceView view = EvidenceView.current();
     for (int i = 0; i < atOnce; i++) {
-      results.add(threads.submit(() -> view.enter(work)));
+      results.add(threads.submit(work));
     }
     threads.shutdown();
     Throwable first = null;

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /**
@@ -20,12 +21,14 @@ final class SiblingFetch {
   /** The siblings may take a quarter of the scratch space. */
   private static final int PART_OF_ROOM = 4;
 
+  private final EvidenceView view;
   private final ClusterFetch fetch;
   private final ReplicaCopies copies;
   private boolean hasRun;
   private boolean isFull;
 
-  SiblingFetch(ClusterFetch fetch) {
+  SiblingFetch(EvidenceView view, ClusterFetch fetch) {
+    this.view = view;
     this.fetch = fetch;
     copies = fetch.copies();
   }
@@ -102,7 +105,7 @@ final class SiblingFetch {
     Set<Integer> kept = new HashSet<>();
     if (hasRun && !isFull && !CoordinatorTopics.ALL.contains(partition.topic())) {
       for (int node : copies.nodesOf(partition)) {
-        if (isSibling(copies.directoryOf(partition, node))) {
+        if (isSibling(view, copies.directoryOf(partition, node))) {
           kept.add(node);
         }
       }
@@ -110,8 +113,8 @@ final class SiblingFetch {
     copies.deleteAllBut(partition, kept);
   }
 
-  private static boolean isSibling(Path replica) throws IOException {
-    Optional<PartitionDirectory> directory = PartitionDirectory.list(replica);
+  private static boolean isSibling(EvidenceView view, Path replica) throws IOException {
+    Optional<PartitionDirectory> directory = PartitionDirectory.list(view, replica);
     return directory.isPresent()
         && directory.get().segments().stream().mapToLong(each -> each.log().sizeBytes()).sum()
             <= Siblings.ALWAYS_READ_BYTES

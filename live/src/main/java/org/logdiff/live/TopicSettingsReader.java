@@ -23,6 +23,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.Observation.TopicSettings;
 
 /** Reads the settings that decide when a topic's tombstones and markers are removed. */
@@ -51,7 +52,8 @@ final class TopicSettingsReader {
   private final BulkQuestions brokers;
   private final Collection<Integer> nodes;
   private final GivenConfig given;
-  private final ClusterMetadataLog noMetadata = ClusterMetadataLog.read(List.of(), Set.of());
+  private final ClusterMetadataLog noMetadata =
+      ClusterMetadataLog.read(new EvidenceView(), List.of(), Set.of());
 
   /**
    * @param nodes the running brokers

@@ -44,6 +44,7 @@ import org.logdiff.analysis.rescue.ExportReport;
 import org.logdiff.analysis.rescue.ExportRequest;
 import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -98,6 +99,7 @@ class ClusterFetchTest {
             PartitionSelection.ALL, partition -> true, FetchPlan.Replicas.ALL, true, bytes -> {});
     fetch =
         new ClusterFetch(
+            EvidenceView.shared(),
             brokers,
             Optional.empty(),
             plan,
@@ -418,7 +420,9 @@ class ClusterFetchTest {
               false,
               GivenConfig.NONE,
               BrokerNames.STORED);
-      try (Export export = Export.open(request, Progress.NONE, new ArrayList<>()).orElseThrow()) {
+      try (Export export =
+          Export.open(EvidenceView.shared(), request, Progress.NONE, new ArrayList<>())
+              .orElseThrow()) {
         ExportReport report =
             export.run(
                 (batch, record) -> {

@@ -48,6 +48,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
@@ -104,6 +105,7 @@ class ClusterStreamTest {
     Path directory = folder.resolve("fetched");
     EvidenceDirectory.delete(directory);
     return new ClusterFetch(
+        EvidenceView.shared(),
         brokers,
         Optional.empty(),
         new FetchPlan(
@@ -120,12 +122,12 @@ class ClusterStreamTest {
   private ComparisonReport whole() throws IOException {
     ClusterFetch fetch = newFetch();
     fetch.run();
-    Confirmation.run(fetch, request);
+    Confirmation.run(EvidenceView.shared(), fetch, request);
     return Comparison.run(fetch.addedTo(request), Progress.NONE);
   }
 
   private ComparisonReport streamed() throws IOException {
-    stream = new ClusterStream(newFetch(), schedule, partitionsInPart);
+    stream = new ClusterStream(EvidenceView.shared(), newFetch(), schedule, partitionsInPart);
     return new StreamedComparison<>(stream, Comparison.inParts(request, Progress.NONE))
         .run(
             report -> {
@@ -142,7 +144,7 @@ class ClusterStreamTest {
     selection = new PartitionSelection(List.of("foo-0"), List.of());
     ClusterFetch fetch = newFetch();
     fetch.postponeTransactionState();
-    stream = new ClusterStream(fetch, schedule, partitionsInPart);
+    stream = new ClusterStream(EvidenceView.shared(), fetch, schedule, partitionsInPart);
     assertEquals(List.of(named("foo-0")), stream.next());
     assertEquals(List.of(), stream.next());
     assertEquals(Set.of(named("foo-0")), brokers.fetchedBytes.keySet());
@@ -259,7 +261,7 @@ class ClusterStreamTest {
             Progress.NONE);
     RiskReport streamed =
         new StreamedComparison<>(
-                new ClusterStream(newFetch(), schedule, 1),
+                new ClusterStream(EvidenceView.shared(), newFetch(), schedule, 1),
                 RiskAssessment.inParts(
                     new RiskRequest(request, 0, GivenConfig.NONE, Set.of()),
                     () -> atMs,
@@ -294,7 +296,9 @@ class ClusterStreamTest {
     stream.restoreLogEnds();
     assertEquals(
         on("foo-0", 1).logEndOffset(),
-        PartitionCopy.of(folder.resolve("fetched/broker-1/foo-0"), named("foo-0")).logEndOffset());
+        PartitionCopy.of(
+                EvidenceView.shared(), folder.resolve("fetched/broker-1/foo-0"), named("foo-0"))
+            .logEndOffset());
   }
 
   @Test
@@ -402,7 +406,8 @@ class ClusterStreamTest {
         "foo", new FetchManifest.Settings(Map.of("cleanup.policy", "compact"), Map.of()));
     brokers.settings.put(
         "plain", new FetchManifest.Settings(Map.of("cleanup.policy", "delete"), Map.of()));
-    FetchEstimate estimate = new ClusterStream(newFetch(), schedule).estimate();
+    FetchEstimate estimate =
+        new ClusterStream(EvidenceView.shared(), newFetch(), schedule).estimate();
     assertEquals(Map.of(), brokers.fetchedBytes);
     assertEquals(9, estimate.replicas());
     assertEquals(named("foo-1"), estimate.largest().orElseThrow().name());

@@ -23,6 +23,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /** A cluster in memory, which tests change between any two requests. */
 class ModelBrokers implements Brokers {
@@ -59,7 +60,7 @@ class ModelBrokers implements Brokers {
       }
     }
     for (List<ReplicaSource> sources :
-        new RequestResolver(logDirs, BrokerNames.STORED).held().values()) {
+        new RequestResolver(EvidenceView.shared(), logDirs, BrokerNames.STORED).held().values()) {
       for (ReplicaSource source : sources) {
         Optional<Replica> opened = ReplicaOpener.open(source, new ArrayList<>(), new ArrayList<>());
         try (Replica disk = opened.orElse(null)) {

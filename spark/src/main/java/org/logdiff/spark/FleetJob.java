@@ -139,7 +139,8 @@ public final class FleetJob implements Callable<Integer> {
 
   private void run(SparkSession spark, FleetTasks tasks, int cores) throws IOException {
     ResultFiles files = HadoopResultFiles.at(tasks.out(), tasks.hadoop().value());
-    java.nio.file.Path root = HadoopStore.mounted(tasks.evidence(), tasks.hadoop().value());
+    java.nio.file.Path root =
+        HadoopStore.mounted(console.view(), tasks.evidence(), tasks.hadoop().value());
     if ((tasks.out() + "/").startsWith(tasks.evidence().replaceFirst("/?$", "/"))
         || (files instanceof LocalResultFiles local
             && EvidenceGuard.of(List.of(List.of(root))).objection(local.folder()) != null)) {
@@ -151,6 +152,7 @@ public final class FleetJob implements Callable<Integer> {
     }
     FleetPlan plan =
         FleetPlan.of(
+            console.view(),
             root,
             clusters ->
                 each(

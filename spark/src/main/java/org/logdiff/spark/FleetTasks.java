@@ -19,8 +19,7 @@ import org.logdiff.cli.fleet.FleetResults;
 import org.logdiff.cli.fleet.FleetSettings;
 import org.logdiff.cli.fleet.FleetWorker;
 import org.logdiff.cli.input.unpack.Unpacker;
-import org.logdiff.format.disk.StandIns;
-import org.logdiff.format.view.EvidenceView;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * What runs on the executors. A task stores each bundle under its id, so it may run twice.
@@ -41,7 +40,8 @@ record FleetTasks(
   /** For Netty, and the buffers that files are read through. */
   private static final long RESERVE_BYTES = 128L << 20;
 
-  private static boolean isPrepared;
+  /** One for the executor, so that all its tasks share one limit for temporary files. */
+  private static Unpacker unpacker;
 
   /**
    * What is to be said if this executor has too little direct memory; else empty.
@@ -70,28 +70,20 @@ record FleetTasks(
   }
 
   List<Bundle> plan(String cluster) throws IOException {
-    prepare();
-    return EvidenceView.newRun(() -> planInRun(cluster));
-  }
-
-  private List<Bundle> planInRun(String cluster) throws IOException {
-    List<Bundle> bundles = ClusterPlanner.bundles(begin().resolve(cluster), settings);
+    EvidenceView view = new EvidenceView(unpacker());
+    List<Bundle> bundles = ClusterPlanner.bundles(view, begin(view).resolve(cluster), settings);
     failBeforeLastTry(troubleOfStore());
     return bundles;
   }
 
   /** Gives how many bundles it has compared. */
   int compare(List<Bundle> bundles) throws IOException {
-    prepare();
-    return EvidenceView.newRun(() -> compareInRun(bundles));
-  }
-
-  private int compareInRun(List<Bundle> bundles) throws IOException {
+    EvidenceView view = new EvidenceView(unpacker());
     FleetResults results = new FleetResults(HadoopResultFiles.at(out, hadoop.value()));
     List<Bundle> left = results.notDone(bundles);
     int threads =
         bundles.size() == 1 && bundles.get(0).partitions().size() <= 1 ? largeThreads : taskCpus;
-    new FleetWorker(begin(), settings, threads, memoryBytes)
+    new FleetWorker(view, begin(view), settings, threads, memoryBytes)
         .compare(
             left,
             (bundle, result) -> {
@@ -104,23 +96,23 @@ record FleetTasks(
     return left.size();
   }
 
-  private Path begin() throws IOException {
+  private Path begin(EvidenceView view) throws IOException {
     HadoopStore.TROUBLE.set(new AtomicReference<>());
-    return HadoopStore.mounted(evidence, hadoop.value());
+    return HadoopStore.mounted(view, evidence, hadoop.value());
   }
 
   /**
    * Archives go to the application's own directory, which Spark clears also after an executor was
    * killed.
    */
-  private static synchronized void prepare() {
-    if (!isPrepared) {
+  private static synchronized Unpacker unpacker() {
+    if (unpacker == null) {
       String own =
           Objects.requireNonNullElse(
               System.getenv("SPARK_EXECUTOR_DIRS"), SparkFiles.getRootDirectory());
-      StandIns.unpackWith(new Unpacker(Path.of(own.split(File.pathSeparator)[0])));
-      isPrepared = true;
+      unpacker = new Unpacker(Path.of(own.split(File.pathSeparator)[0]));
     }
+    return unpacker;
   }
 
   private static Optional<String> troubleOfStore() {

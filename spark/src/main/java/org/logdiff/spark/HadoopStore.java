@@ -17,6 +17,7 @@ import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.Mounts;
 
 /**
@@ -50,7 +51,8 @@ final class HadoopStore implements Mounts.Store {
    * The path under which a place can be read. Local files are read as they are: Hadoop would start
    * a process to list each.
    */
-  static Path mounted(String place, Configuration configuration) throws IOException {
+  static Path mounted(EvidenceView view, String place, Configuration configuration)
+      throws IOException {
     org.apache.hadoop.fs.Path base = new org.apache.hadoop.fs.Path(place);
     URI uri = base.toUri();
     if (uri.getScheme().equals("file")) {
@@ -59,7 +61,7 @@ final class HadoopStore implements Mounts.Store {
     Path root =
         Path.of(
             "/" + uri.getScheme() + ":", Objects.toString(uri.getAuthority(), ""), uri.getPath());
-    Mounts.mount(root, new HadoopStore(base.getFileSystem(configuration), base, root));
+    view.mount(root, new HadoopStore(base.getFileSystem(configuration), base, root));
     return root;
   }
 

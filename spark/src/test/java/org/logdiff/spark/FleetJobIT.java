@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.input.unpack.Unpacker;
-import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;
 
 /** The jar on a real Spark gives the rows of {@code logdiff fleet}, whatever fails on the way. */
@@ -41,7 +41,6 @@ class FleetJobIT {
       assertEquals(
           0, logdiff("collect", broker, "--to", slim.resolve(broker.getFileName() + ".tar.zst")));
     }
-    StandIns.unpackWith(new Unpacker(Files.createDirectory(folder.resolve("unpacked"))));
     assertEquals(1, logdiff("fleet", fleet, "--out", folder.resolve("plain")));
     expected = rows(folder.resolve("plain/clusters"));
   }
@@ -110,15 +109,16 @@ class FleetJobIT {
   }
 
   private static int logdiff(Object... words) {
-    return Program.run(
+    Console console =
         new Console(
             OutputStream.nullOutputStream(),
             OutputStream.nullOutputStream(),
             false,
             false,
             true,
-            Map.of()),
-        Stream.of(words).map(Object::toString).toArray(String[]::new));
+            Map.of());
+    console.use(new EvidenceView(new Unpacker(Path.of(System.getProperty("java.io.tmpdir")))));
+    return Program.run(console, Stream.of(words).map(Object::toString).toArray(String[]::new));
   }
 
   private static List<String> rows(Path directory) throws IOException {

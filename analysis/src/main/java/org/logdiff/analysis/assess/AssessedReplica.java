@@ -28,9 +28,10 @@ public record AssessedReplica(
   }
 
   /** Strimzi's brokers have their log dirs at /var/lib/kafka/data[-N]/kafka-logNODE_ID. */
-  boolean isInStrimziVolume() {
+  boolean isInStrimziVolume(SlimCopies copies) {
     return directory != null
-        && SlimCopies.originalOf(directory)
+        && copies
+            .originalOf(directory)
             .toAbsolutePath()
             .normalize()
             .toString()

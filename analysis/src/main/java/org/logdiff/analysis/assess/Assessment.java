@@ -258,7 +258,7 @@ public final class Assessment {
   public boolean isUnderStrimzi() {
     return !isMetadataLog()
         && (placement().isUnderStrimzi()
-            || replicas.stream().anyMatch(AssessedReplica::isInStrimziVolume));
+            || replicas.stream().anyMatch(replica -> replica.isInStrimziVolume(facts.copies())));
   }
 
   /** Whether that is known; a broker's properties file that was not given may enable it too. */

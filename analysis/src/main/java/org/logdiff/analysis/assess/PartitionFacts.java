@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.ReplicaSummaries;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -29,6 +30,8 @@ import org.logdiff.analysis.report.VerdictRule;
  * @param replicas the replicas that were examined
  * @param findings the findings that are reported
  * @param knownFindings the findings that {@code --known} hides
+ * @param copies says where the files of a slim copy are on their broker, because advice must name
+ *     those files
  */
 public record PartitionFacts(
     String partition,
@@ -39,7 +42,8 @@ public record PartitionFacts(
     List<Finding> knownFindings,
     Verdict verdict,
     OfComparison comparison,
-    OfCommand command) {
+    OfCommand command,
+    SlimCopies copies) {
 
   /**
    * The facts that only a comparison of several replicas provides.
@@ -78,7 +82,7 @@ public record PartitionFacts(
   public record OpenTransaction(long firstOffset, Detail detail) {}
 
   /** The facts of a partition whose replicas were compared. */
-  public static PartitionFacts of(PartitionReport report) {
+  public static PartitionFacts of(SlimCopies copies, PartitionReport report) {
     PartitionBackground background = report.background();
     return new PartitionFacts(
         report.partition(),
@@ -95,11 +99,13 @@ public record PartitionFacts(
             background.coverage(),
             report.evidence().stream().flatMap(each -> each.configuration().stream()).toList(),
             background.premises()),
-        OfCommand.NONE);
+        OfCommand.NONE,
+        copies);
   }
 
   /** The facts of one replica that was examined by itself. */
   public static PartitionFacts ofReplica(
+      SlimCopies copies,
       String partition,
       String topicId,
       ReplicaSummary replica,
@@ -114,7 +120,8 @@ public record PartitionFacts(
         List.of(),
         Verdict.UNDETERMINED,
         OfComparison.NONE,
-        OfCommand.NONE);
+        OfCommand.NONE,
+        copies);
   }
 
   /**
@@ -123,12 +130,14 @@ public record PartitionFacts(
    * @param directory null if it was not read
    */
   public static PartitionFacts ofDirectory(
+      SlimCopies copies,
       String partition,
       Broker broker,
       Path directory,
       List<Finding> findings,
       Placement placement) {
     return ofReplica(
+        copies,
         partition,
         null,
         ReplicaSummaries.withoutOffsets(broker.name(), directory, broker.nodeId()),
@@ -208,6 +217,7 @@ public record PartitionFacts(
         known,
         otherVerdict,
         comparison,
-        otherCommand);
+        otherCommand,
+        copies);
   }
 }

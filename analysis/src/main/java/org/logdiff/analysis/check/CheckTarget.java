@@ -35,6 +35,7 @@ record CheckTarget(ReplicaSource source, StoredOffsets stored, Optional<Path> fi
     return segments.isEmpty()
         ? replica
         : new Replica(
+            replica.view(),
             replica.name(),
             replica.directory(),
             replica.nodeId(),

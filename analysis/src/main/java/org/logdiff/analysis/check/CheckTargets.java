@@ -27,13 +27,14 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** Finds out what the paths of a request are, and which replicas to check. */
 final class CheckTargets {
+  private final EvidenceView view;
   private final CheckRequest request;
   private final BrokerNames brokerNames;
   private final List<NotExamined> notes;
@@ -77,10 +78,12 @@ final class CheckTargets {
    * @param failures takes what cannot be checked
    */
   CheckTargets(
+      EvidenceView view,
       CheckRequest request,
       BrokerNames brokerNames,
       List<NotExamined> notes,
       List<String> failures) {
+    this.view = view;
     this.brokerNames = brokerNames;
     this.request = request;
     this.notes = notes;
@@ -92,14 +95,14 @@ final class CheckTargets {
   }
 
   void resolve() {
-    Intake intake = Intake.of(request.paths());
+    Intake intake = Intake.of(view, request.paths());
     notes.addAll(intake.notes());
     failures.addAll(intake.failures());
     List<List<Path>> logDirs =
-        intake.brokers().stream().map(Argument::logDirsOf).distinct().toList();
-    List<String> names = DirectoryNames.ofBrokers(logDirs, request.namesNodes(), brokerNames);
+        intake.brokers().stream().map(paths -> Argument.logDirsOf(view, paths)).distinct().toList();
+    List<String> names = DirectoryNames.ofBrokers(view, logDirs, request.namesNodes(), brokerNames);
     for (List<Path> paths : intake.brokers()) {
-      Argument argument = new Argument(names.get(logDirs.indexOf(Argument.logDirsOf(paths))));
+      Argument argument = new Argument(names.get(logDirs.indexOf(Argument.logDirsOf(view, paths))));
       for (Path path : paths) {
         try {
           argument.read(path);
@@ -150,35 +153,35 @@ final class CheckTargets {
       this.name = name;
     }
 
-    static List<Path> logDirsOf(List<Path> paths) {
+    static List<Path> logDirsOf(EvidenceView view, List<Path> paths) {
       return paths.stream()
-          .map(path -> logDirOf(path.toAbsolutePath().normalize()))
+          .map(path -> logDirOf(view, path.toAbsolutePath().normalize()))
           .distinct()
           .toList();
     }
 
     /** Where a path lies that may be a log dir, a partition directory or a file in either. */
-    private static Path logDirOf(Path path) {
-      Path directory = isFile(path) && path.getParent() != null ? path.getParent() : path;
+    private static Path logDirOf(EvidenceView view, Path path) {
+      Path directory = isFile(view, path) && path.getParent() != null ? path.getParent() : path;
       boolean isPartition =
           directory.getFileName() != null
               && PartitionDirectoryName.parse(directory.getFileName().toString()).isPresent()
-              && !isLogDir(directory);
+              && !isLogDir(view, directory);
       return isPartition && directory.getParent() != null ? directory.getParent() : directory;
     }
 
     /** Pods are often called kafka-0, and their log dirs after them. */
-    private static boolean isLogDir(Path directory) {
+    private static boolean isLogDir(EvidenceView view, Path directory) {
       try {
-        return ReadOnlyFile.describe(directory.resolve(MetaProperties.FILE_NAME)) != null;
+        return view.describe(directory.resolve(MetaProperties.FILE_NAME)) != null;
       } catch (IOException e) {
         return false;
       }
     }
 
-    private static boolean isFile(Path path) {
+    private static boolean isFile(EvidenceView view, Path path) {
       try {
-        DirectoryEntry entry = ReadOnlyFile.describe(path);
+        DirectoryEntry entry = view.describe(path);
         return entry != null && !entry.isDirectory();
       } catch (IOException e) {
         return false; // reading it will say why
@@ -192,7 +195,7 @@ final class CheckTargets {
     }
 
     void read(Path path) throws IOException {
-      DirectoryEntry entry = ReadOnlyFile.describe(path);
+      DirectoryEntry entry = view.describe(path);
       if (entry == null) {
         failures.add(path + ": does not exist");
       } else if (!entry.isDirectory()) {
@@ -203,9 +206,9 @@ final class CheckTargets {
     }
 
     private void directory(Path path) throws IOException {
-      FetchManifest.requireBrokersOwn(path, "check");
+      FetchManifest.requireBrokersOwn(view, path, "check");
       LogDirectory listing =
-          LogDirectory.list(path).orElseThrow(() -> new IOException(path + ": has vanished"));
+          LogDirectory.list(view, path).orElseThrow(() -> new IOException(path + ": has vanished"));
       boolean hasLogs =
           listing.entries().stream()
               .anyMatch(e -> LogFileName.parse(e.name()).kind() == LogFileName.Kind.LOG);
@@ -252,9 +255,12 @@ final class CheckTargets {
         return;
       }
       Optional<LogDirectory> parent =
-          absolute.getParent() == null ? Optional.empty() : LogDirectory.list(absolute.getParent());
+          absolute.getParent() == null
+              ? Optional.empty()
+              : LogDirectory.list(view, absolute.getParent());
       boolean isLogDir = parent.isPresent() && parent.get().hasMetaProperties();
-      LogDir files = isLogDir ? LogDir.read(parent.get(), smallFiles()) : LogDir.unknown(absolute);
+      LogDir files =
+          isLogDir ? LogDir.read(parent.get(), smallFiles()) : LogDir.unknown(view, absolute);
       add(isLogDir ? parent.get() : null, files, path, partition.get().partition(), file);
     }
 
@@ -262,12 +268,12 @@ final class CheckTargets {
       Path directory = path.getParent();
       String fileName = path.getFileName().toString();
       boolean isOfLogDir =
-          LogDirectory.list(directory).orElseThrow().brokerFiles().stream()
+          LogDirectory.list(view, directory).orElseThrow().brokerFiles().stream()
               .anyMatch(e -> e.name().equals(fileName));
       LogFileName kind = LogFileName.parse(fileName);
       if (isOfLogDir) {
         fileNames.add(fileName);
-        whole.add(LogDirectory.list(directory).orElseThrow());
+        whole.add(LogDirectory.list(view, directory).orElseThrow());
       } else if (kind.kind() == LogFileName.Kind.UNRECOGNISED || !kind.isInUse()) {
         failures.add(path + ": not a file that a broker uses; look at it with logdiff inspect");
       } else {

@@ -37,11 +37,12 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
-import org.logdiff.format.view.EvidenceView;
 
 /** Checks replicas by themselves: each file against itself and against the others beside it. */
 public final class Checkup {
+  private final EvidenceView view;
   private final CheckRequest request;
   private final BrokerNames names;
   private final Progress progress;
@@ -51,7 +52,8 @@ public final class Checkup {
   private final List<PartitionResult> ofLogDirs = new ArrayList<>();
   private final List<PartitionResult> ofReplicas = new ArrayList<>();
 
-  private Checkup(CheckRequest request, BrokerNames names, Progress progress) {
+  private Checkup(EvidenceView view, CheckRequest request, BrokerNames names, Progress progress) {
+    this.view = view;
     this.names = names;
     this.request = request;
     this.progress = progress;
@@ -66,7 +68,9 @@ public final class Checkup {
   @Internal
   @SuppressWarnings("exports")
   public static Result<CheckReport> result(CheckRequest request, Progress progress) {
-    return result(request, BrokerNames.STORED, progress);
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return result(view, request, BrokerNames.STORED, progress);
+    }
   }
 
   /** The same, with brokers named as the command line names them. */
@@ -74,7 +78,17 @@ public final class Checkup {
   @SuppressWarnings("exports")
   public static Result<CheckReport> result(
       CheckRequest request, BrokerNames names, Progress progress) {
-    return EvidenceView.inRun(() -> new Checkup(request, names, progress).run());
+    try (EvidenceView view = EvidenceView.shared().newRun()) {
+      return result(view, request, names, progress);
+    }
+  }
+
+  /** As {@link #result(CheckRequest, BrokerNames, Progress)}, in the view of a run. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<CheckReport> result(
+      EvidenceView view, CheckRequest request, BrokerNames names, Progress progress) {
+    return new Checkup(view, request, names, progress).run();
   }
 
   /** Checks the logs that a broker will serve, for {@code start}. See {@link Examination#read}. */
@@ -87,26 +101,51 @@ public final class Checkup {
       GivenConfig config,
       BrokerNames names,
       Progress progress) {
-    return RecordsToServe.check(logDirs, logs, metadata, config, names, progress);
+    return ofLogsToServe(EvidenceView.shared(), logDirs, logs, metadata, config, names, progress);
+  }
+
+  /**
+   * As {@link #ofLogsToServe(List, List, ClusterMetadataLog, GivenConfig, BrokerNames, Progress)},
+   * in the view of a run.
+   */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Map<Path, Examination.CheckedLog> ofLogsToServe(
+      EvidenceView view,
+      List<Path> logDirs,
+      List<ReplicaSource> logs,
+      ClusterMetadataLog metadata,
+      GivenConfig config,
+      BrokerNames names,
+      Progress progress) {
+    return RecordsToServe.check(view, logDirs, logs, metadata, config, names, progress);
   }
 
   /** The result of a report that was changed, for example by redaction. */
   @Internal
   @SuppressWarnings("exports")
   public static Result<CheckReport> resultOf(CheckReport report) {
+    return resultOf(EvidenceView.shared(), report);
+  }
+
+  /** As {@link #resultOf(CheckReport)}, in the view of a run. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Result<CheckReport> resultOf(EvidenceView view, CheckReport report) {
     return Results.of(
         report,
         Stream.concat(
-                report.logDirs().stream().map(logDir -> resultOf(logDir, logDir.nodeId())),
+                report.logDirs().stream().map(logDir -> resultOf(view, logDir, logDir.nodeId())),
                 report.partitions().stream()
                     .filter(partition -> partition.replica() != null)
-                    .map(partition -> resultOf(partition, partition.placement())))
+                    .map(partition -> resultOf(view, partition, partition.placement())))
             .toList());
   }
 
-  private static PartitionResult resultOf(CheckedLogDir logDir, Integer nodeId) {
+  private static PartitionResult resultOf(EvidenceView view, CheckedLogDir logDir, Integer nodeId) {
     return Planner.resultOf(
         PartitionFacts.ofDirectory(
+            SlimCopies.of(view),
             Assessment.LOG_DIR,
             new Broker(logDir.name(), nodeId),
             logDir.path(),
@@ -114,9 +153,11 @@ public final class Checkup {
             Placement.UNKNOWN));
   }
 
-  private static PartitionResult resultOf(CheckedPartition checked, Placement placement) {
+  private static PartitionResult resultOf(
+      EvidenceView view, CheckedPartition checked, Placement placement) {
     return Planner.resultOf(
         PartitionFacts.ofReplica(
+            SlimCopies.of(view),
             checked.partition(),
             checked.topicId(),
             checked.replica(),
@@ -126,12 +167,12 @@ public final class Checkup {
 
   /** Replicas are checked side by side; what is found comes in their order all the same. */
   private Result<CheckReport> run() {
-    CheckTargets targets = new CheckTargets(request, names, notes, failures);
+    CheckTargets targets = new CheckTargets(view, request, names, notes, failures);
     targets.resolve();
     List<CheckedLogDir> logDirs = new ArrayList<>();
     List<BrokerJob> jobs =
         targets.brokers().stream()
-            .map(broker -> BrokerJob.of(broker, request, names, progress))
+            .map(broker -> BrokerJob.of(view, broker, request, names, progress))
             .toList();
     WorkThreads.workOff(
         jobs.stream().flatMap(job -> job.replicas().stream()).toList(),
@@ -167,11 +208,14 @@ public final class Checkup {
 
   /** The check of a log dir reports why it cannot be listed. */
   private static BrokerAccount accountOf(
-      CheckTargets.Broker broker, ClusterMetadataLog metadata, CheckRequest request) {
+      EvidenceView view,
+      CheckTargets.Broker broker,
+      ClusterMetadataLog metadata,
+      CheckRequest request) {
     try {
-      return new BrokerAccount(broker.paths(), metadata, request.config());
+      return new BrokerAccount(view, broker.paths(), metadata, request.config());
     } catch (IOException e) {
-      return BrokerAccount.withoutLogDirs(metadata, request.config());
+      return BrokerAccount.withoutLogDirs(view, metadata, request.config());
     }
   }
 
@@ -180,7 +224,7 @@ public final class Checkup {
         && request.topicGlobs().isEmpty()
         && !broker.whole().isEmpty()
         && broker.whole().stream()
-            .flatMap(logDir -> SlimCopies.holding(logDir.path()).stream())
+            .flatMap(logDir -> SlimCopies.of(logDir.view()).holding(logDir.path()).stream())
             .noneMatch(SlimCopy::isPartial);
   }
 
@@ -208,7 +252,7 @@ public final class Checkup {
 
   private CheckedLogDir planned(CheckedLogDir logDir, CheckTargets.Broker broker) {
     Integer nodeId = broker.nodeId().orElse(null);
-    PartitionResult result = resultOf(logDir, nodeId);
+    PartitionResult result = resultOf(view, logDir, nodeId);
     ofLogDirs.add(result);
     return new CheckedLogDir(
         logDir.name(), logDir.path(), ReleasedRecords.findings(result), nodeId);
@@ -223,7 +267,7 @@ public final class Checkup {
         checked.findings().isEmpty()
             ? checked.placement()
             : Placement.of(partition, metadata, request.config());
-    PartitionResult result = resultOf(checked, placement);
+    PartitionResult result = resultOf(view, checked, placement);
     ofReplicas.add(result);
     return new CheckedPartition(
         checked.partition(),
@@ -242,14 +286,19 @@ public final class Checkup {
       Coordinator coordinator,
       List<ReplicaJob> replicas) {
     static BrokerJob of(
-        CheckTargets.Broker broker, CheckRequest request, BrokerNames names, Progress progress) {
+        EvidenceView view,
+        CheckTargets.Broker broker,
+        CheckRequest request,
+        BrokerNames names,
+        Progress progress) {
       ClusterMetadataLog metadata =
           ClusterMetadataLog.readMatching(
+              view,
               broker.paths(),
               isOfWholeBroker(broker, request) ? topic -> true : broker.topics()::contains,
               request.config().isMigrating());
-      Coordinator coordinator = new Coordinator(broker.paths(), names);
-      Optional<BrokerAccount> account = Optional.of(accountOf(broker, metadata, request));
+      Coordinator coordinator = new Coordinator(view, broker.paths(), names);
+      Optional<BrokerAccount> account = Optional.of(accountOf(view, broker, metadata, request));
       return new BrokerJob(
           broker,
           metadata,
@@ -257,7 +306,8 @@ public final class Checkup {
           broker.targets().stream()
               .map(
                   target ->
-                      new ReplicaJob(target, request, coordinator, metadata, account, progress))
+                      new ReplicaJob(
+                          view, target, request, coordinator, metadata, account, progress))
               .toList());
     }
   }
@@ -272,7 +322,7 @@ public final class Checkup {
       Path path = broker.whole().get(i).path();
       List<Hazard> hazards = List.of();
       try {
-        Optional<SlimCopy> slim = SlimCopies.holding(path);
+        Optional<SlimCopy> slim = SlimCopies.of(view).holding(path);
         if (slim.isPresent()) {
           checked.add(quoted(slim.get(), broker, path));
           continue;
@@ -287,7 +337,10 @@ public final class Checkup {
       notes.addAll(checkup.notes());
       List<Finding> findings =
           new StartFindings(broker.name(), broker.nodeId(), StartFindings.LOG_DIR)
-                  .addedTo(checkup.drafts().stream().map(FindingDraft::toFinding).toList(), hazards)
+                  .addedTo(
+                      view,
+                      checkup.drafts().stream().map(FindingDraft::toFinding).toList(),
+                      hazards)
                   .stream()
                   .filter(broker::isAsked)
                   .sorted(Comparator.comparing(Finding::severity).thenComparing(Finding::kind))
@@ -308,7 +361,7 @@ public final class Checkup {
     return logDir.brokerFiles().isEmpty()
         ? List.of()
         : new LogDirStart(logDir, metadata)
-            .hazards(new BrokerAccount(broker.paths(), metadata, request.config())).stream()
+            .hazards(new BrokerAccount(view, broker.paths(), metadata, request.config())).stream()
                 .filter(hazard -> hazard.cause() != Hazard.Cause.UNEXPLAINED_STRAY)
                 .filter(
                     hazard ->

@@ -22,22 +22,25 @@ import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.analysis.transaction.survey.Outlooks;
 import org.logdiff.analysis.transaction.survey.RunningBrokers;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * What {@code __transaction_state} in the given log dirs says, read once and only when a
  * transaction is open somewhere. Several threads may ask.
  */
 final class Coordinator {
+  private final EvidenceView view;
   private final List<Path> logDirs;
   private final BrokerNames names;
   private final CopyTimes copyTimes;
   private final Map<Path, List<NotExamined>> undecided = new ConcurrentHashMap<>();
   private Outlooks outlooks;
 
-  Coordinator(List<Path> logDirs, BrokerNames names) {
+  Coordinator(EvidenceView view, List<Path> logDirs, BrokerNames names) {
+    this.view = view;
     this.logDirs = List.copyOf(logDirs);
     this.names = names;
-    copyTimes = new CopyTimes(logDirs);
+    copyTimes = new CopyTimes(view, logDirs);
   }
 
   /** Judges the open transactions that may hang. Only for them is the log read a second time. */
@@ -115,7 +118,7 @@ final class Coordinator {
     if (outlooks == null) {
       outlooks =
           new Outlooks(
-              logDirs, producerId -> true, OptionalInt.empty(), RunningBrokers.NONE, names);
+              view, logDirs, producerId -> true, OptionalInt.empty(), RunningBrokers.NONE, names);
     }
     return outlooks;
   }

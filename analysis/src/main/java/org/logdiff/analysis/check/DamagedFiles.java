@@ -51,14 +51,14 @@ final class DamagedFiles {
         files.add(
             file.path(),
             FindingKind.DAMAGED_TRANSACTION_INDEX,
-            PartitionDirectory.readTransactionIndex(file).damages());
+            PartitionDirectory.readTransactionIndex(directory.view(), file).damages());
       }
     }
     for (LogFile file : directory.producerSnapshots()) {
       files.add(
           file.path(),
           FindingKind.DAMAGED_SNAPSHOT,
-          PartitionDirectory.readProducerSnapshot(file).damages());
+          PartitionDirectory.readProducerSnapshot(directory.view(), file).damages());
     }
     files.add(
         directory.path().resolve(LeaderEpochCheckpoint.FILE_NAME),

@@ -14,7 +14,6 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.RecordBatchHeader;
-import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexEntry;
 import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.layout.LogFileName;
@@ -79,11 +78,11 @@ final class IndexDensityCheck implements IndexCheck {
     stretchStart = 0;
     largestBatchBytes = 0;
     isTold = false;
-    hasIndex = ReadOnlyFile.describe(file(LogFileName.Kind.OFFSET_INDEX)) != null;
+    hasIndex = replica.view().describe(file(LogFileName.Kind.OFFSET_INDEX)) != null;
     if (segment.sizeBytes() > 0 && !hasIndex) {
       missing(segment, LogFileName.Kind.OFFSET_INDEX, "offset index");
     }
-    if (ReadOnlyFile.describe(file(LogFileName.Kind.TIME_INDEX)) != null) {
+    if (replica.view().describe(file(LogFileName.Kind.TIME_INDEX)) != null) {
       isWithTimeIndexes = true;
     } else if (segment.sizeBytes() > 0) {
       withoutTimeIndex.add(segment);

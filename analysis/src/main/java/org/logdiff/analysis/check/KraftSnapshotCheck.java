@@ -11,6 +11,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.message.InternalTopic;
@@ -35,6 +36,7 @@ final class KraftSnapshotCheck implements ReplicaCheck {
   private static final String EFFECT =
       "a controller or broker that loads it does not start, unless there is a later one";
 
+  private final EvidenceView view;
   private final ReplicaFindings findings;
   private final Iterable<LogFile> snapshots;
   private final CheckLevel level;
@@ -46,7 +48,9 @@ final class KraftSnapshotCheck implements ReplicaCheck {
   private boolean hasStarted;
   private ControlRecord.Type last;
 
-  KraftSnapshotCheck(ReplicaFindings findings, Iterable<LogFile> snapshots, CheckLevel level) {
+  KraftSnapshotCheck(
+      EvidenceView view, ReplicaFindings findings, Iterable<LogFile> snapshots, CheckLevel level) {
+    this.view = view;
     this.findings = findings;
     this.snapshots = snapshots;
     this.level = level;
@@ -56,7 +60,7 @@ final class KraftSnapshotCheck implements ReplicaCheck {
   @Override
   public void end(ProducerReplay state) throws IOException {
     for (LogFile snapshot : snapshots) {
-      try (ReadOnlyFile opened = ReadOnlyFile.open(snapshot.path())) {
+      try (ReadOnlyFile opened = view.open(snapshot.path())) {
         check(opened);
       } catch (NoSuchFileException e) {
         continue; // removed since the directory was listed

@@ -196,7 +196,9 @@ final class LogDirCheckup {
                     .effect("the broker does not start while it has both");
             List<PartitionCopy> copies =
                 PartitionCopy.latestFirst(
-                    paths.stream().map(path -> PartitionCopy.of(path, partition)).toList());
+                    paths.stream()
+                        .map(path -> PartitionCopy.of(context.replica().view(), path, partition))
+                        .toList());
             draft.detail(
                 Detail.NONE.with(
                     Detail.Fact.FIRST_WAS_USED_LAST, PartitionCopy.usedLast(copies).isPresent()));

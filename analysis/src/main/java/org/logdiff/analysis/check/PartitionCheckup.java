@@ -76,7 +76,8 @@ final class PartitionCheckup {
    */
   CheckedPartition run(SpareThreads spare, Bytes progress) throws IOException {
     ReplicaSource source = target.source();
-    Optional<PartitionDirectory> listing = PartitionDirectory.list(source.directory());
+    Optional<PartitionDirectory> listing =
+        PartitionDirectory.list(source.view(), source.directory());
     DamagedFiles damaged =
         listing.isPresent() ? DamagedFiles.in(listing.get()) : DamagedFiles.none();
     String topicId =
@@ -137,6 +138,7 @@ final class PartitionCheckup {
         ? findings.listed()
         : new StartFindings(context.name(), context.nodeId(), context.partition())
             .addedTo(
+                context.replica().view(),
                 findings.listed(),
                 StartFindings.ofKnownFormats(
                     PartitionStart.hazardsOf(
@@ -276,7 +278,8 @@ final class PartitionCheckup {
       checks.add(new TopicIdCheck(findings, target.source().partition(), metadata));
     }
     if (!directory.kraftSnapshots().isEmpty()) {
-      checks.add(new KraftSnapshotCheck(findings, directory.kraftSnapshots(), level));
+      checks.add(
+          new KraftSnapshotCheck(directory.view(), findings, directory.kraftSnapshots(), level));
     }
     if (level == CheckLevel.DEEP) {
       InternalPayloadCheck.of(target.source().partition().topic(), findings).ifPresent(checks::add);

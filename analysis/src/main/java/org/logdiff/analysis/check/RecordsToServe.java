@@ -14,6 +14,7 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /** The check of the logs that a broker will serve, for {@code start}. */
@@ -22,6 +23,7 @@ final class RecordsToServe {
 
   /** See {@link Examination#read}. */
   static Map<Path, Examination.CheckedLog> check(
+      EvidenceView view,
       List<Path> logDirs,
       List<ReplicaSource> logs,
       ClusterMetadataLog metadata,
@@ -29,7 +31,7 @@ final class RecordsToServe {
       BrokerNames names,
       Progress progress) {
     CheckRequest request = CheckRequest.builder().config(config).build();
-    Coordinator coordinator = new Coordinator(logDirs, names);
+    Coordinator coordinator = new Coordinator(view, logDirs, names);
     List<ReplicaJob> jobs =
         logs.stream()
             .map(
@@ -44,7 +46,7 @@ final class RecordsToServe {
             .map(
                 target ->
                     new ReplicaJob(
-                        target, request, coordinator, metadata, Optional.empty(), progress))
+                        view, target, request, coordinator, metadata, Optional.empty(), progress))
             .toList();
     progress.planned(ReplicaJob.STEP, () -> logs.stream().mapToLong(RecordsToServe::bytes).sum());
     WorkThreads.workOff(jobs, request.threads(), ReplicaJob::run);
@@ -66,7 +68,7 @@ final class RecordsToServe {
 
   private static long bytes(ReplicaSource log) {
     try {
-      return PartitionDirectory.list(log.directory()).stream()
+      return PartitionDirectory.list(log.view(), log.directory()).stream()
           .flatMap(listing -> listing.segments().stream())
           .mapToLong(segment -> segment.log().sizeBytes())
           .sum();

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /**
@@ -30,10 +31,12 @@ final class RepeatedCheckup {
     CheckedPartition at(List<String> failures) throws IOException;
   }
 
+  private final EvidenceView view;
   private final Path directory;
   private final Set<String> found = new HashSet<>();
 
-  RepeatedCheckup(Path directory) {
+  RepeatedCheckup(EvidenceView view, Path directory) {
+    this.view = view;
     this.directory = directory;
   }
 
@@ -45,7 +48,7 @@ final class RepeatedCheckup {
    */
   CheckedPartition run(Look look, List<String> failures) throws IOException {
     for (int number = 1; ; number++) {
-      Optional<PartitionDirectory> before = PartitionDirectory.list(directory);
+      Optional<PartitionDirectory> before = PartitionDirectory.list(view, directory);
       List<String> complaints = new ArrayList<>();
       CheckedPartition checked;
       try {
@@ -70,7 +73,7 @@ final class RepeatedCheckup {
   }
 
   private boolean hasChanged(Optional<PartitionDirectory> before) throws IOException {
-    Optional<PartitionDirectory> now = PartitionDirectory.list(directory);
+    Optional<PartitionDirectory> now = PartitionDirectory.list(view, directory);
     return before.isEmpty() != now.isEmpty()
         || before.isPresent() && !before.get().isSameListing(now.get());
   }

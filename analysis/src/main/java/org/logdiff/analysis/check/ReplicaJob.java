@@ -13,12 +13,13 @@ import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /** The check of one replica, which may run beside others, and what came of it. */
 final class ReplicaJob {
   static final String STEP = ": checking";
 
+  private final EvidenceView view;
   private final CheckTarget target;
   private final CheckRequest request;
   private final Coordinator coordinator;
@@ -36,12 +37,14 @@ final class ReplicaJob {
    *     itself
    */
   ReplicaJob(
+      EvidenceView view,
       CheckTarget target,
       CheckRequest request,
       Coordinator coordinator,
       ClusterMetadataLog metadata,
       Optional<BrokerAccount> account,
       Progress progress) {
+    this.view = view;
     this.account = account;
     this.target = target;
     this.request = request;
@@ -83,9 +86,9 @@ final class ReplicaJob {
         return;
       }
       checked =
-          new RepeatedCheckup(target.source().directory())
+          new RepeatedCheckup(view, target.source().directory())
               .run(complaints -> look(name, complaints, spare), failures);
-      if (checked.replica() == null && ReadOnlyFile.describe(target.source().directory()) == null) {
+      if (checked.replica() == null && view.describe(target.source().directory()) == null) {
         checked = null;
         notes.add(
             new NotExamined(

@@ -7,7 +7,7 @@ import java.util.function.ToIntFunction;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.Decoded;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 
 /**
@@ -30,7 +30,7 @@ record SegmentIndex<T>(Path file, Optional<T> content, boolean endsInZeros) {
   /** Reads an index whole. */
   @FunctionalInterface
   interface Reader<T> {
-    Decoded<T> read(Path file) throws IOException;
+    Decoded<T> read(EvidenceView view, Path file) throws IOException;
   }
 
   /**
@@ -45,11 +45,11 @@ record SegmentIndex<T>(Path file, Optional<T> content, boolean endsInZeros) {
     CheckContext context = findings.context();
     Segment owner = context.replica().segments().get(segment);
     Path file = SegmentPath.of(owner, kind.fileKind());
-    if (ReadOnlyFile.describe(file) == null) {
+    if (context.replica().view().describe(file) == null) {
       return new SegmentIndex<>(file, Optional.empty(), false);
     }
     boolean isActive = context.isActive(segment);
-    Decoded<T> read = kind.reader().read(file);
+    Decoded<T> read = kind.reader().read(context.replica().view(), file);
     if (!read.isIntact()) {
       if (!isActive || context.replica().inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER)) {
         findings.add(DamagedIndex.draft(findings, file, read.damages()));

@@ -18,6 +18,7 @@ import org.logdiff.format.Internal;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.index.OffsetIndex;
@@ -46,7 +47,8 @@ public final class LogStateReader {
   public static LogState read(Replica replica, CleanerConfig config, long nowMs)
       throws IOException {
     Map<Long, SegmentFiles> files = new HashMap<>();
-    Optional<PartitionDirectory> listing = PartitionDirectory.list(replica.directory());
+    Optional<PartitionDirectory> listing =
+        PartitionDirectory.list(replica.view(), replica.directory());
     if (listing.isPresent()) {
       SegmentsAtStart.of(listing.get()).segments().forEach(s -> files.put(s.baseOffset(), s));
     }
@@ -57,7 +59,7 @@ public final class LogStateReader {
         throw new IOException(
             segment.log().path() + ": disappeared while it was being read; the broker is running");
       }
-      segments.add(segment(segment, of));
+      segments.add(segment(replica.view(), segment, of));
     }
     ProducerStates producers = ProducerStates.of(replica, config.producerIdExpirationMs(), nowMs);
     return new LogState(
@@ -70,14 +72,15 @@ public final class LogStateReader {
         producers);
   }
 
-  private static LogSegment segment(Segment segment, SegmentFiles files) throws IOException {
+  private static LogSegment segment(EvidenceView view, Segment segment, SegmentFiles files)
+      throws IOException {
     Optional<LogFile> timeIndex = files.timeIndex();
     Optional<TimeIndexEntry> lastTime =
-        timeIndex.isEmpty() ? Optional.empty() : TimeIndex.lastEntry(timeIndex.get().path());
+        timeIndex.isEmpty() ? Optional.empty() : TimeIndex.lastEntry(view, timeIndex.get().path());
     List<AbortedTxn> aborted = List.of();
     if (files.transactionIndex().isPresent()) {
       Decoded<TransactionIndex> decoded =
-          TransactionIndex.read(files.transactionIndex().get().path());
+          TransactionIndex.read(view, files.transactionIndex().get().path());
       aborted = decoded.value().map(TransactionIndex::entries).orElse(List.of());
     }
     return new LogSegment(
@@ -105,19 +108,29 @@ public final class LogStateReader {
   public static LogState after(
       LogState before, PassResult pass, Path directory, List<Closeable> reopened)
       throws IOException {
+    return after(EvidenceView.shared(), before, pass, directory, reopened);
+  }
+
+  /** As {@link #after(LogState, PassResult, Path, List)}, in the view of a run. */
+  @Internal
+  public static LogState after(
+      EvidenceView view, LogState before, PassResult pass, Path directory, List<Closeable> reopened)
+      throws IOException {
     Map<Long, SegmentFiles> files = new HashMap<>();
-    PartitionDirectory.list(directory)
+    PartitionDirectory.list(view, directory)
         .ifPresent(d -> d.segments().forEach(s -> files.put(s.baseOffset(), s)));
     List<LogSegment> segments = new ArrayList<>();
     for (PassResult.Group group : pass.groups()) {
       SegmentFiles of = files.get(group.baseOffset());
-      ReadOnlyFile log = ReadOnlyFile.open(of.log().path());
+      ReadOnlyFile log = view.open(of.log().path());
       reopened.add(log);
-      OffsetIndexLookup index = OffsetIndexLookup.open(of.offsetIndex().orElseThrow().path());
+      OffsetIndexLookup index = OffsetIndexLookup.open(view, of.offsetIndex().orElseThrow().path());
       reopened.add(index);
       segments.add(
           segment(
-              new Segment(group.baseOffset(), log, Optional.of(index), SegmentExtent.UNKNOWN), of));
+              view,
+              new Segment(view, group.baseOffset(), log, Optional.of(index), SegmentExtent.UNKNOWN),
+              of));
     }
     Set<Long> replaced = new HashSet<>();
     pass.groups().forEach(g -> g.segments().forEach(s -> replaced.add(s.baseOffset())));

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFile;
@@ -42,9 +43,10 @@ record OpenedDirectory(
       boolean isKept = false;
       try {
         Optional<PartitionDirectory> before = logDir.partition(name);
-        open(before, LogFileName.Kind.KRAFT_SNAPSHOT::equals, files);
-        open(before, LogFileName.Kind.LOG::equals, files);
+        open(logDir.view(), before, LogFileName.Kind.KRAFT_SNAPSHOT::equals, files);
+        open(logDir.view(), before, LogFileName.Kind.LOG::equals, files);
         open(
+            logDir.view(),
             logDir.partition(name),
             kinds.and(kind -> !holdsBatches(kind) && kind != LogFileName.Kind.UNRECOGNISED),
             files);
@@ -77,13 +79,16 @@ record OpenedDirectory(
   }
 
   private static void open(
-      Optional<PartitionDirectory> listing, Predicate<LogFileName.Kind> kinds, List<Opened> files)
+      EvidenceView view,
+      Optional<PartitionDirectory> listing,
+      Predicate<LogFileName.Kind> kinds,
+      List<Opened> files)
       throws IOException {
     for (DirectoryEntry entry : listing.map(PartitionDirectory::entries).orElse(List.of())) {
       LogFileName name = LogFileName.parse(entry.name());
       if (!entry.isDirectory() && kinds.test(name.kind())) {
         new LogFile(name, entry)
-            .open()
+            .open(view)
             .ifPresent(file -> files.add(new Opened(name, file, entry.lastModifiedMs())));
       }
     }

@@ -40,6 +40,7 @@ import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFile;
@@ -52,6 +53,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * files last.
  */
 public final class SlimCollector {
+  private final EvidenceView view;
   private final CollectRequest request;
   private final Progress progress;
   private final Hashes hashes;
@@ -63,7 +65,8 @@ public final class SlimCollector {
   private record Source(
       LogDirectory listing, List<OpenedDirectory> directories, List<NotExamined> notes) {}
 
-  private SlimCollector(CollectRequest request, Progress progress) {
+  private SlimCollector(EvidenceView view, CollectRequest request, Progress progress) {
+    this.view = view;
     this.request = request;
     this.progress = progress;
     hashes = new Hashes(request.secret());
@@ -73,9 +76,10 @@ public final class SlimCollector {
   /**
    * @throws IOException if no whole archive can be made; the message says why
    */
-  public static CollectReport run(CollectRequest request, ArchiveSink archive, Progress progress)
+  public static CollectReport run(
+      EvidenceView view, CollectRequest request, ArchiveSink archive, Progress progress)
       throws IOException {
-    SlimCollector collector = new SlimCollector(request, progress);
+    SlimCollector collector = new SlimCollector(view, request, progress);
     try {
       collector.findLogDirs();
       for (Source source : collector.sources) {
@@ -91,6 +95,7 @@ public final class SlimCollector {
 
   /** The slim copy of a fetched directory whose replicas are never all on the disk at once. */
   public static final class InParts {
+    private final EvidenceView view;
     private final SlimCollector collector;
     private final Path logDir;
     private final CopyWriter copy;
@@ -100,9 +105,11 @@ public final class SlimCollector {
     /**
      * @param request for that one directory
      */
-    public InParts(CollectRequest request, ArchiveSink archive, Progress progress)
+    public InParts(
+        EvidenceView view, CollectRequest request, ArchiveSink archive, Progress progress)
         throws IOException {
-      collector = new SlimCollector(request, progress);
+      this.view = view;
+      collector = new SlimCollector(view, request, progress);
       logDir = request.directories().get(0);
       copy =
           new CopyWriter(
@@ -115,7 +122,7 @@ public final class SlimCollector {
 
     /** Copies those replicas of some partitions that the directory has now. */
     public void add(Predicate<TopicPartition> isInPart) throws IOException {
-      LogDirectory listing = LogDirectory.list(logDir).orElseThrow();
+      LogDirectory listing = LogDirectory.list(view, logDir).orElseThrow();
       Treatments treatments = new Treatments(collector.selection, collector.hashes);
       for (PartitionDirectoryName name : listing.partitions()) {
         if (isInPart.test(name.partition()) && copied.add(name.partition())) {
@@ -132,7 +139,7 @@ public final class SlimCollector {
     /** Copies the replicas that were only fetched as evidence, and the directory's own files. */
     public void finish() throws IOException {
       add(partition -> true);
-      Source source = new Source(LogDirectory.list(logDir).orElseThrow(), List.of(), notes);
+      Source source = new Source(LogDirectory.list(view, logDir).orElseThrow(), List.of(), notes);
       collector.sources.add(source);
       collector.noteSiblingsLeftOut();
       ownFiles(source.listing, copy);
@@ -141,7 +148,7 @@ public final class SlimCollector {
   }
 
   private void findLogDirs() throws IOException {
-    Intake intake = Intake.of(List.of(request.directories()));
+    Intake intake = Intake.of(view, List.of(request.directories()));
     if (!intake.failures().isEmpty()) {
       throw new IOException(String.join("; ", intake.failures()));
     }
@@ -155,10 +162,10 @@ public final class SlimCollector {
     }
     for (Path path : logDirs) {
       LogDirectory listing =
-          LogDirectory.list(path)
+          LogDirectory.list(view, path)
               .filter(found -> found.hasMetaProperties() || !found.partitions().isEmpty())
               .orElseThrow(() -> new IOException(path + ": is not a broker's log dir (log.dirs)"));
-      LogDirectory.nodeIdOf(path).ifPresent(nodes::add);
+      LogDirectory.nodeIdOf(view, path).ifPresent(nodes::add);
       sources.add(new Source(listing, new ArrayList<>(), new ArrayList<>()));
     }
     if (nodes.size() > 1) {
@@ -169,7 +176,7 @@ public final class SlimCollector {
     sources.sort(
         Comparator.comparing(source -> source.listing.partitions(Treatments.METADATA).isEmpty()));
     // A fetched directory keeps its notes in its own manifest.
-    if (!FetchManifest.isIn(sources.get(0).listing.path())) {
+    if (!FetchManifest.isIn(view, sources.get(0).listing.path())) {
       sources.get(0).notes.addAll(intake.notes());
     }
     noteSiblingsLeftOut();
@@ -191,7 +198,7 @@ public final class SlimCollector {
 
   /** A partition directory stands for its log dir, and selects itself. */
   private Path logDirOf(Path given) throws IOException {
-    DirectoryEntry entry = ReadOnlyFile.describe(given);
+    DirectoryEntry entry = view.describe(given);
     if (entry == null || !entry.isDirectory()) {
       throw new IOException(
           given
@@ -199,12 +206,12 @@ public final class SlimCollector {
                   ? ": does not exist"
                   : ": is a file; give the broker's log dir (log.dirs)"));
     }
-    if (SlimCopies.holding(given).isPresent()) {
+    if (SlimCopies.of(view).holding(given).isPresent()) {
       throw new IOException(given + ": is a slim copy already");
     }
     Path path = given.toAbsolutePath().normalize();
     Optional<PartitionDirectoryName> name =
-        PartitionDirectory.list(path)
+        PartitionDirectory.list(view, path)
             .filter(directory -> !directory.segments().isEmpty())
             .flatMap(PartitionDirectory::name);
     name.ifPresent(
@@ -245,7 +252,7 @@ public final class SlimCollector {
             logDir, name, kind -> !isCutDown || kind == LogFileName.Kind.PRODUCER_SNAPSHOT);
     if (opened.isPresent() && isAsked) {
       try {
-        note(opened.get(), notes);
+        note(view, opened.get(), notes);
       } catch (IOException e) {
         opened.get().close();
         throw e;
@@ -266,8 +273,9 @@ public final class SlimCollector {
     return directory.isPresent() && Siblings.mayAsk(directory.get());
   }
 
-  private static void note(OpenedDirectory directory, List<NotExamined> notes) throws IOException {
-    SlimCopies.requireWhole(directory.listing());
+  private static void note(EvidenceView view, OpenedDirectory directory, List<NotExamined> notes)
+      throws IOException {
+    SlimCopies.of(view).requireWhole(directory.listing());
     List<NotExamined> own = new ArrayList<>();
     GivenFiles.note(null, directory.listing(), own);
     own.forEach(
@@ -313,7 +321,7 @@ public final class SlimCollector {
     }
     // Fetched files are not the broker's, so there is nothing to check.
     Optional<CheckReport> check =
-        FetchManifest.isIn(sources.get(0).listing.path())
+        FetchManifest.isIn(view, sources.get(0).listing.path())
             ? Optional.empty()
             : Optional.of(quote(copies));
     finish(copies);
@@ -356,9 +364,10 @@ public final class SlimCollector {
     for (DirectoryEntry entry : logDir.brokerFiles()) {
       if (!entry.isDirectory()
           && !entry.name().startsWith(LogDirectory.BOOTSTRAP_CHECKPOINT_FILE_NAME)) {
-        DirectoryEntry now = ReadOnlyFile.describe(entry.path());
+        DirectoryEntry now = logDir.view().describe(entry.path());
         LogFileName name = LogFileName.parse(entry.name());
-        try (ReadOnlyFile file = now == null ? null : new LogFile(name, now).open().orElse(null)) {
+        try (ReadOnlyFile file =
+            now == null ? null : new LogFile(name, now).open(logDir.view()).orElse(null)) {
           if (file != null) {
             copy.small("", new OpenedDirectory.Opened(name, file, now.lastModifiedMs()));
           }
@@ -372,6 +381,7 @@ public final class SlimCollector {
     List<Path> logDirs = sources.stream().map(source -> source.listing.path()).toList();
     CheckReport check =
         Checkup.result(
+                view,
                 new CheckRequest(
                     List.of(logDirs),
                     selection.partitions(),
@@ -387,13 +397,14 @@ public final class SlimCollector {
             QuotedCheck.of(check), text -> TransactionalIds.replaced(text, hashes::name));
     ClusterMetadataLog metadata =
         ClusterMetadataLog.read(
+            view,
             logDirs,
             sources.stream()
                 .flatMap(source -> source.listing.partitions().stream())
                 .map(name -> name.partition().topic())
                 .collect(Collectors.toSet()),
             request.config().isMigrating());
-    BrokerAccount account = new BrokerAccount(logDirs, metadata, request.config());
+    BrokerAccount account = new BrokerAccount(view, logDirs, metadata, request.config());
     for (int i = 0; i < sources.size(); i++) {
       Source source = sources.get(i);
       CopyWriter copy = copies.get(i);
@@ -412,7 +423,7 @@ public final class SlimCollector {
       Source source = sources.get(i);
       CopyWriter copy = copies.get(i);
       Path path = source.listing.path();
-      Optional<FetchManifest> fetched = FetchManifest.in(path);
+      Optional<FetchManifest> fetched = FetchManifest.in(view, path);
       if (fetched.isPresent()) {
         copy.own(FetchManifest.FILE_NAME, fetched.get().toJson());
       }

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * What the cluster reported about one broker's fetched replicas. It lies in that broker's
@@ -146,30 +146,31 @@ public record FetchManifest(
   }
 
   /** Whether a directory was fetched from a broker, and is not the broker's own. */
-  public static boolean isIn(Path logDir) {
-    return exists(logDir.resolve(FILE_NAME));
+  public static boolean isIn(EvidenceView view, Path logDir) {
+    return exists(view, logDir.resolve(FILE_NAME));
   }
 
-  static boolean exists(Path file) {
+  static boolean exists(EvidenceView view, Path file) {
     try {
-      return ReadOnlyFile.describe(file) != null;
+      return view.describe(file) != null;
     } catch (IOException e) {
       return false; // it is a file, or its reader reports the problem
     }
   }
 
   /** Empty if the directory is a broker's own. */
-  public static Optional<FetchManifest> in(Path logDir) throws IOException {
-    return isIn(logDir)
-        ? Optional.of(ManifestJson.read(logDir.resolve(FILE_NAME), FetchManifest.class))
+  public static Optional<FetchManifest> in(EvidenceView view, Path logDir) throws IOException {
+    return isIn(view, logDir)
+        ? Optional.of(ManifestJson.read(view, logDir.resolve(FILE_NAME), FetchManifest.class))
         : Optional.empty();
   }
 
   /**
    * @throws IOException if a log dir or a partition directory was fetched
    */
-  public static void requireBrokersOwn(Path directory, String command) throws IOException {
-    if (isIn(directory) || FetchedReplica.isIn(directory)) {
+  public static void requireBrokersOwn(EvidenceView view, Path directory, String command)
+      throws IOException {
+    if (isIn(view, directory) || FetchedReplica.isIn(view, directory)) {
       throw new IOException(
           "this was fetched from a running broker, and has none of its segment files, snapshots and checkpoints; run logdiff "
               + command

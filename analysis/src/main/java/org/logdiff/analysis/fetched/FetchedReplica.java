@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /**
@@ -58,15 +59,15 @@ public record FetchedReplica(
       long currentTxnStartOffset) {}
 
   /** Whether a partition directory was fetched from a broker, and is not the broker's own. */
-  public static boolean isIn(Path directory) {
-    return FetchManifest.exists(directory.resolve(FILE_NAME));
+  public static boolean isIn(EvidenceView view, Path directory) {
+    return FetchManifest.exists(view, directory.resolve(FILE_NAME));
   }
 
   /** Empty if the directory is a broker's own. */
   public static Optional<FetchedReplica> in(PartitionDirectory directory) throws IOException {
     for (DirectoryEntry entry : directory.unrecognised()) {
       if (entry.name().equals(FILE_NAME)) {
-        return Optional.of(ManifestJson.read(entry.path(), FetchedReplica.class));
+        return Optional.of(ManifestJson.read(directory.view(), entry.path(), FetchedReplica.class));
       }
     }
     return Optional.empty();

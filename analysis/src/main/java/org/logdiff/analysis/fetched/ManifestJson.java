@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * The manifests as JSON. People keep evidence, so the components of the records keep their names.
@@ -24,9 +24,9 @@ final class ManifestJson {
     return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest);
   }
 
-  static <T> T read(Path file, Class<T> type) throws IOException {
+  static <T> T read(EvidenceView view, Path file, Class<T> type) throws IOException {
     try {
-      JsonNode tree = MAPPER.readTree(ReadOnlyFile.readAll(file, LONGEST_FILE_BYTES));
+      JsonNode tree = MAPPER.readTree(view.readAll(file, LONGEST_FILE_BYTES));
       int version = tree.path("version").asInt();
       if (version > FetchManifest.VERSION) {
         throw new IOException(file + " has version " + version + "; read it with a later logdiff");

@@ -12,7 +12,7 @@ import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.Internal;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
@@ -23,17 +23,26 @@ import org.logdiff.format.message.InternalTopic;
 
 /** Shows what is in files and directories of a broker. Judges nothing. */
 public final class Inspection {
+  private final EvidenceView view;
   private final InspectionRequest request;
   private final InspectionListener listener;
 
-  private Inspection(InspectionRequest request, InspectionListener listener) {
+  private Inspection(EvidenceView view, InspectionRequest request, InspectionListener listener) {
+    this.view = view;
     this.request = request;
     this.listener = listener;
   }
 
   /** Shows all that is asked for; one path that cannot be read stops none of the others. */
   public static void run(InspectionRequest request, InspectionListener listener) {
-    Inspection inspection = new Inspection(request, listener);
+    run(EvidenceView.shared(), request, listener);
+  }
+
+  /** As {@link #run(InspectionRequest, InspectionListener)}, in the view of a run. */
+  @Internal
+  public static void run(
+      EvidenceView view, InspectionRequest request, InspectionListener listener) {
+    Inspection inspection = new Inspection(view, request, listener);
     for (String given : request.paths()) {
       if (listener.wantsMore()) {
         inspection.given(given);
@@ -48,12 +57,18 @@ public final class Inspection {
    */
   @Internal
   public static List<Path> expand(String given) throws IOException {
-    return PathPattern.expand(given);
+    return expand(EvidenceView.shared(), given);
+  }
+
+  /** As {@link #expand(String)}, in the view of a run. */
+  @Internal
+  public static List<Path> expand(EvidenceView view, String given) throws IOException {
+    return PathPattern.expand(view, given);
   }
 
   private void given(String given) {
     try {
-      List<Path> paths = PathPattern.expand(given);
+      List<Path> paths = PathPattern.expand(view, given);
       if (paths.isEmpty()) {
         listener.failed(given + ": no file or directory matches");
       }
@@ -65,14 +80,15 @@ public final class Inspection {
 
   /** An archive, a folder above log dirs and a renamed directory are shown as what they hold. */
   private void taken(Path path) {
-    Intake intake = Intake.of(List.of(List.of(path)));
+    Intake intake = Intake.of(view, List.of(List.of(path)));
     intake.failures().forEach(listener::failed);
     intake.entries().stream()
         .filter(entry -> entry.path().equals(path) && entry.mayHideFault())
         .filter(entry -> !entry.why().isEmpty())
         .forEach(entry -> listener.failed(path + ": " + entry.why()));
     for (Path found : intake.brokers().stream().flatMap(List::stream).toList()) {
-      SlimCopies.holding(found)
+      SlimCopies.of(view)
+          .holding(found)
           .ifPresent(copy -> listener.found(new Item.Note(found, copy.remark())));
       path(found);
     }
@@ -83,7 +99,7 @@ public final class Inspection {
       return;
     }
     try {
-      DirectoryEntry entry = ReadOnlyFile.describe(path);
+      DirectoryEntry entry = view.describe(path);
       if (entry == null) {
         listener.failed(path + ": no such file or directory");
       } else if (entry.isDirectory()) {
@@ -97,8 +113,8 @@ public final class Inspection {
   }
 
   private void directory(Path path) throws IOException {
-    LogDirectory logDir = LogDirectory.list(path).orElse(null);
-    PartitionDirectory partition = PartitionDirectory.list(path).orElse(null);
+    LogDirectory logDir = LogDirectory.list(view, path).orElse(null);
+    PartitionDirectory partition = PartitionDirectory.list(view, path).orElse(null);
     if (logDir == null || partition == null) {
       listener.failed(path + ": no such directory");
     } else if (isPartition(partition, logDir)) {
@@ -242,9 +258,9 @@ public final class Inspection {
    */
   private void file(Path path, long sizeBytes, boolean isGiven) {
     try {
-      Recognition what = isGiven ? Recognition.of(path) : Recognition.ofName(nameOf(path));
+      Recognition what = isGiven ? Recognition.of(view, path) : Recognition.ofName(nameOf(path));
       if (what.kind().isLog()) {
-        log(List.of(single(path, what)), path.toAbsolutePath().normalize().getParent());
+        log(List.of(single(view, path, what)), path.toAbsolutePath().normalize().getParent());
       } else if (what.kind() == FileKind.UNRECOGNISED) {
         listener.found(new Item.Listed(path, what.kind(), sizeBytes, OptionalInt.empty()));
         if (isGiven) {
@@ -253,7 +269,7 @@ public final class Inspection {
       } else {
         listener.found(
             new Item.FileStart(path, what.kind(), sizeBytes, what.offset(), what.isByContent()));
-        SmallFileInspection.show(path, what, request, listener);
+        SmallFileInspection.show(view, path, what, request, listener);
       }
     } catch (IOException e) {
       listener.failed(Unreadable.why(e));
@@ -265,18 +281,19 @@ public final class Inspection {
   }
 
   /** A log by itself; the indexes of the same name are used if they are there. */
-  private static LogPart single(Path path, Recognition what) throws IOException {
+  private static LogPart single(EvidenceView view, Path path, Recognition what) throws IOException {
     boolean isSegment = what.kind() == FileKind.LOG;
     return new LogPart(
         path,
         what.kind(),
         isSegment ? what.offset() : OptionalLong.empty(),
-        isSegment ? sibling(path, ".index") : Optional.empty(),
-        isSegment ? sibling(path, ".timeindex") : Optional.empty(),
+        isSegment ? sibling(view, path, ".index") : Optional.empty(),
+        isSegment ? sibling(view, path, ".timeindex") : Optional.empty(),
         false);
   }
 
-  private static Optional<Path> sibling(Path log, String ending) throws IOException {
+  private static Optional<Path> sibling(EvidenceView view, Path log, String ending)
+      throws IOException {
     String name = nameOf(log);
     int dot = name.indexOf(".log");
     if (dot < 0) {
@@ -284,13 +301,13 @@ public final class Inspection {
     }
     Path index =
         log.resolveSibling(name.substring(0, dot) + ending + name.substring(dot + ".log".length()));
-    return ReadOnlyFile.describe(index) == null ? Optional.empty() : Optional.of(index);
+    return view.describe(index) == null ? Optional.empty() : Optional.of(index);
   }
 
   private void log(List<LogPart> parts, Path directory) {
     Optional<InternalTopic> topic =
         request.readsPayloads() ? topic(parts, directory) : Optional.empty();
-    new LogInspection(request, topic, listener).show(parts);
+    new LogInspection(view, request, topic, listener).show(parts);
   }
 
   private Optional<InternalTopic> topic(List<LogPart> parts, Path directory) {

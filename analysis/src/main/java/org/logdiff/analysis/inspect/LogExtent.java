@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.format.Internal;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -30,15 +31,25 @@ public record LogExtent(long startOffset, long endOffset) {
    */
   public static Optional<LogExtent> of(Path directory, OptionalLong storedLogStart)
       throws IOException {
+    return of(EvidenceView.shared(), directory, storedLogStart);
+  }
+
+  /** As {@link #of(Path, OptionalLong)}, in the view of a run. */
+  @Internal
+  public static Optional<LogExtent> of(
+      EvidenceView view, Path directory, OptionalLong storedLogStart) throws IOException {
     List<SegmentFiles> segments =
-        PartitionDirectory.list(directory).map(PartitionDirectory::segments).orElse(List.of());
+        PartitionDirectory.list(view, directory)
+            .map(PartitionDirectory::segments)
+            .orElse(List.of());
     if (segments.isEmpty()) {
       return Optional.empty();
     }
     long first = segments.get(0).baseOffset();
     return Optional.of(
         new LogExtent(
-            Math.max(first, storedLogStart.orElse(first)), end(segments.get(segments.size() - 1))));
+            Math.max(first, storedLogStart.orElse(first)),
+            end(view, segments.get(segments.size() - 1))));
   }
 
   /**
@@ -51,12 +62,13 @@ public record LogExtent(long startOffset, long endOffset) {
     return storedLogStart.orElse(startOffset) < startOffset;
   }
 
-  private static long end(SegmentFiles last) throws IOException {
-    try (ReadOnlyFile log = ReadOnlyFile.open(last.log().path())) {
+  private static long end(EvidenceView view, SegmentFiles last) throws IOException {
+    try (ReadOnlyFile log = view.open(last.log().path())) {
       if (last.offsetIndex().isEmpty()) {
         return LogEnd.of(log, last.baseOffset(), Optional.empty());
       }
-      try (OffsetIndexLookup index = OffsetIndexLookup.open(last.offsetIndex().get().path())) {
+      try (OffsetIndexLookup index =
+          OffsetIndexLookup.open(view, last.offsetIndex().get().path())) {
         return LogEnd.of(log, last.baseOffset(), Optional.of(index));
       }
     }

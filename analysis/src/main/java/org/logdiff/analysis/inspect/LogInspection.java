@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.message.InternalTopic;
 
 /** Shows what is wanted of a log: the segments of a partition, or a single file. */
@@ -23,6 +24,7 @@ final class LogInspection {
 
   private static final long UNKNOWN = -1;
 
+  private final EvidenceView view;
   private final InspectionRequest request;
   private final Selection selection;
   private final Optional<InternalTopic> topic;
@@ -31,7 +33,11 @@ final class LogInspection {
   private Explanations explanations = Explanations.NONE;
 
   LogInspection(
-      InspectionRequest request, Optional<InternalTopic> topic, InspectionListener listener) {
+      EvidenceView view,
+      InspectionRequest request,
+      Optional<InternalTopic> topic,
+      InspectionListener listener) {
+    this.view = view;
     this.request = request;
     this.selection = request.selection();
     this.topic = topic;
@@ -51,7 +57,7 @@ final class LogInspection {
     walk(parts, gathering);
     Explanations built = gathering.explanations();
     for (LogPart part : parts) {
-      try (SegmentReader segment = SegmentReader.open(part)) {
+      try (SegmentReader segment = SegmentReader.open(view, part)) {
         segment.openWhole(cursor);
         while (cursor.next() != null && listener.wantsMore()) {
           if (cursor.kind() == SpanKind.BATCH) {
@@ -92,7 +98,7 @@ final class LogInspection {
     Forward walk = new Forward(to);
     for (LogPart part : wanted(parts)) {
       if (!walk.isDone && to.wantsMore()) {
-        try (SegmentReader segment = SegmentReader.open(part)) {
+        try (SegmentReader segment = SegmentReader.open(view, part)) {
           walk.segment(segment);
         } catch (IOException e) {
           to.failed(Unreadable.why(e));
@@ -243,7 +249,7 @@ final class LogInspection {
     Collections.reverse(wanted);
     for (LogPart part : wanted) {
       if (!walk.isDone() && to.wantsMore()) {
-        try (SegmentReader segment = SegmentReader.open(part)) {
+        try (SegmentReader segment = SegmentReader.open(view, part)) {
           walk.segment(segment);
         } catch (IOException e) {
           to.failed(Unreadable.why(e));

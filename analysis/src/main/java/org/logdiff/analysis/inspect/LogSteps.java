@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.format.Internal;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Goes from one entry of a log to another. The indexes lead there; what is not on the way is not
@@ -21,6 +22,7 @@ import org.logdiff.format.Internal;
  */
 @Internal
 public final class LogSteps {
+  private final EvidenceView view;
   private final Path place;
   private final BooleanSupplier wantsMore;
   private final Reading reading;
@@ -32,11 +34,24 @@ public final class LogSteps {
    * @param wantsMore whether to go on reading
    */
   public LogSteps(Path place, BooleanSupplier wantsMore) {
-    this(place, wantsMore, (offset, bytes) -> {});
+    this(EvidenceView.shared(), place, wantsMore);
+  }
+
+  /** As {@link #LogSteps(Path, BooleanSupplier)}, in the view of a run. */
+  @Internal
+  public LogSteps(EvidenceView view, Path place, BooleanSupplier wantsMore) {
+    this(view, place, wantsMore, (offset, bytes) -> {});
   }
 
   /** For a caller that shows the progress of a long search. */
   public LogSteps(Path place, BooleanSupplier wantsMore, Reading reading) {
+    this(EvidenceView.shared(), place, wantsMore, reading);
+  }
+
+  /** As {@link #LogSteps(Path, BooleanSupplier, Reading)}, in the view of a run. */
+  @Internal
+  public LogSteps(EvidenceView view, Path place, BooleanSupplier wantsMore, Reading reading) {
+    this.view = view;
     this.place = place;
     this.wantsMore = wantsMore;
     this.reading = reading;
@@ -234,6 +249,7 @@ public final class LogSteps {
       Optional<ValueDecoder> decoder,
       InspectionListener listener) {
     Inspection.run(
+        view,
         new InspectionRequest(
             List.of(place.toString()),
             selection,

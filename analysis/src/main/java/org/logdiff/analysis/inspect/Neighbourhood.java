@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.format.Internal;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * What all replicas of a partition have around an offset, row by row of the same offsets. Each log
@@ -87,11 +88,23 @@ public record Neighbourhood(
    */
   public static Neighbourhood of(
       long offset, List<Place> places, int before, int after, BooleanSupplier wantsMore) {
+    return of(EvidenceView.shared(), offset, places, before, after, wantsMore);
+  }
+
+  /** As {@link #of(long, List, int, int, BooleanSupplier)}, in the view of a run. */
+  @Internal
+  public static Neighbourhood of(
+      EvidenceView view,
+      long offset,
+      List<Place> places,
+      int before,
+      int after,
+      BooleanSupplier wantsMore) {
     List<Side> sides = new ArrayList<>();
     Set<String> failures = new LinkedHashSet<>();
     for (Place place : places) {
       try {
-        sides.add(Side.read(place, offset, before, after + 1, wantsMore, failures));
+        sides.add(Side.read(view, place, offset, before, after + 1, wantsMore, failures));
       } catch (IOException e) {
         failures.add(place.directory() + ": " + Unreadable.why(e));
         sides.add(Side.unread(place));
@@ -175,6 +188,7 @@ public record Neighbourhood(
     }
 
     static Side read(
+        EvidenceView view,
         Place place,
         long offset,
         int before,
@@ -182,8 +196,8 @@ public record Neighbourhood(
         BooleanSupplier wantsMore,
         Set<String> failures)
         throws IOException {
-      Optional<LogExtent> extent = LogExtent.of(place.directory(), place.storedLogStart());
-      LogSteps steps = new LogSteps(place.directory(), wantsMore);
+      Optional<LogExtent> extent = LogExtent.of(view, place.directory(), place.storedLogStart());
+      LogSteps steps = new LogSteps(view, place.directory(), wantsMore);
       List<LogEntry> entries = new ArrayList<>();
       steps.at(offset).filter(entry -> entry.offset() < offset).ifPresent(entries::add);
       List<LogEntry> below = steps.below(offset, before);

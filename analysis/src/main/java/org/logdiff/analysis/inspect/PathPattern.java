@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.replica.select.Glob;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * A path in which {@code *} and {@code ?} stand for any characters of a name but a slash. One that
@@ -22,34 +22,35 @@ final class PathPattern {
    *
    * @throws IOException if a directory on the way cannot be listed
    */
-  static List<Path> expand(String given) throws IOException {
+  static List<Path> expand(EvidenceView view, String given) throws IOException {
     Path path = Path.of(given);
-    if (!isWild(given) || ReadOnlyFile.describe(path) != null) {
+    if (!isWild(given) || view.describe(path) != null) {
       return List.of(path);
     }
     List<Path> found = new ArrayList<>();
     found.add(path.isAbsolute() ? path.getRoot() : Path.of(""));
     for (Path name : path) {
-      found = step(found, name.toString());
+      found = step(view, found, name.toString());
     }
     return found;
   }
 
-  private static List<Path> step(List<Path> directories, String name) throws IOException {
+  private static List<Path> step(EvidenceView view, List<Path> directories, String name)
+      throws IOException {
     List<Path> found = new ArrayList<>();
     Pattern pattern = Glob.pattern(name);
     for (Path directory : directories) {
       if (!isWild(name)) {
         Path child = directory.resolve(name);
-        if (ReadOnlyFile.describe(child) != null) {
+        if (view.describe(child) != null) {
           found.add(child);
         }
         continue;
       }
       Path listed = directory.toString().isEmpty() ? Path.of(".") : directory;
-      DirectoryEntry itself = ReadOnlyFile.describe(listed);
+      DirectoryEntry itself = view.describe(listed);
       if (itself != null && itself.isDirectory()) {
-        for (DirectoryEntry entry : ReadOnlyFile.list(listed)) {
+        for (DirectoryEntry entry : view.list(listed)) {
           if (pattern.matcher(entry.name()).matches()) {
             found.add(directory.resolve(entry.name()));
           }

@@ -13,6 +13,7 @@ import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndex;
 import org.logdiff.format.index.TimeIndex;
@@ -48,10 +49,10 @@ record Recognition(FileKind kind, OptionalLong offset, boolean isByContent) {
    *
    * @throws IOException if its content is asked and cannot be read
    */
-  static Recognition of(Path file) throws IOException {
+  static Recognition of(EvidenceView view, Path file) throws IOException {
     Recognition byName = ofName(file.getFileName().toString());
     return byName.kind() == FileKind.UNRECOGNISED
-        ? new Recognition(byContent(file), byName.offset(), true)
+        ? new Recognition(byContent(view, file), byName.offset(), true)
         : byName;
   }
 
@@ -101,10 +102,10 @@ record Recognition(FileKind kind, OptionalLong offset, boolean isByContent) {
     };
   }
 
-  private static FileKind byContent(Path path) throws IOException {
+  private static FileKind byContent(EvidenceView view, Path path) throws IOException {
     String head;
     boolean isSmall;
-    try (ReadOnlyFile file = ReadOnlyFile.open(path)) {
+    try (ReadOnlyFile file = view.open(path)) {
       byte[] bytes = new byte[HEAD_BYTES];
       int length = file.read(bytes, 0, bytes.length, 0);
       if (length == 0) {
@@ -117,7 +118,7 @@ record Recognition(FileKind kind, OptionalLong offset, boolean isByContent) {
       isSmall = file.sizeBytes() <= LARGEST_SMALL_FILE_BYTES;
     }
     FileKind text = textKind(head);
-    return text == FileKind.UNRECOGNISED && isSmall ? binaryKind(path) : text;
+    return text == FileKind.UNRECOGNISED && isSmall ? binaryKind(view, path) : text;
   }
 
   private static boolean isLog(ReadOnlyFile file) throws IOException {
@@ -146,15 +147,15 @@ record Recognition(FileKind kind, OptionalLong offset, boolean isByContent) {
     return FileKind.UNRECOGNISED;
   }
 
-  private static FileKind binaryKind(Path path) throws IOException {
-    if (isIntact(ProducerSnapshot.read(path))) {
+  private static FileKind binaryKind(EvidenceView view, Path path) throws IOException {
+    if (isIntact(ProducerSnapshot.read(view, path))) {
       return FileKind.PRODUCER_SNAPSHOT;
-    } else if (isIntact(TransactionIndex.read(path))) {
+    } else if (isIntact(TransactionIndex.read(view, path))) {
       return FileKind.TRANSACTION_INDEX;
-    } else if (isTimeIndex(TimeIndex.read(path))) {
+    } else if (isTimeIndex(TimeIndex.read(view, path))) {
       return FileKind.TIME_INDEX;
     }
-    Decoded<OffsetIndex> index = OffsetIndex.read(path);
+    Decoded<OffsetIndex> index = OffsetIndex.read(view, path);
     return isIntact(index) && index.value().get().entryCount() > 0
         ? FileKind.OFFSET_INDEX
         : FileKind.UNRECOGNISED;

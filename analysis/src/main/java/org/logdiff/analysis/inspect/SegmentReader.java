@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexEntry;
 import org.logdiff.format.index.OffsetIndexLookup;
@@ -45,13 +46,13 @@ final class SegmentReader implements Closeable {
    *
    * @throws IOException if the log cannot be read
    */
-  static SegmentReader open(LogPart part) throws IOException {
-    ReadOnlyFile log = ReadOnlyFile.open(part.log());
+  static SegmentReader open(EvidenceView view, LogPart part) throws IOException {
+    ReadOnlyFile log = view.open(part.log());
     return new SegmentReader(
         part,
         log,
-        index(part.offsetIndex(), OffsetIndexLookup::open),
-        index(part.timeIndex(), TimeIndexLookup::open));
+        index(part.offsetIndex(), file -> OffsetIndexLookup.open(view, file)),
+        index(part.timeIndex(), file -> TimeIndexLookup.open(view, file)));
   }
 
   private interface Opening<T> {

@@ -20,6 +20,7 @@ import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.index.OffsetIndex;
@@ -33,6 +34,7 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
 
 /** Shows a file that is no log: entry by entry, then what is damaged in it. */
 final class SmallFileInspection {
+  private final EvidenceView view;
   private final Path file;
   private final Selection selection;
   private final InspectionListener listener;
@@ -44,7 +46,9 @@ final class SmallFileInspection {
   /** Of a transaction index or a snapshot, if they are asked for. */
   private byte[] bytes = {};
 
-  private SmallFileInspection(Path file, InspectionRequest request, InspectionListener listener) {
+  private SmallFileInspection(
+      EvidenceView view, Path file, InspectionRequest request, InspectionListener listener) {
+    this.view = view;
     this.file = file;
     this.selection = request.selection();
     this.showsBytes = request.showsBytes();
@@ -57,30 +61,35 @@ final class SmallFileInspection {
    * @throws IOException if it cannot be read
    */
   static void show(
-      Path file, Recognition what, InspectionRequest request, InspectionListener listener)
+      EvidenceView view,
+      Path file,
+      Recognition what,
+      InspectionRequest request,
+      InspectionListener listener)
       throws IOException {
-    SmallFileInspection inspection = new SmallFileInspection(file, request, listener);
+    SmallFileInspection inspection = new SmallFileInspection(view, file, request, listener);
     inspection.read(what);
     inspection.tell();
   }
 
   private void read(Recognition what) throws IOException {
     switch (what.kind()) {
-      case OFFSET_INDEX -> take(OffsetIndex.read(file), index -> offsets(index, what.offset()));
-      case TIME_INDEX -> take(TimeIndex.read(file), index -> times(index, what.offset()));
+      case OFFSET_INDEX ->
+          take(OffsetIndex.read(view, file), index -> offsets(index, what.offset()));
+      case TIME_INDEX -> take(TimeIndex.read(view, file), index -> times(index, what.offset()));
       case TRANSACTION_INDEX -> {
         readBytes(TransactionIndex.LIMIT_BYTES);
-        take(TransactionIndex.read(file), this::transactions);
+        take(TransactionIndex.read(view, file), this::transactions);
       }
       case PRODUCER_SNAPSHOT -> {
         readBytes(ProducerSnapshot.LIMIT_BYTES);
-        take(ProducerSnapshot.read(file), snapshot -> producers(snapshot, what.offset()));
+        take(ProducerSnapshot.read(view, file), snapshot -> producers(snapshot, what.offset()));
       }
-      case LEADER_EPOCH_CHECKPOINT -> take(LeaderEpochCheckpoint.read(file), this::epochs);
-      case PARTITION_METADATA -> take(PartitionMetadata.read(file), this::metadata);
-      case META_PROPERTIES -> take(MetaProperties.read(file), this::properties);
-      case OFFSET_CHECKPOINT -> take(OffsetCheckpoint.read(file), this::checkpoints);
-      case CLEAN_SHUTDOWN_MARKER -> take(CleanShutdownMarker.read(file), this::marker);
+      case LEADER_EPOCH_CHECKPOINT -> take(LeaderEpochCheckpoint.read(view, file), this::epochs);
+      case PARTITION_METADATA -> take(PartitionMetadata.read(view, file), this::metadata);
+      case META_PROPERTIES -> take(MetaProperties.read(view, file), this::properties);
+      case OFFSET_CHECKPOINT -> take(OffsetCheckpoint.read(view, file), this::checkpoints);
+      case CLEAN_SHUTDOWN_MARKER -> take(CleanShutdownMarker.read(view, file), this::marker);
       case QUORUM_STATE -> property("content", text());
       case LOG, KRAFT_SNAPSHOT, UNRECOGNISED ->
           throw new IllegalArgumentException("no small file: " + what);
@@ -88,7 +97,7 @@ final class SmallFileInspection {
   }
 
   private void readBytes(int limitBytes) throws IOException {
-    try (ReadOnlyFile opened = ReadOnlyFile.open(file)) {
+    try (ReadOnlyFile opened = view.open(file)) {
       if (showsBytes && opened.sizeBytes() <= limitBytes) {
         bytes = new byte[(int) opened.sizeBytes()];
         opened.readFully(bytes, 0, bytes.length, 0);
@@ -273,7 +282,7 @@ final class SmallFileInspection {
   }
 
   private String text() throws IOException {
-    byte[] bytes = ReadOnlyFile.readAll(file, PartitionMetadata.LIMIT_BYTES);
+    byte[] bytes = view.readAll(file, PartitionMetadata.LIMIT_BYTES);
     return new String(bytes, StandardCharsets.UTF_8).strip();
   }
 }

@@ -5,10 +5,12 @@ import java.util.List;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.survey.BlockedPartition;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * The results of {@code txns}. An open transaction gets the same steps as it gets in {@code check}.
@@ -16,7 +18,7 @@ import org.logdiff.analysis.transaction.survey.SurveyReport;
 public final class OpenTransactionResults {
   private OpenTransactionResults() {}
 
-  public static Result<TransactionsReport> of(TransactionsReport report) {
+  public static Result<TransactionsReport> of(EvidenceView view, TransactionsReport report) {
     if (report.fates().open().isEmpty()) {
       return Results.of(report, List.of());
     }
@@ -31,15 +33,15 @@ public final class OpenTransactionResults {
             replica.logEndOffset(),
             report.fates().open(),
             null);
-    return Results.of(report, partitions(List.of(blocked)));
+    return Results.of(report, partitions(view, List.of(blocked)));
   }
 
-  public static Result<SurveyReport> of(SurveyReport report) {
-    return Results.of(report, partitions(report.blocked()));
+  public static Result<SurveyReport> of(EvidenceView view, SurveyReport report) {
+    return Results.of(report, partitions(view, report.blocked()));
   }
 
   /** If any transaction is stuck, the plan has no step that waits for the running ones. */
-  private static List<PartitionResult> partitions(List<BlockedPartition> all) {
+  private static List<PartitionResult> partitions(EvidenceView view, List<BlockedPartition> all) {
     boolean isAnyStuck = all.stream().anyMatch(blocked -> blocked.worst().isStuck());
     List<PartitionResult> partitions = new ArrayList<>();
     for (BlockedPartition blocked : all) {
@@ -56,6 +58,7 @@ public final class OpenTransactionResults {
       if (!open.isEmpty()) {
         PartitionFacts facts =
             PartitionFacts.ofDirectory(
+                SlimCopies.of(view),
                 blocked.partition(),
                 blocked.heldOn().get(0),
                 blocked.directory(),

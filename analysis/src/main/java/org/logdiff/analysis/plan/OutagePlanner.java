@@ -6,6 +6,7 @@ import java.util.Map;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
@@ -86,6 +87,7 @@ public final class OutagePlanner {
             Verdict.UNDETERMINED,
             new PartitionFacts.OfComparison(
                 null, false, unread, Coverage.NONE, settings, Premises.NONE),
-            PartitionFacts.OfCommand.NONE));
+            PartitionFacts.OfCommand.NONE,
+            SlimCopies.none()));
   }
 }

@@ -12,8 +12,10 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Makes one plan of what would free a broker's disk: faults first, then tuning, and last what costs
@@ -78,7 +80,7 @@ public final class SpacePlanner {
   /**
    * @param brokerBytes of all that was examined
    */
-  public static Plan of(Broker broker, List<Need> needs, long brokerBytes) {
+  public static Plan of(EvidenceView view, Broker broker, List<Need> needs, long brokerBytes) {
     Map<String, Long> byTopic = new HashMap<>();
     needs.forEach(
         need ->
@@ -89,7 +91,7 @@ public final class SpacePlanner {
           || byTopic.get(need.type().id() + " " + need.topic()) >= LEAST_SHARE * brokerBytes) {
         targets
             .computeIfAbsent(need.type(), none -> new LinkedHashMap<>())
-            .putIfAbsent(need.logDir().resolve(need.directory()), target(broker, need));
+            .putIfAbsent(need.logDir().resolve(need.directory()), target(view, broker, need));
       }
     }
     List<Action> actions = new ArrayList<>();
@@ -116,12 +118,17 @@ public final class SpacePlanner {
     return type instanceof Note ? Phase.DECIDE : type.phase();
   }
 
-  private static Target target(Broker broker, Need need) {
+  private static Target target(EvidenceView view, Broker broker, Need need) {
     Path directory = need.logDir().resolve(need.directory());
     Assessment assessment =
         Assessment.of(
             PartitionFacts.ofDirectory(
-                need.directory(), broker, directory, List.of(), Placement.UNKNOWN));
+                SlimCopies.of(view),
+                need.directory(),
+                broker,
+                directory,
+                List.of(),
+                Placement.UNKNOWN));
     return new Target(
         assessment,
         assessment.replicas().get(0),

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.Damage;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * A log that ends too early, in the middle of a batch or before what its indexes name. On a
@@ -23,16 +23,18 @@ public record CutShort(Path file, long sizeBytes) {
    * @param position where the damage begins
    * @param length in bytes; 0 if the log ends between two batches, before what its index names
    */
-  public static Optional<CutShort> of(Path file, Damage damage, long position, long length) {
+  public static Optional<CutShort> of(
+      EvidenceView view, Path file, Damage damage, long position, long length) {
     boolean isOfLength =
         switch (damage.kind()) {
           case TRUNCATED, LENGTH -> true;
           default -> length == 0;
         };
     try {
-      DirectoryEntry entry = isOfLength ? ReadOnlyFile.describe(file) : null;
+      DirectoryEntry entry = isOfLength ? view.describe(file) : null;
       return entry != null && position + length == entry.sizeBytes()
-          ? Optional.of(new CutShort(file, SlimCopies.originalBytes(file, entry.sizeBytes())))
+          ? Optional.of(
+              new CutShort(file, SlimCopies.of(view).originalBytes(file, entry.sizeBytes())))
           : Optional.empty();
     } catch (IOException e) {
       return Optional.empty(); // it was read just now; there is nothing to compare any more

@@ -7,7 +7,7 @@ import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.SegmentFiles;
 
 /**
@@ -68,14 +68,15 @@ final class FileInventory {
    *
    * @param last of the active segment
    */
-  static boolean hasFileTimes(List<Segment> segments, LogEnd.Last last) throws IOException {
+  static boolean hasFileTimes(EvidenceView view, List<Segment> segments, LogEnd.Last last)
+      throws IOException {
     Segment written = segments.get(segments.size() - 1);
     long writtenMs = last.timestampMs();
     if (writtenMs < 0 && segments.size() > 1) {
       written = segments.get(segments.size() - 2);
       writtenMs = written.index().isPresent() ? LogEnd.lastOf(written).timestampMs() : -1;
     }
-    DirectoryEntry file = writtenMs < 0 ? null : ReadOnlyFile.describe(written.log().path());
+    DirectoryEntry file = writtenMs < 0 ? null : view.describe(written.log().path());
     return file != null && Math.abs(file.lastModifiedMs() - writtenMs) < SAME_TIME_MS;
   }
 

@@ -7,7 +7,7 @@ import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.StandIns.StandIn;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -24,7 +24,7 @@ public final class GivenFiles {
     List<StandIn> others =
         directory.entries().stream()
             .map(DirectoryEntry::path)
-            .map(StandIns::at)
+            .map(directory.view()::standInAt)
             .flatMap(Optional::stream)
             .toList();
     if (!others.isEmpty()) {
@@ -50,21 +50,21 @@ public final class GivenFiles {
     directory.unrecognised().stream()
         .filter(entry -> !entry.name().equals(SlimCopy.GUARD))
         .filter(entry -> !entry.name().equals(FetchedReplica.FILE_NAME))
-        .forEach(entry -> notes.add(unrecognised(replica, entry)));
+        .forEach(entry -> notes.add(unrecognised(directory.view(), replica, entry)));
   }
 
   private static String nameOf(StandIn standIn) {
     return standIn.shown().getFileName().toString();
   }
 
-  private static NotExamined unrecognised(String replica, DirectoryEntry entry) {
+  private static NotExamined unrecognised(EvidenceView view, String replica, DirectoryEntry entry) {
     if (LogFileName.parse(entry.name()).kind() != LogFileName.Kind.UNRECOGNISED) {
       return new NotExamined(replica, entry.name(), "expected a file, found a directory", true);
     }
     return new NotExamined(
         replica,
         entry.name(),
-        StandIns.refusal(entry.path()).orElse("not a file that a broker creates"),
+        view.unpackingRefusal(entry.path()).orElse("not a file that a broker creates"),
         !entry.isDirectory() && MAY_HOLD_RECORDS.matcher(entry.name()).matches());
   }
 }

@@ -9,11 +9,13 @@ import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 /**
  * What a log dir's own files say, read once for all of its partitions.
  *
+ * @param view in which the log dir and its partitions are read
  * @param path the log dir
  * @param meta empty without a readable meta.properties
  * @param stoppedCleanly whether the clean shutdown marker is there; empty if the log dir's own
@@ -23,6 +25,7 @@ import org.logdiff.format.layout.LogDirectory;
  * @param slim present if this is a slim copy, or lies in one
  */
 public record LogDir(
+    EvidenceView view,
     Path path,
     Optional<MetaProperties> meta,
     Optional<OffsetCheckpoint> cleanerOffsets,
@@ -41,9 +44,10 @@ public record LogDir(
    */
   public static LogDir read(LogDirectory directory, SmallFiles files) {
     Path path = directory.path();
-    Optional<FetchManifest> fetched = files.manifest(path);
-    Optional<SlimCopy> slim = SlimCopies.holding(path);
+    Optional<FetchManifest> fetched = files.manifest(directory.view(), path);
+    Optional<SlimCopy> slim = SlimCopies.of(directory.view()).holding(path);
     return new LogDir(
+        directory.view(),
         path,
         files.decoded(path.resolve(MetaProperties.FILE_NAME), directory::metaProperties),
         checkpoint(directory, OffsetCheckpoint.Kind.CLEANER, files),
@@ -59,8 +63,9 @@ public record LogDir(
   }
 
   /** A log dir of which nothing is known, as of a partition directory that stands alone. */
-  public static LogDir unknown(Path path) {
+  public static LogDir unknown(EvidenceView view, Path path) {
     return new LogDir(
+        view,
         path,
         Optional.empty(),
         Optional.empty(),
@@ -70,7 +75,7 @@ public record LogDir(
         Optional.empty(),
         false,
         Optional.empty(),
-        SlimCopies.holding(path));
+        SlimCopies.of(view).holding(path));
   }
 
   private static Optional<OffsetCheckpoint> checkpoint(

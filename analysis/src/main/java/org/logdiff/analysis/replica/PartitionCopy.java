@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * One of several directories that a broker has of one partition, with what tells them apart.
@@ -23,15 +23,16 @@ public record PartitionCopy(Path directory, int leaderEpoch, long logEndOffset, 
       Comparator.comparingInt(PartitionCopy::leaderEpoch)
           .thenComparingLong(PartitionCopy::logEndOffset);
 
-  public static PartitionCopy of(Path directory, TopicPartition partition) {
-    ReplicaSource source = new ReplicaSource("", LogDir.unknown(directory), directory, partition);
+  public static PartitionCopy of(EvidenceView view, Path directory, TopicPartition partition) {
+    ReplicaSource source =
+        new ReplicaSource("", LogDir.unknown(view, directory), directory, partition);
     try (Replica replica =
         ReplicaOpener.open(source, new ArrayList<>(), new ArrayList<>()).orElse(null)) {
       if (replica == null) {
         return new PartitionCopy(directory, -1, -1, "no segments");
       }
       DirectoryEntry last =
-          ReadOnlyFile.describe(replica.segments().get(replica.segments().size() - 1).log().path());
+          view.describe(replica.segments().get(replica.segments().size() - 1).log().path());
       return new PartitionCopy(
           directory,
           replica.leaderEpochs().latest().orElse(-1),

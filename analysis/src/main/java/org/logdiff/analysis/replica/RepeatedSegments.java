@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.index.TimeIndex;
@@ -27,11 +28,14 @@ final class RepeatedSegments {
    * @param segments by base offset
    * @throws IOException if a log cannot be read
    */
-  static List<SegmentFiles> among(List<SegmentFiles> segments) throws IOException {
+  static List<SegmentFiles> among(EvidenceView view, List<SegmentFiles> segments)
+      throws IOException {
     List<SegmentFiles> repeated = new ArrayList<>();
     SegmentFiles before = null;
     for (SegmentFiles segment : segments) {
-      if (before != null && isIndexedTo(before, segment.baseOffset()) && holds(before, segment)) {
+      if (before != null
+          && isIndexedTo(view, before, segment.baseOffset())
+          && holds(view, before, segment)) {
         repeated.add(segment);
       } else {
         before = segment;
@@ -41,10 +45,10 @@ final class RepeatedSegments {
   }
 
   /** Whether an index of a segment speaks of an offset or a later one: the quick way out. */
-  private static boolean isIndexedTo(SegmentFiles files, long offset) {
+  private static boolean isIndexedTo(EvidenceView view, SegmentFiles files, long offset) {
     try {
       return files.timeIndex().isPresent()
-          && TimeIndex.lastEntry(files.timeIndex().get().path())
+          && TimeIndex.lastEntry(view, files.timeIndex().get().path())
               .filter(entry -> entry.offset(files.baseOffset()) >= offset)
               .isPresent();
     } catch (IOException e) {
@@ -52,13 +56,15 @@ final class RepeatedSegments {
     }
   }
 
-  private static boolean holds(SegmentFiles merged, SegmentFiles old) throws IOException {
-    return firstOffset(merged) < old.baseOffset() && endOffset(old) <= endOffset(merged);
+  private static boolean holds(EvidenceView view, SegmentFiles merged, SegmentFiles old)
+      throws IOException {
+    return firstOffset(view, merged) < old.baseOffset()
+        && endOffset(view, old) <= endOffset(view, merged);
   }
 
   /** Of the first batch; the largest of all if there is none. */
-  private static long firstOffset(SegmentFiles files) throws IOException {
-    Optional<ReadOnlyFile> opened = files.log().open();
+  private static long firstOffset(EvidenceView view, SegmentFiles files) throws IOException {
+    Optional<ReadOnlyFile> opened = files.log().open(view);
     if (opened.isEmpty()) {
       return Long.MAX_VALUE;
     }
@@ -69,8 +75,8 @@ final class RepeatedSegments {
     }
   }
 
-  private static long endOffset(SegmentFiles files) throws IOException {
-    Optional<ReadOnlyFile> opened = files.log().open();
+  private static long endOffset(EvidenceView view, SegmentFiles files) throws IOException {
+    Optional<ReadOnlyFile> opened = files.log().open(view);
     if (opened.isEmpty()) {
       return files.baseOffset();
     }
@@ -79,7 +85,7 @@ final class RepeatedSegments {
       if (index.isEmpty()) {
         return LogEnd.of(log, files.baseOffset(), Optional.empty());
       }
-      try (OffsetIndexLookup lookup = OffsetIndexLookup.open(index.get().path())) {
+      try (OffsetIndexLookup lookup = OffsetIndexLookup.open(view, index.get().path())) {
         return LogEnd.of(log, files.baseOffset(), Optional.of(lookup));
       }
     }

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.slim.SlimCopy;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.snapshot.ProducerEntry;
 import org.logdiff.format.snapshot.ProducerSnapshot;
@@ -16,6 +18,7 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
  * One replica of a partition, opened: what one broker holds. All files of its segments are open, so
  * that a broker which deletes one takes nothing away.
  *
+ * @param view in which its other files are read
  * @param name the shortest distinct tail of the directory given
  * @param directory the partition's directory
  * @param nodeId empty without meta.properties
@@ -40,6 +43,7 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
  *     broker's
  */
 public record Replica(
+    EvidenceView view,
     String name,
     Path directory,
     Optional<Integer> nodeId,
@@ -93,6 +97,7 @@ public record Replica(
             .filter(ProducerEntry::hasOpenTransaction)
             .toList();
     return new Replica(
+        view,
         name,
         directory,
         nodeId,
@@ -114,6 +119,7 @@ public record Replica(
 
   public Replica with(Inventory other) {
     return new Replica(
+        view,
         name,
         directory,
         nodeId,
@@ -136,6 +142,7 @@ public record Replica(
   /** The same replica, read from other segments or from another offset. */
   public Replica with(List<Segment> otherSegments, long otherLogStartOffset) {
     return new Replica(
+        view,
         name,
         directory,
         nodeId,
@@ -184,6 +191,13 @@ public record Replica(
   /** The length of a stretch of one of its logs, as on its broker. */
   public long originalLength(Path log, long position, long length) {
     return slim.map(copy -> copy.originalLength(log, position, length)).orElse(length);
+  }
+
+  /** The length of the span that a cursor in one of its logs stands on, as on its broker. */
+  public long originalLength(SegmentCursor span) {
+    return slim.isEmpty()
+        ? span.length()
+        : originalLength(span.file().path(), span.position(), span.length());
   }
 
   /** The number of the segment in which an offset belongs: the last whose base is not above it. */

@@ -13,6 +13,7 @@ import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LeftoverSuffix;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
@@ -55,7 +56,11 @@ public final class ReplicaOpener {
       List<String> failures)
       throws IOException {
     return openListed(
-        source, PartitionDirectory.list(source.directory()), isTiered, notes, failures);
+        source,
+        PartitionDirectory.list(source.view(), source.directory()),
+        isTiered,
+        notes,
+        failures);
   }
 
   /**
@@ -82,7 +87,7 @@ public final class ReplicaOpener {
       ReplicaSource source, List<NotExamined> notes, List<String> failures) throws IOException {
     return open(
         source,
-        PartitionDirectory.list(source.directory()),
+        PartitionDirectory.list(source.view(), source.directory()),
         Optional.empty(),
         true,
         notes,
@@ -100,17 +105,18 @@ public final class ReplicaOpener {
     for (int attempt = 1; ; attempt++) {
       List<NotExamined> found = new ArrayList<>();
       Optional<PartitionDirectory> directory =
-          attempt == 1 ? firstListing : PartitionDirectory.list(source.directory());
+          attempt == 1 ? firstListing : PartitionDirectory.list(source.view(), source.directory());
       if (directory.isEmpty()) {
         notes.add(open(source, source.directory().toString(), "the directory has vanished"));
         return Optional.empty();
       }
-      SlimCopies.requireWhole(directory.get());
+      SlimCopies.of(source.view()).requireWhole(directory.get());
       List<Segment> segments = new ArrayList<>();
       try {
         SegmentsAtStart atStart = SegmentsAtStart.of(directory.get());
         boolean isWhole = new SegmentOpener(directory.get(), atStart.segments()).open(segments);
-        Optional<PartitionDirectory> again = PartitionDirectory.list(source.directory());
+        Optional<PartitionDirectory> again =
+            PartitionDirectory.list(source.view(), source.directory());
         boolean isSame =
             isWhole && again.isPresent() && hasSameSegments(directory.get(), again.get());
         if (isSame || attempt == TRIES) {
@@ -204,7 +210,7 @@ public final class ReplicaOpener {
           requireWhole(source, fetched, segments),
           segments,
           logEnd,
-          isLean ? List.of() : abortedTransactions(atStart, files),
+          isLean ? List.of() : abortedTransactions(source.view(), atStart, files),
           ofAbsentSegments);
     }
     long logStart = logStart(source, firstOffset, logEnd, notes);
@@ -223,11 +229,15 @@ public final class ReplicaOpener {
                 !snapshots.isEmpty(),
                 epochs,
                 FileInventory.endsInLegacyFormat(segments, last))
-            .with(EvidenceKind.FILE_TIMES, FileInventory.hasFileTimes(segments, last), false)
+            .with(
+                EvidenceKind.FILE_TIMES,
+                FileInventory.hasFileTimes(source.view(), segments, last),
+                false)
             .with(
                 EvidenceKind.REMOTE_SEGMENTS,
                 earlier.map(EarlierOffsets::remote).orElse(Availability.ABSENT));
     return new Replica(
+        source.view(),
         source.name(),
         source.directory(),
         nodeId(logDir),
@@ -242,7 +252,7 @@ public final class ReplicaOpener {
         logStart == logEnd && logDir.stoppedCleanly().orElse(false)
             ? List.of()
             : OpenBelowLogStart.of(segments.get(segments.size() - 1), logStart, snapshots),
-        isLean ? List.of() : abortedTransactions(atStart, files),
+        isLean ? List.of() : abortedTransactions(source.view(), atStart, files),
         deletedLogs(directory, atStart),
         new LastStop(
             logDir.stoppedCleanly(), LogDir.entry(logDir.recoveryPoints(), source.partition())),
@@ -282,6 +292,7 @@ public final class ReplicaOpener {
               .note(source.name(), false));
     }
     return new Replica(
+        source.view(),
         source.name(),
         source.directory(),
         nodeId(source.logDir()),
@@ -369,7 +380,7 @@ public final class ReplicaOpener {
         continue;
       }
       files
-          .whole(file.path(), () -> PartitionDirectory.readProducerSnapshot(file))
+          .whole(file.path(), () -> PartitionDirectory.readProducerSnapshot(directory.view(), file))
           .map(state -> isLean ? onlyOpen(state) : state)
           .ifPresent(
               state ->
@@ -388,14 +399,15 @@ public final class ReplicaOpener {
   }
 
   private static List<Replica.AbortedIn> abortedTransactions(
-      SegmentsAtStart atStart, SmallFiles files) {
+      EvidenceView view, SegmentsAtStart atStart, SmallFiles files) {
     List<Replica.AbortedIn> entries = new ArrayList<>();
     for (SegmentFiles segment : atStart.segments()) {
       segment
           .transactionIndex()
           .flatMap(
               file ->
-                  files.decoded(file.path(), () -> PartitionDirectory.readTransactionIndex(file)))
+                  files.decoded(
+                      file.path(), () -> PartitionDirectory.readTransactionIndex(view, file)))
           .ifPresent(
               index ->
                   index

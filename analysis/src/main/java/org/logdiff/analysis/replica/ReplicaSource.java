@@ -2,6 +2,7 @@ package org.logdiff.analysis.replica;
 
 import java.nio.file.Path;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Where a replica is to be read from.
@@ -10,6 +11,11 @@ import org.logdiff.format.TopicPartition;
  * @param directory the partition's directory
  */
 public record ReplicaSource(String name, LogDir logDir, Path directory, TopicPartition partition) {
+  /** The view in which the replica is read. */
+  public EvidenceView view() {
+    return logDir.view();
+  }
+
   /**
    * A directory is one source; what its log dir holds need not be gone through to tell them apart.
    */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.batch.SegmentExtent;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;
 
@@ -30,14 +31,18 @@ public record Segment(
     long originalBytes)
     implements Closeable {
   public Segment(
-      long baseOffset, ReadOnlyFile log, Optional<OffsetIndexLookup> index, SegmentExtent extent) {
+      EvidenceView view,
+      long baseOffset,
+      ReadOnlyFile log,
+      Optional<OffsetIndexLookup> index,
+      SegmentExtent extent) {
     this(
         baseOffset,
         log,
         index,
         extent,
         Collections.synchronizedNavigableMap(new TreeMap<>()),
-        SlimCopies.originalBytes(log.path(), log.sizeBytes()));
+        SlimCopies.of(view).originalBytes(log.path(), log.sizeBytes()));
   }
 
   public long sizeBytes() {

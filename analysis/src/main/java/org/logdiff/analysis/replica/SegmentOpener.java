@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.format.batch.SegmentExtent;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexEntry;
 import org.logdiff.format.index.OffsetIndexLookup;
@@ -39,33 +40,33 @@ public final class SegmentOpener {
     boolean isWhole = true;
     for (int i = 0; i < segments.size(); i++) {
       SegmentFiles files = segments.get(i);
-      Optional<ReadOnlyFile> log = files.log().open();
+      Optional<ReadOnlyFile> log = files.log().open(directory.view());
       if (log.isEmpty()) {
         isWhole = false;
         continue;
       }
-      Optional<OffsetIndexLookup> index = index(files);
+      Optional<OffsetIndexLookup> index = index(directory.view(), files);
       SegmentExtent extent =
           i + 1 < segments.size()
               ? extent(files, index, segments.get(i + 1).baseOffset())
               : SegmentExtent.UNKNOWN;
-      into.add(new Segment(files.baseOffset(), log.get(), index, extent));
+      into.add(new Segment(directory.view(), files.baseOffset(), log.get(), index, extent));
     }
     return isWhole;
   }
 
   /** An index that cannot be opened costs speed, not truth: it only says where to start reading. */
-  private static Optional<OffsetIndexLookup> index(SegmentFiles files) {
+  private static Optional<OffsetIndexLookup> index(EvidenceView view, SegmentFiles files) {
     return files
         .offsetIndex()
         .filter(file -> file.sizeBytes() > 0)
-        .flatMap(file -> index(file.path()));
+        .flatMap(file -> index(view, file.path()));
   }
 
   /** Empty if there is none, or if it cannot be opened. */
-  public static Optional<OffsetIndexLookup> index(Path file) {
+  public static Optional<OffsetIndexLookup> index(EvidenceView view, Path file) {
     try {
-      return Optional.of(OffsetIndexLookup.open(file));
+      return Optional.of(OffsetIndexLookup.open(view, file));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -83,7 +84,8 @@ public final class SegmentOpener {
     return new SegmentExtent(
         missing.orElse(nextBaseOffset),
         lastIndexed(index).filter(entry -> entry.offset(files.baseOffset()) < nextBaseOffset),
-        lastTimed(files).filter(entry -> entry.offset(files.baseOffset()) < nextBaseOffset),
+        lastTimed(directory.view(), files)
+            .filter(entry -> entry.offset(files.baseOffset()) < nextBaseOffset),
         missing);
   }
 
@@ -112,11 +114,11 @@ public final class SegmentOpener {
     }
   }
 
-  private static Optional<TimeIndexEntry> lastTimed(SegmentFiles files) {
+  private static Optional<TimeIndexEntry> lastTimed(EvidenceView view, SegmentFiles files) {
     try {
       return files.timeIndex().isEmpty()
           ? Optional.empty()
-          : TimeIndex.lastEntry(files.timeIndex().get().path());
+          : TimeIndex.lastEntry(view, files.timeIndex().get().path());
     } catch (IOException e) {
       return Optional.empty();
     }

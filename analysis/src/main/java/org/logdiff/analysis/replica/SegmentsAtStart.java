@@ -12,6 +12,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LeftoverSuffix;
 import org.logdiff.format.layout.LogFile;
@@ -55,7 +56,7 @@ public final class SegmentsAtStart {
     long to = Long.MIN_VALUE;
     boolean isEachClear = true;
     for (SegmentFiles swap : swaps) {
-      OptionalLong next = nextOffset(swap);
+      OptionalLong next = nextOffset(directory.view(), swap);
       isEachClear &= next.isPresent();
       from = Math.min(from, swap.baseOffset());
       to = Math.max(to, next.orElse(Long.MIN_VALUE));
@@ -74,7 +75,7 @@ public final class SegmentsAtStart {
       segments.addAll(swaps);
     }
     segments.sort(Comparator.comparingLong(SegmentFiles::baseOffset));
-    repeated = RepeatedSegments.among(segments);
+    repeated = RepeatedSegments.among(directory.view(), segments);
     segments.removeAll(repeated);
   }
 
@@ -107,8 +108,8 @@ public final class SegmentsAtStart {
   }
 
   /** The offset after a segment's last batch; empty if damage leaves that open. */
-  private static OptionalLong nextOffset(SegmentFiles files) throws IOException {
-    Optional<ReadOnlyFile> opened = files.log().open();
+  private static OptionalLong nextOffset(EvidenceView view, SegmentFiles files) throws IOException {
+    Optional<ReadOnlyFile> opened = files.log().open(view);
     if (opened.isEmpty()) {
       return OptionalLong.empty();
     }

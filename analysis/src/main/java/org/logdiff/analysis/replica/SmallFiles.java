@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.Damage;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.SmallFile;
 
 /**
@@ -50,9 +51,9 @@ public final class SmallFiles {
   }
 
   /** Empty for a broker's own log dir. */
-  Optional<FetchManifest> manifest(Path logDir) {
+  Optional<FetchManifest> manifest(EvidenceView view, Path logDir) {
     try {
-      return FetchManifest.in(logDir);
+      return FetchManifest.in(view, logDir);
     } catch (IOException e) {
       failures.add(name + ": " + Unreadable.why(e));
       return Optional.empty();

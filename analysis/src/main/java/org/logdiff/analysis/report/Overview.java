@@ -13,6 +13,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.Internal;
 
 /**
@@ -117,7 +118,7 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
   public Optional<String> consequence() {
     return gravestFirst.stream()
         .findFirst()
-        .map(PartitionFacts::of)
+        .map(each -> PartitionFacts.of(SlimCopies.none(), each))
         .map(Assessment::of)
         .flatMap(this::consequence);
   }
@@ -154,6 +155,10 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
   /** What to do at once; what partitions share is said once. */
   public List<String> now() {
     return ReleasedRecords.urgent(
-        Planner.of(gravestFirst.stream().map(PartitionFacts::of).map(Planner::resultOf).toList()));
+        Planner.of(
+            gravestFirst.stream()
+                .map(each -> PartitionFacts.of(SlimCopies.none(), each))
+                .map(Planner::resultOf)
+                .toList()));
   }
 }

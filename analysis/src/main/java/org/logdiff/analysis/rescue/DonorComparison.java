@@ -19,7 +19,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Whether the replicas that could fill holes in a compacted log are right themselves. One that has
@@ -42,6 +42,7 @@ final class DonorComparison {
    * @param all for each replica, its broker's log dirs or its own directory
    */
   static DonorComparison of(
+      EvidenceView view,
       List<List<Path>> all,
       TopicPartition partition,
       GivenConfig config,
@@ -49,6 +50,7 @@ final class DonorComparison {
       Progress progress) {
     return new DonorComparison(
         Comparison.run(
+                view,
                 new ComparisonRequest(
                         all,
                         List.of(partition.toString()),
@@ -99,7 +101,7 @@ final class DonorComparison {
   Balance verified(GivenReplica given, Balance balance) throws IOException {
     for (PartitionReport report : reports) {
       for (ReplicaSummary replica : report.replicas()) {
-        if (ReadOnlyFile.isSame(replica.directory(), given.replica().directory())) {
+        if (given.replica().view().isSame(replica.directory(), given.replica().directory())) {
           return balance.verifiedBy(report, replica);
         }
       }
@@ -123,7 +125,7 @@ final class DonorComparison {
     List<Finding> findings = new ArrayList<>();
     for (PartitionReport report : reports) {
       for (ReplicaSummary replica : report.replicas()) {
-        if (ReadOnlyFile.isSame(replica.directory(), given.replica().directory())) {
+        if (given.replica().view().isSame(replica.directory(), given.replica().directory())) {
           report.findings().stream()
               .filter(
                   finding -> finding.replica() == null || finding.replica().equals(replica.name()))

@@ -22,6 +22,7 @@ import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Reads the records of a replica as a consumer would get them, but goes on behind damage. The log
@@ -69,10 +70,12 @@ public final class Export implements Closeable {
    * @throws IOException if the medium fails
    */
   public static Optional<Export> open(
-      ExportRequest request, Progress progress, List<String> failures) throws IOException {
+      EvidenceView view, ExportRequest request, Progress progress, List<String> failures)
+      throws IOException {
     List<NotExamined> notes = new ArrayList<>();
     Optional<GivenReplica> given =
         GivenReplica.open(
+            view,
             request.directories(),
             List.of(),
             request.partition(),

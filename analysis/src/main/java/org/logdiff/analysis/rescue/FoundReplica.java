@@ -16,7 +16,7 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -43,6 +43,7 @@ record FoundReplica(
    * @param failures takes why nothing is found
    */
   static Optional<FoundReplica> find(
+      EvidenceView view,
       List<Path> directories,
       Optional<String> partition,
       BrokerNames names,
@@ -50,23 +51,25 @@ record FoundReplica(
       List<String> failures)
       throws IOException {
     Optional<FoundReplica> renamed =
-        directories.size() == 1 ? renamed(directories.get(0), partition, names) : Optional.empty();
+        directories.size() == 1
+            ? renamed(view, directories.get(0), partition, names)
+            : Optional.empty();
     if (renamed.isPresent()) {
       return renamed;
     }
     List<String> refusals = new ArrayList<>();
     Optional<ReplicaChoice> choice =
-        ReplicaChoice.of(directories, partition, names, notes, refusals);
-    List<List<Path>> brokers = Intake.of(List.of(directories)).brokers();
+        ReplicaChoice.of(view, directories, partition, names, notes, refusals);
+    List<List<Path>> brokers = Intake.of(view, List.of(directories)).brokers();
     List<Path> paths = brokers.size() == 1 ? brokers.get(0) : List.of();
     Optional<TopicPartition> named = partition.flatMap(TopicPartition::parse);
     if (choice.isPresent()) {
       failures.addAll(refusals);
       return Optional.of(inUse(choice.get().source(), choice.get().logDirs()));
     }
-    List<Path> candidates = named.isPresent() ? setAside(paths, named.get()) : List.of();
+    List<Path> candidates = named.isPresent() ? setAside(view, paths, named.get()) : List.of();
     if (candidates.size() == 1) {
-      return find(candidates, partition, names, notes, failures);
+      return find(view, candidates, partition, names, notes, failures);
     }
     if (candidates.size() > 1) {
       failures.add(
@@ -76,7 +79,7 @@ record FoundReplica(
       return Optional.empty();
     }
     Optional<FoundReplica> unnamed =
-        paths.size() == 1 ? unnamed(paths.get(0), named) : Optional.empty();
+        paths.size() == 1 ? unnamed(view, paths.get(0), named) : Optional.empty();
     if (unnamed.isEmpty()) {
       failures.addAll(refusals);
     }
@@ -87,24 +90,25 @@ record FoundReplica(
    * A log dir's checkpoints say nothing of a directory that was set aside, but of its successor.
    */
   static Optional<FoundReplica> renamed(
-      Path directory, Optional<String> partition, BrokerNames names) throws IOException {
+      EvidenceView view, Path directory, Optional<String> partition, BrokerNames names)
+      throws IOException {
     Optional<TopicPartition> held =
         nameOf(directory)
             .filter(name -> name.state() != PartitionDirectoryName.State.CURRENT)
             .map(PartitionDirectoryName::partition)
             .filter(named -> partition.map(named.toString()::equals).orElse(true));
-    if (held.isEmpty() || ReadOnlyFile.describe(directory) == null) {
+    if (held.isEmpty() || view.describe(directory) == null) {
       return Optional.empty();
     }
-    SlimCopies.admit(directory);
+    SlimCopies.of(view).admit(directory);
     Path parent = directory.toAbsolutePath().normalize().getParent();
     Path file = parent.resolve(MetaProperties.FILE_NAME);
     Optional<MetaProperties> meta =
-        ReadOnlyFile.describe(file) == null ? Optional.empty() : MetaProperties.read(file).value();
-    String name = names.ofOne(List.of(directory), String.valueOf(parent.getFileName()));
+        view.describe(file) == null ? Optional.empty() : MetaProperties.read(view, file).value();
+    String name = names.ofOne(view, List.of(directory), String.valueOf(parent.getFileName()));
     return Optional.of(
         new FoundReplica(
-            new ReplicaSource(name, LogDir.unknown(directory), directory, held.get()),
+            new ReplicaSource(name, LogDir.unknown(view, directory), directory, held.get()),
             meta.isPresent() ? List.of(parent) : List.of(),
             nodeIdOf(meta),
             true));
@@ -114,13 +118,13 @@ record FoundReplica(
     return meta.flatMap(properties -> properties.nodeId().stream().boxed().findFirst());
   }
 
-  private static List<Path> setAside(List<Path> logDirs, TopicPartition partition)
-      throws IOException {
+  private static List<Path> setAside(
+      EvidenceView view, List<Path> logDirs, TopicPartition partition) throws IOException {
     List<Path> found = new ArrayList<>();
     for (Path logDir : logDirs) {
-      DirectoryEntry entry = ReadOnlyFile.describe(logDir);
+      DirectoryEntry entry = view.describe(logDir);
       if (entry != null && entry.isDirectory()) {
-        LogDirectory.list(logDir).stream()
+        LogDirectory.list(view, logDir).stream()
             .flatMap(listing -> listing.partitions().stream())
             .filter(name -> name.partition().equals(partition))
             .filter(name -> name.state() != PartitionDirectoryName.State.CURRENT)
@@ -131,19 +135,19 @@ record FoundReplica(
   }
 
   /** A file, or a directory of segments whose name is no partition's. */
-  private static Optional<FoundReplica> unnamed(Path path, Optional<TopicPartition> named)
-      throws IOException {
-    DirectoryEntry entry = ReadOnlyFile.describe(path);
+  private static Optional<FoundReplica> unnamed(
+      EvidenceView view, Path path, Optional<TopicPartition> named) throws IOException {
+    DirectoryEntry entry = view.describe(path);
     if (entry == null) {
       return Optional.empty();
     }
     Optional<TopicPartition> partition = named;
     if (!entry.isDirectory()) {
       Path parent = path.toAbsolutePath().normalize().getParent();
-      SlimCopies.admit(parent);
+      SlimCopies.of(view).admit(parent);
       partition = named.or(() -> nameOf(parent).map(PartitionDirectoryName::partition));
     } else if (nameOf(path).isPresent()
-        || PartitionDirectory.list(path)
+        || PartitionDirectory.list(view, path)
             .filter(
                 files ->
                     !files.segments().isEmpty() || !LooseSegments.onlyDeletedIn(files).isEmpty())
@@ -153,7 +157,7 @@ record FoundReplica(
     return Optional.of(
         new FoundReplica(
             new ReplicaSource(
-                path.toString(), LogDir.unknown(path), path, partition.orElse(NAMELESS)),
+                path.toString(), LogDir.unknown(view, path), path, partition.orElse(NAMELESS)),
             List.of(),
             Optional.empty(),
             false));

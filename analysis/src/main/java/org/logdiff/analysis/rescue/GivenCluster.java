@@ -14,6 +14,7 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.disk.EvidenceView;
 
 /** The metadata, the settings and the brokers' accounts, read once for any number of partitions. */
 final class GivenCluster {
@@ -26,25 +27,29 @@ final class GivenCluster {
   /**
    * @param topics the names of those that will be asked for
    */
-  GivenCluster(List<Path> logDirs, Predicate<String> topics, GivenConfig config) {
+  GivenCluster(
+      EvidenceView view, List<Path> logDirs, Predicate<String> topics, GivenConfig config) {
     this.config = config;
-    metadata = ClusterMetadataLog.readMatching(logDirs, topics, config.isMigrating());
+    metadata = ClusterMetadataLog.readMatching(view, logDirs, topics, config.isMigrating());
     allLogDirs = logDirs;
-    foreign = new ForeignLogs(logDirs, metadata);
+    foreign = new ForeignLogs(view, logDirs, metadata);
   }
 
   /** Whoever opens the replicas in the other paths reports what is wrong with them. */
   static Stream<Path> logDirsOfSameCluster(FoundReplica found, List<List<Path>> others) {
     Optional<String> cluster =
-        found.logDirs().stream().findFirst().flatMap(GivenCluster::clusterOf);
-    return Intake.of(others).brokers().stream()
+        found.logDirs().stream()
+            .findFirst()
+            .flatMap(logDir -> clusterOf(found.source().view(), logDir));
+    return Intake.of(found.source().view(), others).brokers().stream()
         .flatMap(List::stream)
-        .filter(path -> cluster.isPresent() && clusterOf(path).equals(cluster));
+        .filter(
+            path -> cluster.isPresent() && clusterOf(found.source().view(), path).equals(cluster));
   }
 
-  private static Optional<String> clusterOf(Path logDir) {
+  private static Optional<String> clusterOf(EvidenceView view, Path logDir) {
     try {
-      return MetaProperties.read(logDir.resolve(MetaProperties.FILE_NAME))
+      return MetaProperties.read(view, logDir.resolve(MetaProperties.FILE_NAME))
           .value()
           .flatMap(MetaProperties::clusterId);
     } catch (IOException e) {
@@ -63,10 +68,10 @@ final class GivenCluster {
   /**
    * @param logDirs of one broker
    */
-  BrokerAccount accountOf(List<Path> logDirs) throws IOException {
+  BrokerAccount accountOf(EvidenceView view, List<Path> logDirs) throws IOException {
     if (!accounts.containsKey(logDirs)) {
       accounts.put(
-          logDirs, new BrokerAccount(logDirs, metadata, config).among(allLogDirs, foreign));
+          logDirs, new BrokerAccount(view, logDirs, metadata, config).among(allLogDirs, foreign));
     }
     return accounts.get(logDirs);
   }

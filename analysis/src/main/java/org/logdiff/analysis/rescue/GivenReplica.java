@@ -27,7 +27,7 @@ import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.PartitionMetadata;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
@@ -60,7 +60,7 @@ final class GivenReplica implements Closeable {
     aborts =
         files.isPresent()
             ? new IndexedAborts(replica(), files.get(), deleted, notes)
-            : new IndexedAborts();
+            : new IndexedAborts(found.source().view());
     topicId =
         files.isPresent()
             ? files.get().partitionMetadata().value().map(PartitionMetadata::topicId)
@@ -76,6 +76,7 @@ final class GivenReplica implements Closeable {
    * @param failures takes why it cannot be opened
    */
   static Optional<GivenReplica> open(
+      EvidenceView view,
       List<Path> directories,
       List<List<Path>> beside,
       Optional<String> partition,
@@ -86,12 +87,13 @@ final class GivenReplica implements Closeable {
       List<NotExamined> notes,
       List<String> failures) {
     try {
-      return FoundReplica.find(directories, partition, names, notes, failures)
+      return FoundReplica.find(view, directories, partition, names, notes, failures)
           .flatMap(
               found -> {
                 String topic = found.source().partition().topic();
                 GivenCluster cluster =
                     new GivenCluster(
+                        view,
                         Stream.concat(
                                 found.logDirs().stream(),
                                 GivenCluster.logDirsOfSameCluster(found, beside))
@@ -115,23 +117,23 @@ final class GivenReplica implements Closeable {
       List<String> failures) {
     Path path = found.source().directory();
     try {
-      if (SlimCopies.holding(path).isPresent()) {
+      if (SlimCopies.of(found.source().view()).holding(path).isPresent()) {
         failures.add(
             path
                 + " is part of a slim copy, which has no values and only hashes of keys;"
                 + " give a full copy of the partition directory");
         return Optional.empty();
       }
-      boolean isSegment = !ReadOnlyFile.describe(path).isDirectory();
+      boolean isSegment = !found.source().view().describe(path).isDirectory();
       Optional<PartitionDirectory> files =
-          isSegment ? Optional.empty() : PartitionDirectory.list(path);
+          isSegment ? Optional.empty() : PartitionDirectory.list(found.source().view(), path);
       List<SegmentFiles> loose = files.map(LooseSegments::onlyDeletedIn).orElse(List.of());
       Optional<Replica> replica =
           isSegment
-              ? LooseSegments.open(path, failures)
+              ? LooseSegments.open(found.source().view(), path, failures)
               : loose.isEmpty()
                   ? ReplicaOpener.openLean(found.source(), notes, failures)
-                  : Optional.of(LooseSegments.openDeleted(path, loose));
+                  : Optional.of(LooseSegments.openDeleted(found.source().view(), path, loose));
       if (replica.isEmpty()) {
         if (!isSegment) {
           failures.add(path + ": holds no .log file");
@@ -140,7 +142,7 @@ final class GivenReplica implements Closeable {
       }
       LogExtent extent =
           new LogExtent(
-              cluster.accountOf(found.logDirs()),
+              cluster.accountOf(found.source().view(), found.logDirs()),
               found.source().partition(),
               replica.get(),
               deleted);

@@ -13,6 +13,7 @@ import org.logdiff.analysis.replica.SegmentsAtStart;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.index.TransactionIndex;
@@ -32,6 +33,7 @@ final class IndexedAborts {
   /** Has the ABORTs of all producers. */
   private static final long ANY_PRODUCER = -1;
 
+  private final EvidenceView view;
   private final ProducerRanges ranges = new ProducerRanges();
   private final Set<Long> whole = new HashSet<>();
 
@@ -42,7 +44,9 @@ final class IndexedAborts {
   private long lastOffset;
 
   /** Without any. */
-  IndexedAborts() {}
+  IndexedAborts(EvidenceView view) {
+    this.view = view;
+  }
 
   IndexedAborts(
       Replica replica,
@@ -50,6 +54,7 @@ final class IndexedAborts {
       List<SegmentFiles> deleted,
       List<NotExamined> notes)
       throws IOException {
+    view = replica.view();
     firstSegmentOffset = replica.segments().get(0).baseOffset();
     NavigableMap<Long, Optional<LogFile>> files = new TreeMap<>();
     SegmentsAtStart.of(directory)
@@ -85,7 +90,7 @@ final class IndexedAborts {
   /** Whether all entries fit a segment of these offsets. */
   private boolean read(LogFile index, long baseOffset, long highestOffset) throws IOException {
     long taken = 0;
-    try (ReadOnlyFile file = ReadOnlyFile.open(index.path())) {
+    try (ReadOnlyFile file = view.open(index.path())) {
       for (long position = 0; position < file.sizeBytes(); position += CHUNK_BYTES) {
         byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, file.sizeBytes() - position)];
         file.readFully(chunk, 0, chunk.length, position);

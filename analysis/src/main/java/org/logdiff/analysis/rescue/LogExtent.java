@@ -67,14 +67,15 @@ final class LogExtent {
   }
 
   private void open(SegmentFiles files) throws IOException {
-    Optional<ReadOnlyFile> log = files.log().open();
+    Optional<ReadOnlyFile> log = files.log().open(stored.view());
     if (log.isEmpty()) {
       throw new IOException(
           files.log().path()
               + " has just been erased by a running broker; copy the partition directory at once, or stop the broker");
     }
     segments.add(
-        new Segment(files.baseOffset(), log.get(), Optional.empty(), SegmentExtent.UNKNOWN));
+        new Segment(
+            stored.view(), files.baseOffset(), log.get(), Optional.empty(), SegmentExtent.UNKNOWN));
     deletedSegments.add(files);
   }
 

@@ -16,6 +16,7 @@ import org.logdiff.analysis.replica.SegmentOpener;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.layout.LeftoverSuffix;
@@ -40,22 +41,25 @@ final class LooseSegments {
   /**
    * @param deleted by base offset, at least one
    */
-  static Replica openDeleted(Path folder, List<SegmentFiles> deleted) throws IOException {
+  static Replica openDeleted(EvidenceView view, Path folder, List<SegmentFiles> deleted)
+      throws IOException {
     List<Segment> segments = new ArrayList<>();
     for (SegmentFiles files : deleted) {
       segments.add(
           new Segment(
+              view,
               files.baseOffset(),
-              ReadOnlyFile.open(files.log().path()),
+              view.open(files.log().path()),
               Optional.empty(),
               SegmentExtent.UNKNOWN));
     }
-    return replica(folder, segments);
+    return replica(view, folder, segments);
   }
 
   /** Of one file with any name. */
-  static Optional<Replica> open(Path file, List<String> failures) throws IOException {
-    ReadOnlyFile log = ReadOnlyFile.open(file);
+  static Optional<Replica> open(EvidenceView view, Path file, List<String> failures)
+      throws IOException {
+    ReadOnlyFile log = view.open(file);
     LogFileName name = LogFileName.parse(file.getFileName().toString());
     OptionalLong base = name.kind() == LogFileName.Kind.LOG ? name.offset() : firstOffset(log);
     if (base.isEmpty()) {
@@ -66,14 +70,19 @@ final class LooseSegments {
     Optional<OffsetIndexLookup> index =
         name.kind() == LogFileName.Kind.LOG
             ? SegmentOpener.index(
-                file.resolveSibling(file.getFileName().toString().replace(".log", ".index")))
+                view, file.resolveSibling(file.getFileName().toString().replace(".log", ".index")))
             : Optional.empty();
     return Optional.of(
-        replica(file, List.of(new Segment(base.getAsLong(), log, index, SegmentExtent.UNKNOWN))));
+        replica(
+            view,
+            file,
+            List.of(new Segment(view, base.getAsLong(), log, index, SegmentExtent.UNKNOWN))));
   }
 
-  private static Replica replica(Path path, List<Segment> segments) throws IOException {
+  private static Replica replica(EvidenceView view, Path path, List<Segment> segments)
+      throws IOException {
     return new Replica(
+        view,
         String.valueOf(path.getFileName()),
         path,
         Optional.empty(),

@@ -233,7 +233,9 @@ final class LostMarkers {
                 coordinators
                     .computeIfAbsent(
                         run.producerId,
-                        id -> TransactionCoordinatorLog.read(logDirs, asked -> asked == id))
+                        id ->
+                            TransactionCoordinatorLog.read(
+                                given.replica().view(), logDirs, asked -> asked == id))
                     .outcomeOf(
                         run.producerId,
                         run.epoch,

@@ -12,7 +12,7 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 /** A replica that the one being rescued is held against. */
@@ -43,7 +43,8 @@ final class OtherReplica implements Closeable {
       throws IOException {
     List<OtherReplica> others = new ArrayList<>();
     for (List<Path> paths : brokers) {
-      if (own.partition().isPresent() && areLogDirsWithout(paths, own.partition().get())) {
+      if (own.partition().isPresent()
+          && areLogDirsWithout(own.replica().view(), paths, own.partition().get())) {
         notes.add(
             new NotExamined(
                 null,
@@ -55,6 +56,7 @@ final class OtherReplica implements Closeable {
       List<String> refusals = new ArrayList<>();
       Optional<GivenReplica> other =
           GivenReplica.open(
+              own.replica().view(),
               paths,
               List.of(),
               own.partition().map(Object::toString),
@@ -69,7 +71,9 @@ final class OtherReplica implements Closeable {
       if (other.isEmpty()) {
         continue;
       }
-      if (ReadOnlyFile.isSame(own.replica().directory(), other.get().replica().directory())) {
+      if (own.replica()
+          .view()
+          .isSame(own.replica().directory(), other.get().replica().directory())) {
         notes.add(new NotExamined(null, prefix, "this is the replica itself", false));
         other.get().close();
       } else {
@@ -80,10 +84,10 @@ final class OtherReplica implements Closeable {
   }
 
   /** Operators give all other brokers, and all disks of each, whichever has the partition. */
-  private static boolean areLogDirsWithout(List<Path> paths, TopicPartition partition)
-      throws IOException {
+  private static boolean areLogDirsWithout(
+      EvidenceView view, List<Path> paths, TopicPartition partition) throws IOException {
     for (Path path : paths) {
-      if (LogDirectory.list(path)
+      if (LogDirectory.list(view, path)
           .filter(logDir -> logDir.hasMetaProperties() && logDir.partitions(partition).isEmpty())
           .isEmpty()) {
         return false;

@@ -30,7 +30,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -74,11 +74,16 @@ public final class Salvage {
    * @throws IOException if the evidence cannot be read, or the output not be written
    */
   public static Optional<SalvageReport> run(
-      SalvageRequest request, SalvageOutput output, Progress progress, List<String> failures)
+      EvidenceView view,
+      SalvageRequest request,
+      SalvageOutput output,
+      Progress progress,
+      List<String> failures)
       throws IOException {
     List<NotExamined> notes = new ArrayList<>();
     Optional<GivenReplica> opened =
         GivenReplica.open(
+            view,
             request.directories(),
             request.beside(),
             request.partition(),
@@ -130,12 +135,12 @@ public final class Salvage {
 
   private static boolean isPartOfLog(GivenReplica given) throws IOException {
     Path path = given.replica().directory().toAbsolutePath();
-    if (ReadOnlyFile.describe(path).isDirectory()) {
-      return PartitionDirectory.list(path)
+    if (given.replica().view().describe(path).isDirectory()) {
+      return PartitionDirectory.list(given.replica().view(), path)
           .filter(files -> !LooseSegments.onlyDeletedIn(files).isEmpty())
           .isPresent();
     }
-    return PartitionDirectory.list(path.getParent())
+    return PartitionDirectory.list(given.replica().view(), path.getParent())
         .filter(files -> files.name().isPresent())
         .filter(files -> files.segments().size() + files.leftoverSegments().size() > 1)
         .isPresent();
@@ -154,6 +159,7 @@ public final class Salvage {
     Path written = output.complete(partition);
     ReplacementStart start =
         ReplacementStart.of(
+            given.replica().view(),
             written,
             destination.isNewTopic() ? 0 : given.replica().logStartOffset(),
             destination.topic() == Replacement.Topic.CREATED_AGAIN
@@ -228,7 +234,13 @@ public final class Salvage {
     List<List<Path>> all = new ArrayList<>(request.beside());
     all.add(0, request.directories());
     comparison =
-        DonorComparison.of(all, partition, request.config(), request.brokerNames(), progress);
+        DonorComparison.of(
+            given.replica().view(),
+            all,
+            partition,
+            request.config(),
+            request.brokerNames(),
+            progress);
     for (OffsetRange offsets : comparison.missingOn(given)) {
       given.extent().addMissing(offsets, "the other replicas show that a segment is missing");
     }
@@ -337,6 +349,7 @@ public final class Salvage {
   private List<String> errors(Path written, ReplacementStart start, Progress progress) {
     CheckReport check =
         Checkup.result(
+                given.replica().view(),
                 CheckRequest.builder().broker(written).config(request.config()).build(),
                 request.brokerNames(),
                 progress)
@@ -598,7 +611,7 @@ public final class Salvage {
     }
     List<Path> old = new ArrayList<>();
     for (Path logDir : logDirs) {
-      LogDirectory.list(logDir).stream()
+      LogDirectory.list(given.replica().view(), logDir).stream()
           .flatMap(listed -> listed.partitions().stream())
           .filter(name -> name.state() == PartitionDirectoryName.State.DELETE)
           .filter(name -> name.partition().topic().equals(partition.topic()))

@@ -14,6 +14,7 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Exports several partitions, each from the best replica that the given brokers have. */
 public final class TopicExport {
@@ -28,6 +29,7 @@ public final class TopicExport {
           .thenComparing(given -> given.extent().missingIn(0, Long.MAX_VALUE).isPresent())
           .thenComparingLong(given -> given.replica().segments().get(0).baseOffset());
 
+  private final EvidenceView view;
   private final ExportRequest request;
   private final TopicReplicas replicas;
   private final Progress progress;
@@ -39,7 +41,9 @@ public final class TopicExport {
    */
   public record AbsentPartition(TopicPartition partition, List<Integer> replicas) {}
 
-  private TopicExport(ExportRequest request, TopicReplicas replicas, Progress progress) {
+  private TopicExport(
+      EvidenceView view, ExportRequest request, TopicReplicas replicas, Progress progress) {
+    this.view = view;
     this.request = request;
     this.replicas = replicas;
     this.progress = progress;
@@ -54,6 +58,7 @@ public final class TopicExport {
    * @throws IOException if a directory cannot be listed
    */
   public static TopicExport of(
+      EvidenceView view,
       List<List<Path>> directories,
       PartitionSelection selection,
       ExportRequest request,
@@ -61,9 +66,10 @@ public final class TopicExport {
       List<String> failures)
       throws IOException {
     return new TopicExport(
+        view,
         request,
         new TopicReplicas(
-            directories, selection, request.config(), request.brokerNames(), failures),
+            view, directories, selection, request.config(), request.brokerNames(), failures),
         progress);
   }
 
@@ -165,6 +171,7 @@ public final class TopicExport {
     return bestFirst.size() == 1
         ? DonorComparison.NOT_MADE
         : DonorComparison.of(
+            view,
             bestFirst.stream().map(each -> List.of(each.given().replica().directory())).toList(),
             partition,
             request.config(),

@@ -27,7 +27,7 @@ import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -41,6 +41,7 @@ final class TopicReplicas {
   private static final String INTERNAL_PREFIX = "__";
   private static final int NAMED_DIRECTORIES = 3;
 
+  private final EvidenceView view;
   private final PartitionSelection selection;
   private final List<String> failures;
   private final List<NotExamined> notes = new ArrayList<>();
@@ -54,12 +55,14 @@ final class TopicReplicas {
   private final BrokerNames names;
 
   TopicReplicas(
+      EvidenceView view,
       List<List<Path>> given,
       PartitionSelection selection,
       GivenConfig config,
       BrokerNames names,
       List<String> failures)
       throws IOException {
+    this.view = view;
     this.names = names;
     this.selection = selection;
     this.failures = failures;
@@ -76,9 +79,9 @@ final class TopicReplicas {
       }
     }
     if (!brokers.isEmpty()) {
-      addBrokers(new RequestResolver(brokers, names));
+      addBrokers(new RequestResolver(view, brokers, names));
     }
-    cluster = new GivenCluster(List.copyOf(logDirs), selection::takesAnyOf, config);
+    cluster = new GivenCluster(view, List.copyOf(logDirs), selection::takesAnyOf, config);
     for (Map.Entry<String, List<FoundReplica>> topic : byTopic.entrySet()) {
       choose(topic.getKey(), topic.getValue());
     }
@@ -91,9 +94,9 @@ final class TopicReplicas {
     if (addSetAside(path)) {
       return true;
     }
-    List<PartitionDirectoryName> names = partitionsIn(path);
+    List<PartitionDirectoryName> names = partitionsIn(view, path);
     if (names.isEmpty()
-        || !LogDirectory.list(path).orElseThrow().brokerFiles().isEmpty()
+        || !LogDirectory.list(view, path).orElseThrow().brokerFiles().isEmpty()
         || names.stream().anyMatch(name -> name.state() == PartitionDirectoryName.State.CURRENT)) {
       return false;
     }
@@ -101,21 +104,22 @@ final class TopicReplicas {
     return true;
   }
 
-  private static List<PartitionDirectoryName> partitionsIn(Path folder) throws IOException {
-    DirectoryEntry entry = ReadOnlyFile.describe(folder);
+  private static List<PartitionDirectoryName> partitionsIn(EvidenceView view, Path folder)
+      throws IOException {
+    DirectoryEntry entry = view.describe(folder);
     return entry == null || !entry.isDirectory()
         ? List.of()
-        : LogDirectory.list(folder).map(LogDirectory::partitions).orElse(List.of());
+        : LogDirectory.list(view, folder).map(LogDirectory::partitions).orElse(List.of());
   }
 
   private void addSetAsideIn(Path folder) throws IOException {
-    for (PartitionDirectoryName name : partitionsIn(folder)) {
+    for (PartitionDirectoryName name : partitionsIn(view, folder)) {
       addSetAside(folder.resolve(name.name()));
     }
   }
 
   private boolean addSetAside(Path directory) throws IOException {
-    Optional<FoundReplica> found = FoundReplica.renamed(directory, Optional.empty(), names);
+    Optional<FoundReplica> found = FoundReplica.renamed(view, directory, Optional.empty(), names);
     found.ifPresent(this::add);
     return found.isPresent();
   }
@@ -227,7 +231,8 @@ final class TopicReplicas {
   }
 
   private static Optional<KafkaUuid> topicIdOf(FoundReplica found) throws IOException {
-    Optional<PartitionDirectory> files = PartitionDirectory.list(found.source().directory());
+    Optional<PartitionDirectory> files =
+        PartitionDirectory.list(found.source().view(), found.source().directory());
     return files.isEmpty()
         ? Optional.empty()
         : files.get().partitionMetadata().value().map(PartitionMetadata::topicId);

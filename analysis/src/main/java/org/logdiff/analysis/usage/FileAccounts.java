@@ -25,7 +25,7 @@ import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LeftoverSuffix;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
@@ -46,7 +46,7 @@ final class FileAccounts {
   private FileAccounts() {}
 
   /** Of a file, or of all below a directory; a directory that links lead to twice counts once. */
-  static long bytes(DirectoryEntry entry) throws IOException {
+  static long bytes(EvidenceView view, DirectoryEntry entry) throws IOException {
     long bytes = 0;
     Set<String> seen = new HashSet<>();
     Deque<DirectoryEntry> left = new ArrayDeque<>(List.of(entry));
@@ -58,7 +58,7 @@ final class FileAccounts {
               || next.fileKey().isEmpty()
               || next.fileKey().equals("null"))) {
         try {
-          left.addAll(ReadOnlyFile.listAsItLies(next.path()));
+          left.addAll(view.listAsItLies(next.path()));
         } catch (NoSuchFileException e) {
           continue; // a running broker has just deleted it
         }
@@ -204,8 +204,9 @@ final class FileAccounts {
    *
    * @return their bytes
    */
-  static long foreign(Account account, List<DirectoryEntry> entries, List<NotExamined> notes) {
-    Map<DirectoryEntry, Long> sizes = sizes(entries, notes);
+  static long foreign(
+      EvidenceView view, Account account, List<DirectoryEntry> entries, List<NotExamined> notes) {
+    Map<DirectoryEntry, Long> sizes = sizes(view, entries, notes);
     sizes.values().removeIf(size -> size == 0);
     long bytes = sizes.values().stream().mapToLong(Long::longValue).sum();
     if (bytes > 0) {
@@ -231,8 +232,9 @@ final class FileAccounts {
    *
    * @return their bytes
    */
-  static long unknown(Account account, List<DirectoryEntry> entries, List<NotExamined> notes) {
-    Map<DirectoryEntry, Long> sizes = sizes(entries, notes);
+  static long unknown(
+      EvidenceView view, Account account, List<DirectoryEntry> entries, List<NotExamined> notes) {
+    Map<DirectoryEntry, Long> sizes = sizes(view, entries, notes);
     long bytes = sizes.values().stream().mapToLong(Long::longValue).sum();
     account.unknownFiles = names(sizes);
     if (!sizes.isEmpty()) {
@@ -255,11 +257,11 @@ final class FileAccounts {
   }
 
   private static Map<DirectoryEntry, Long> sizes(
-      List<DirectoryEntry> entries, List<NotExamined> notes) {
+      EvidenceView view, List<DirectoryEntry> entries, List<NotExamined> notes) {
     Map<DirectoryEntry, Long> sizes = new LinkedHashMap<>();
     for (DirectoryEntry entry : entries) {
       try {
-        sizes.put(entry, bytes(entry));
+        sizes.put(entry, bytes(view, entry));
       } catch (IOException e) {
         notes.add(
             new NotExamined(

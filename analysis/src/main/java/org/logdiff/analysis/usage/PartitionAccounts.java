@@ -38,6 +38,7 @@ import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LeftoverSuffix;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -65,6 +66,7 @@ final class PartitionAccounts {
     }
   }
 
+  private final EvidenceView view;
   private final Usage.Survey survey;
   private final String topic;
   private final List<Place> places;
@@ -76,7 +78,8 @@ final class PartitionAccounts {
   private final UnservedRecords unserved;
   private final Map<Account, StoredLog> served = new LinkedHashMap<>();
 
-  PartitionAccounts(Usage.Survey survey, String topic, List<Place> places) {
+  PartitionAccounts(EvidenceView view, Usage.Survey survey, String topic, List<Place> places) {
+    this.view = view;
     this.survey = survey;
     this.topic = topic;
     this.places = places;
@@ -112,7 +115,7 @@ final class PartitionAccounts {
     String doubt = null;
     if (!metadata.isReadToTheEnd() && metadata.lastRecordMs() < survey.lastRunMs() - TORN_END_MS) {
       doubt = "the metadata log can be read only up to " + Figures.time(metadata.lastRecordMs());
-    } else if (places.stream().anyMatch(place -> hasOtherId(place, known.get().topicId()))) {
+    } else if (places.stream().anyMatch(place -> hasOtherId(view, place, known.get().topicId()))) {
       doubt = "a directory has another topic id than the topic in the metadata log";
     }
     if (doubt != null) {
@@ -129,10 +132,10 @@ final class PartitionAccounts {
     return doubt == null;
   }
 
-  private static boolean hasOtherId(Place place, KafkaUuid topicId) {
+  private static boolean hasOtherId(EvidenceView view, Place place, KafkaUuid topicId) {
     try {
       return place.isCurrent()
-          && PartitionMetadata.read(place.entry().path().resolve(PartitionMetadata.FILE_NAME))
+          && PartitionMetadata.read(view, place.entry().path().resolve(PartitionMetadata.FILE_NAME))
               .value()
               .filter(own -> !own.topicId().equals(topicId))
               .isPresent();
@@ -179,7 +182,7 @@ final class PartitionAccounts {
           new Account(
               place.name().name(), Optional.of(place.name().partition()), place.entry().path());
       try {
-        Optional<PartitionDirectory> directory = PartitionDirectory.list(account.path);
+        Optional<PartitionDirectory> directory = PartitionDirectory.list(view, account.path);
         if (directory.isPresent()) {
           enter(account, place, directory.get());
         }
@@ -203,6 +206,7 @@ final class PartitionAccounts {
     if (!segments.isEmpty()) {
       log =
           new StoredLog(
+              view,
               segments,
               LogDir.entry(place.logDir().logStartOffsets(), place.name().partition()),
               survey.headers());
@@ -216,7 +220,7 @@ final class PartitionAccounts {
     }
     List<DirectoryEntry> foreign = directory.unrecognised();
     account.bytes +=
-        FileAccounts.unknown(account, foreign, survey.notes())
+        FileAccounts.unknown(view, account, foreign, survey.notes())
             - foreign.stream().mapToLong(DirectoryEntry::sizeBytes).sum();
     FileAccounts.leftovers(account, directory, segments, unserved, survey.notes());
     if (log != null && topic.equals(InternalTopic.CLUSTER_METADATA.topic())) {

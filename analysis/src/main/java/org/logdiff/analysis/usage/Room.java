@@ -32,7 +32,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.SegmentFiles;
 
 /**
@@ -40,12 +40,14 @@ import org.logdiff.format.layout.SegmentFiles;
  * replayed with and without those files, and they are named only if it does no worse without them.
  */
 final class Room {
+  private final EvidenceView view;
   private final List<Path> logDirs;
   private final GivenConfig config;
   private final long atMs;
   private final BrokerNames names;
 
-  Room(List<Path> logDirs, GivenConfig config, long atMs, BrokerNames names) {
+  Room(EvidenceView view, List<Path> logDirs, GivenConfig config, long atMs, BrokerNames names) {
+    this.view = view;
     this.names = names;
     this.logDirs = logDirs;
     this.config = config;
@@ -141,7 +143,7 @@ final class Room {
     for (Account account : moved) {
       long own = 0;
       for (DirectoryEntry entry : account.movable) {
-        own += FileAccounts.bytes(entry);
+        own += FileAccounts.bytes(view, entry);
       }
       own = Math.min(own, account.bytes);
       if (own == 0) {
@@ -211,12 +213,13 @@ final class Room {
   private StartReport start(List<Account> without) {
     StartRequest request =
         new StartRequest(List.of(logDirs), List.of(), config, atMs, MetadataVersions.any(), names);
-    return StandIns.without(
-        without.stream()
-            .flatMap(account -> account.movable.stream())
-            .map(DirectoryEntry::path)
-            .toList(),
-        () -> new Starts(request).replay());
+    EvidenceView moved =
+        view.without(
+            without.stream()
+                .flatMap(account -> account.movable.stream())
+                .map(DirectoryEntry::path)
+                .toList());
+    return new Starts(moved, request).replay();
   }
 
   private static boolean isNoWorse(StartReport with, StartReport without, List<Account> moved) {

@@ -11,6 +11,7 @@ import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndex;
 import org.logdiff.format.index.OffsetIndexEntry;
@@ -32,6 +33,7 @@ final class StoredLog implements RetentionRule.Segments {
   /** A running broker goes on writing while its files are read. */
   private static final long LONGEST_RUN_MS = Duration.ofMinutes(1).toMillis();
 
+  private final EvidenceView view;
   private final List<SegmentFiles> segments;
   private final SegmentCursor headers;
   private final long[] largestMs;
@@ -45,8 +47,13 @@ final class StoredLog implements RetentionRule.Segments {
    * @param headers a cursor of headers
    * @throws IOException if the medium fails, or a broker has deleted a file
    */
-  StoredLog(List<SegmentFiles> segments, OptionalLong storedLogStart, SegmentCursor headers)
+  StoredLog(
+      EvidenceView view,
+      List<SegmentFiles> segments,
+      OptionalLong storedLogStart,
+      SegmentCursor headers)
       throws IOException {
+    this.view = view;
     this.segments = segments;
     this.headers = headers;
     largestMs = new long[segments.size()];
@@ -61,7 +68,8 @@ final class StoredLog implements RetentionRule.Segments {
     long position = 0;
     long largest = NONE;
     if (isUsed(active.offsetIndex())) {
-      try (OffsetIndexLookup index = OffsetIndexLookup.open(active.offsetIndex().get().path())) {
+      try (OffsetIndexLookup index =
+          OffsetIndexLookup.open(view, active.offsetIndex().get().path())) {
         preallocatedBytes += (long) index.preallocatedCount() * OffsetIndex.ENTRY_SIZE_BYTES;
         position =
             index.entryCount() == 0
@@ -70,7 +78,7 @@ final class StoredLog implements RetentionRule.Segments {
       }
     }
     if (isUsed(active.timeIndex())) {
-      try (TimeIndexLookup index = TimeIndexLookup.open(active.timeIndex().get().path())) {
+      try (TimeIndexLookup index = TimeIndexLookup.open(view, active.timeIndex().get().path())) {
         preallocatedBytes += (long) index.preallocatedCount() * TimeIndex.ENTRY_SIZE_BYTES;
         largest = index.last().map(TimeIndexEntry::timestamp).orElse(NONE);
       }
@@ -102,7 +110,7 @@ final class StoredLog implements RetentionRule.Segments {
    */
   void walk(int segment, long hint, Predicate<SegmentCursor> goesOn) throws IOException {
     long base = baseOffset(segment);
-    try (ReadOnlyFile log = ReadOnlyFile.open(files(segment).log().path())) {
+    try (ReadOnlyFile log = view.open(files(segment).log().path())) {
       // A running broker appends meanwhile; the sizes are those of the listing.
       long end = Math.min(log.sizeBytes(), files(segment).log().sizeBytes());
       headers.open(log, base, hint > 0 && hint < end ? hint : 0, end, base);
@@ -231,7 +239,7 @@ final class StoredLog implements RetentionRule.Segments {
       if (!isUsed(files.timeIndex())) {
         return NONE;
       }
-      Optional<TimeIndexEntry> last = TimeIndex.lastEntry(files.timeIndex().get().path());
+      Optional<TimeIndexEntry> last = TimeIndex.lastEntry(view, files.timeIndex().get().path());
       if (last.isPresent()) {
         return last.get().timestamp();
       }
@@ -269,7 +277,7 @@ final class StoredLog implements RetentionRule.Segments {
     int[] newerInARow = {0};
     walk(
         segment,
-        positionBefore(files(segment), timeMs),
+        positionBefore(view, files(segment), timeMs),
         batch -> {
           boolean isBefore = batch.maxTimestamp() >= 0 && batch.maxTimestamp() < timeMs;
           bytes[0] =
@@ -280,18 +288,20 @@ final class StoredLog implements RetentionRule.Segments {
     return Math.max(0, bytes[0]);
   }
 
-  private static long positionBefore(SegmentFiles files, long timeMs) throws IOException {
+  private static long positionBefore(EvidenceView view, SegmentFiles files, long timeMs)
+      throws IOException {
     if (!isUsed(files.offsetIndex()) || !isUsed(files.timeIndex())) {
       return 0;
     }
     Optional<TimeIndexEntry> earlier;
-    try (TimeIndexLookup times = TimeIndexLookup.open(files.timeIndex().get().path())) {
+    try (TimeIndexLookup times = TimeIndexLookup.open(view, files.timeIndex().get().path())) {
       earlier = times.lastBelow(timeMs);
     }
     if (earlier.isEmpty()) {
       return 0;
     }
-    try (OffsetIndexLookup offsets = OffsetIndexLookup.open(files.offsetIndex().get().path())) {
+    try (OffsetIndexLookup offsets =
+        OffsetIndexLookup.open(view, files.offsetIndex().get().path())) {
       return offsets
           .floor(earlier.get().relativeOffset())
           .map(OffsetIndexEntry::position)

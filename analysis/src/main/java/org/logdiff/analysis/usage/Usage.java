@@ -41,7 +41,7 @@ import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -108,6 +108,7 @@ public final class Usage {
     }
   }
 
+  private final EvidenceView view;
   private final UsageRequest request;
   private final Watcher watcher;
   private final List<String> failures = new ArrayList<>();
@@ -116,14 +117,15 @@ public final class Usage {
   /** Those that were given by themselves, without their log dir. */
   private final Set<Path> onlyDirectories = new HashSet<>();
 
-  private Usage(UsageRequest request, Watcher watcher) {
+  private Usage(EvidenceView view, UsageRequest request, Watcher watcher) {
+    this.view = view;
     this.request = request;
     this.watcher = watcher;
   }
 
   /** Bad input is in the report's failures, never an exception. */
-  public static UsageReport of(UsageRequest request, Watcher watcher) {
-    Usage usage = new Usage(request, watcher);
+  public static UsageReport of(EvidenceView view, UsageRequest request, Watcher watcher) {
+    Usage usage = new Usage(view, request, watcher);
     try {
       List<LogDirectory> own = usage.listed(request.broker(), true);
       List<LogDirectory> beside = usage.listed(request.beside(), false);
@@ -146,29 +148,29 @@ public final class Usage {
   }
 
   private List<LogDirectory> listed(List<List<Path>> given, boolean isOwn) throws IOException {
-    Intake intake = Intake.of(given);
+    Intake intake = Intake.of(view, given);
     failures.addAll(intake.failures());
     Map<Path, LogDirectory> listings = new LinkedHashMap<>();
     for (Path path : intake.brokers().stream().flatMap(List::stream).toList()) {
-      Optional<LogDirectory> listing = LogDirectory.list(path);
+      Optional<LogDirectory> listing = LogDirectory.list(view, path);
       if (listing.isEmpty()) {
         failures.add(
             path
-                + (ReadOnlyFile.describe(path) == null
+                + (view.describe(path) == null
                     ? ": does not exist"
                     : ": is no directory; give the broker's log dir"));
-      } else if (isOwn && SlimCopies.holding(path).isPresent()) {
+      } else if (isOwn && SlimCopies.of(view).holding(path).isPresent()) {
         failures.add(
             path
                 + ": a slim copy has neither the true sizes nor all files; run logdiff usage on the broker");
       } else if (!listing.get().partitions().isEmpty() || !listing.get().brokerFiles().isEmpty()) {
-        listings.putIfAbsent(ReadOnlyFile.realPath(path), listing.get());
+        listings.putIfAbsent(view.realPath(path), listing.get());
       } else if (isPartition(path)) {
         Path directory = path.toAbsolutePath().normalize();
         onlyDirectories.add(directory);
         listings.putIfAbsent(
-            ReadOnlyFile.realPath(directory.getParent()),
-            LogDirectory.list(directory.getParent()).orElseThrow());
+            view.realPath(directory.getParent()),
+            LogDirectory.list(view, directory.getParent()).orElseThrow());
       } else {
         failures.add(
             path
@@ -190,7 +192,8 @@ public final class Usage {
 
   private UsageReport report(List<LogDirectory> own, List<LogDirectory> beside) throws IOException {
     List<Path> paths = own.stream().map(LogDirectory::path).toList();
-    String name = DirectoryNames.ofBrokers(List.of(paths), false, request.brokerNames()).get(0);
+    String name =
+        DirectoryNames.ofBrokers(view, List.of(paths), false, request.brokerNames()).get(0);
     List<LogDir> logDirs =
         own.stream()
             .map(listing -> LogDir.read(listing, new SmallFiles(name, notes, failures)))
@@ -220,6 +223,7 @@ public final class Usage {
     List<LogDirectory> all = Stream.concat(own.stream(), beside.stream()).toList();
     ClusterMetadataLog metadata =
         ClusterMetadataLog.read(
+            view,
             all.stream().map(LogDirectory::path).toList(),
             topics.keySet(),
             request.config().isMigrating());
@@ -235,7 +239,7 @@ public final class Usage {
             startMs,
             Math.min(atMs, lastRunMs.orElse(atMs)),
             metadata,
-            new BrokerAccount(paths, metadata, request.config()).knowing(uploads),
+            new BrokerAccount(view, paths, metadata, request.config()).knowing(uploads),
             new Uploads(uploads),
             SegmentCursor.ofHeaders(),
             watcher,
@@ -243,7 +247,8 @@ public final class Usage {
             failures);
     List<Account> accounts = new ArrayList<>();
     topics.forEach(
-        (topic, places) -> accounts.addAll(new PartitionAccounts(survey, topic, places).all()));
+        (topic, places) ->
+            accounts.addAll(new PartitionAccounts(view, survey, topic, places).all()));
     if (request.selection().takesAll() && onlyDirectories.isEmpty()) {
       for (LogDirectory listing : own) {
         accounts.add(otherFiles(listing));
@@ -254,7 +259,7 @@ public final class Usage {
     List<SpacePlanner.Need> needs = new ArrayList<>();
     if (request.makesRoom()) {
       Set<Path> relieved =
-          new Room(paths, request.config(), startMs, request.brokerNames())
+          new Room(view, paths, request.config(), startMs, request.brokerNames())
               .make(accounts, notes, failures);
       for (Path logDir : paths) {
         if (!relieved.contains(logDir)) {
@@ -276,7 +281,8 @@ public final class Usage {
     // A broker that cannot start checks retention when it has started.
     needs.removeIf(need -> need.type() == SpaceAction.RESTART_FOR_RETENTION && request.makesRoom());
     Plan plan =
-        SpacePlanner.of(broker, needs, accounts.stream().mapToLong(account -> account.bytes).sum());
+        SpacePlanner.of(
+            view, broker, needs, accounts.stream().mapToLong(account -> account.bytes).sum());
     return new UsageReport(
         broker,
         paths,
@@ -325,9 +331,9 @@ public final class Usage {
   private Account otherFiles(LogDirectory listing) throws IOException {
     Account account = new Account("other files", Optional.empty(), listing.path());
     for (DirectoryEntry entry : listing.brokerFiles()) {
-      account.bytes += FileAccounts.bytes(entry);
+      account.bytes += FileAccounts.bytes(view, entry);
     }
-    account.bytes += FileAccounts.foreign(account, listing.unrecognised(), notes);
+    account.bytes += FileAccounts.foreign(view, account, listing.unrecognised(), notes);
     return account;
   }
 

@@ -16,6 +16,7 @@ import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
 
@@ -75,7 +76,13 @@ public final class ClusterMetadataLog {
    * of a broker on ZooKeeper is not read.
    */
   public static ClusterMetadataLog read(List<Path> logDirs, Set<String> topics) {
-    return read(logDirs, topics, false);
+    return read(EvidenceView.shared(), logDirs, topics);
+  }
+
+  /** As {@link #read(List, Set)}, in the view of a run. */
+  @Internal
+  public static ClusterMetadataLog read(EvidenceView view, List<Path> logDirs, Set<String> topics) {
+    return read(view, logDirs, topics, false);
   }
 
   /**
@@ -86,18 +93,32 @@ public final class ClusterMetadataLog {
    */
   public static ClusterMetadataLog read(
       List<Path> logDirs, Set<String> topics, boolean isMigrating) {
-    return readMatching(logDirs, topics::contains, isMigrating);
+    return read(EvidenceView.shared(), logDirs, topics, isMigrating);
+  }
+
+  /** As {@link #read(List, Set, boolean)}, in the view of a run. */
+  @Internal
+  public static ClusterMetadataLog read(
+      EvidenceView view, List<Path> logDirs, Set<String> topics, boolean isMigrating) {
+    return readMatching(view, logDirs, topics::contains, isMigrating);
   }
 
   /** As above, for the topics whose names pass a test. */
   public static ClusterMetadataLog readMatching(
       List<Path> logDirs, Predicate<String> topics, boolean isMigrating) {
+    return readMatching(EvidenceView.shared(), logDirs, topics, isMigrating);
+  }
+
+  /** As {@link #readMatching(List, Predicate, boolean)}, in the view of a run. */
+  @Internal
+  public static ClusterMetadataLog readMatching(
+      EvidenceView view, List<Path> logDirs, Predicate<String> topics, boolean isMigrating) {
     List<NotExamined> notes = new ArrayList<>();
     MetadataReplay best = null;
-    for (Copy copy : copies(logDirs, notes)) {
+    for (Copy copy : copies(view, logDirs, notes)) {
       MetadataReplay replay = MetadataReplay.of(copy.logDir(), copy.directory(), topics);
       if (!isMigrating
-          && isOnZooKeeper(metaProperties(copy.logDir()), replay.state().kraftBrokers())) {
+          && isOnZooKeeper(metaProperties(view, copy.logDir()), replay.state().kraftBrokers())) {
         notes.add(
             new NotExamined(
                 null,
@@ -142,7 +163,10 @@ public final class ClusterMetadataLog {
 
     private long lastSizeBytes() {
       return last()
-          .map(segment -> SlimCopies.originalBytes(segment.log().path(), segment.log().sizeBytes()))
+          .map(
+              segment ->
+                  SlimCopies.of(directory.view())
+                      .originalBytes(segment.log().path(), segment.log().sizeBytes()))
           .orElse(-1L);
     }
 
@@ -152,12 +176,12 @@ public final class ClusterMetadataLog {
     }
   }
 
-  private static List<Copy> copies(List<Path> logDirs, List<NotExamined> notes) {
+  private static List<Copy> copies(EvidenceView view, List<Path> logDirs, List<NotExamined> notes) {
     List<Copy> copies = new ArrayList<>();
     for (Path logDir : logDirs) {
       Path path = logDir.resolve(PARTITION.toString());
       try {
-        Optional<PartitionDirectory> directory = PartitionDirectory.list(path);
+        Optional<PartitionDirectory> directory = PartitionDirectory.list(view, path);
         if (directory.isPresent()) {
           int epoch = StateLogCopy.epochs(directory.get()).latest().orElse(-1);
           copies.add(new Copy(logDir, directory.get(), epoch));
@@ -171,9 +195,9 @@ public final class ClusterMetadataLog {
     return copies;
   }
 
-  private static Optional<MetaProperties> metaProperties(Path logDir) {
+  private static Optional<MetaProperties> metaProperties(EvidenceView view, Path logDir) {
     try {
-      return MetaProperties.read(logDir.resolve(MetaProperties.FILE_NAME)).value();
+      return MetaProperties.read(view, logDir.resolve(MetaProperties.FILE_NAME)).value();
     } catch (IOException e) {
       return Optional.empty(); // whoever reads the log dir's own files says why
     }

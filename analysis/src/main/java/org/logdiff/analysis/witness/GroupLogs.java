@@ -16,6 +16,7 @@ import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -30,6 +31,7 @@ import org.logdiff.format.message.InternalTopic;
 public final class GroupLogs {
   private static final List<String> TOPICS = List.of("__consumer_offsets", "__share_group_state");
 
+  private final EvidenceView view;
   private final Map<TopicPartition, List<Copy>> copies = new TreeMap<>();
   private final List<NotExamined> notes;
 
@@ -37,7 +39,9 @@ public final class GroupLogs {
     long sizeBytes() {
       return directory.segments().stream()
           .mapToLong(
-              segment -> SlimCopies.originalBytes(segment.log().path(), segment.log().sizeBytes()))
+              segment ->
+                  SlimCopies.of(directory.view())
+                      .originalBytes(segment.log().path(), segment.log().sizeBytes()))
           .sum();
     }
   }
@@ -49,11 +53,18 @@ public final class GroupLogs {
    * @param notes takes what cannot be read
    */
   public GroupLogs(Map<Path, String> logDirs, List<NotExamined> notes) {
+    this(EvidenceView.shared(), logDirs, notes);
+  }
+
+  /** As {@link #GroupLogs(Map, List)}, in the view of a run. */
+  @Internal
+  public GroupLogs(EvidenceView view, Map<Path, String> logDirs, List<NotExamined> notes) {
+    this.view = view;
     this.notes = notes;
     logDirs.forEach(
         (path, broker) -> {
           try {
-            Optional<LogDirectory> logDir = LogDirectory.list(path);
+            Optional<LogDirectory> logDir = LogDirectory.list(view, path);
             if (logDir.isPresent()) {
               add(logDir.get(), broker);
             }
@@ -86,11 +97,11 @@ public final class GroupLogs {
     copies.forEach(
         (partition, all) -> {
           try {
-            Copy copy = latest(all);
+            Copy copy = latest(view, all);
             GroupRecords records =
                 new GroupRecords(
                     InternalTopic.of(partition.topic()).orElseThrow(), copy.broker, sinks);
-            new RecordWalk(records).walk(copy.directory.segments());
+            new RecordWalk(view, records).walk(copy.directory.segments());
             records.firstTrouble().ifPresent(why -> note(partition + " on " + copy.broker, why));
           } catch (IOException e) {
             note(partition.toString(), Unreadable.why(e));
@@ -115,7 +126,7 @@ public final class GroupLogs {
   }
 
   /** Of those that end alike, the one that its cleaner has left most of. */
-  private static Copy latest(List<Copy> all) throws IOException {
+  private static Copy latest(EvidenceView view, List<Copy> all) throws IOException {
     Copy latest = null;
     long latestEnd = -1;
     for (Copy copy :
@@ -123,7 +134,8 @@ public final class GroupLogs {
             .sorted(
                 Comparator.comparingLong(Copy::sizeBytes).reversed().thenComparing(Copy::broker))
             .toList()) {
-      long end = endOffset(copy.directory.segments().get(copy.directory.segments().size() - 1));
+      long end =
+          endOffset(view, copy.directory.segments().get(copy.directory.segments().size() - 1));
       if (end > latestEnd) {
         latest = copy;
         latestEnd = end;
@@ -132,9 +144,9 @@ public final class GroupLogs {
     return latest;
   }
 
-  private static long endOffset(SegmentFiles segment) throws IOException {
+  private static long endOffset(EvidenceView view, SegmentFiles segment) throws IOException {
     long end = segment.baseOffset();
-    Optional<ReadOnlyFile> log = segment.log().open();
+    Optional<ReadOnlyFile> log = segment.log().open(view);
     if (log.isPresent()) {
       try (ReadOnlyFile file = log.get()) {
         SegmentCursor cursor = SegmentCursor.ofHeaders();

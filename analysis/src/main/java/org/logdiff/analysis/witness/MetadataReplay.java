@@ -65,7 +65,7 @@ final class MetadataReplay implements RecordVisitor {
     MetadataReplay replay = new MetadataReplay(logDir, isAskedFor);
     try {
       if (replay.start(directory)) {
-        new RecordWalk(replay).walk(directory.segments());
+        new RecordWalk(directory.view(), replay).walk(directory.segments());
       }
     } catch (IOException e) {
       replay.fallSilent("cannot be read: " + e.getMessage());
@@ -87,7 +87,8 @@ final class MetadataReplay implements RecordVisitor {
                 file ->
                     firstOffset == Long.MAX_VALUE || file.name().offset().orElse(0) >= firstOffset)
             .findFirst();
-    Optional<ReadOnlyFile> opened = snapshot.isPresent() ? snapshot.get().open() : Optional.empty();
+    Optional<ReadOnlyFile> opened =
+        snapshot.isPresent() ? snapshot.get().open(directory.view()) : Optional.empty();
     if (opened.isEmpty()) {
       fallSilent(
           directory.path() + ": the log begins at offset " + firstOffset + " without a snapshot");
@@ -96,7 +97,7 @@ final class MetadataReplay implements RecordVisitor {
     nextOffset = snapshot.get().name().offset().orElse(0);
     isSnapshot = true;
     try (ReadOnlyFile file = opened.get()) {
-      new RecordWalk(this).walk(file);
+      new RecordWalk(directory.view(), this).walk(file);
     }
     isSnapshot = false;
     return silence.isEmpty();

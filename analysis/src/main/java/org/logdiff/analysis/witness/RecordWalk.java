@@ -6,16 +6,19 @@ import java.util.Optional;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.SegmentFiles;
 
 /** Streams the records of an internal topic's log; holds one batch at a time. */
 final class RecordWalk {
+  private final EvidenceView view;
   private final SegmentCursor spans = new SegmentCursor();
   private final RecordCursor records = new RecordCursor();
   private final RecordVisitor visitor;
 
-  RecordWalk(RecordVisitor visitor) {
+  RecordWalk(EvidenceView view, RecordVisitor visitor) {
+    this.view = view;
     this.visitor = visitor;
   }
 
@@ -24,7 +27,7 @@ final class RecordWalk {
    */
   void walk(List<SegmentFiles> segments) throws IOException {
     for (SegmentFiles segment : segments) {
-      Optional<ReadOnlyFile> log = segment.log().open();
+      Optional<ReadOnlyFile> log = segment.log().open(view);
       if (log.isEmpty()) {
         if (!visitor.trouble(segment.log().path(), 0, "disappeared while the log was being read")) {
           return;

@@ -77,11 +77,11 @@ final class StateLogCopy implements RecordVisitor {
       Optional<OffsetCheckpoint> stored = highWatermarks.of(logDir);
       highWatermark = stored.map(all -> all.offset(partition)).orElse(OptionalLong.empty());
       FetchedReplica.in(directory).ifPresent(this::fetched);
-      new RecordWalk(this).walk(directory.segments());
+      new RecordWalk(directory.view(), this).walk(directory.segments());
       LeaderEpochs epochs = epochs(directory);
       lineage = new LogLineage(epochs, logEndOffset);
       if (stored.isPresent() && highWatermark.isPresent()) {
-        OptionalInt nodeId = LogDirectory.nodeIdOf(logDir.path());
+        OptionalInt nodeId = LogDirectory.nodeIdOf(logDir.view(), logDir.path());
         checkpoint =
             Optional.of(
                 new StateCoverage.Checkpoint(

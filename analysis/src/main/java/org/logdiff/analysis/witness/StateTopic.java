@@ -18,6 +18,7 @@ import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -30,6 +31,8 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 final class StateTopic {
   /** The most entries that are kept of one copy of a partition. */
   private static final int ENTRY_LIMIT = 200_000;
+
+  private final EvidenceView view;
 
   /** A producer id has entries in only one partition, unless the log is inconsistent. */
   private final Map<Long, List<ProducerRows>> rowsByProducer = new HashMap<>();
@@ -59,10 +62,12 @@ final class StateTopic {
    * @param threads how many partitions are read at once
    */
   StateTopic(
+      EvidenceView view,
       List<Path> logDirs,
       LongPredicate isAskedFor,
       Consumer<TransactionLogRecord.State> observer,
       int threads) {
+    this.view = view;
     Map<TopicPartition, List<LogDirectory>> holders = holders(logDirs);
     List<TopicPartition> partitions = List.copyOf(holders.keySet());
     HighWatermarks highWatermarks = new HighWatermarks();
@@ -98,7 +103,7 @@ final class StateTopic {
     Map<TopicPartition, List<LogDirectory>> holders = new TreeMap<>();
     for (Path path : logDirs) {
       try {
-        Optional<LogDirectory> listed = LogDirectory.list(path);
+        Optional<LogDirectory> listed = LogDirectory.list(view, path);
         listed.ifPresent(
             logDir ->
                 logDir.partitions().stream()
@@ -132,7 +137,7 @@ final class StateTopic {
     for (LogDirectory logDir : logDirs) {
       Path path = logDir.path().resolve(partition.toString());
       try {
-        Optional<PartitionDirectory> directory = PartitionDirectory.list(path);
+        Optional<PartitionDirectory> directory = PartitionDirectory.list(logDir.view(), path);
         if (directory.isPresent()) {
           StateLogCopy copy =
               new StateLogCopy(partition, logDir, isAskedFor, observer, ENTRY_LIMIT, notes);

@@ -14,6 +14,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.TransactionLogRecord;
 
 /**
@@ -45,7 +46,14 @@ public final class TransactionCoordinatorLog {
    * of these only.
    */
   public static TransactionCoordinatorLog read(List<Path> logDirs, LongPredicate isAskedFor) {
-    return read(logDirs, isAskedFor, state -> {});
+    return read(EvidenceView.shared(), logDirs, isAskedFor);
+  }
+
+  /** As {@link #read(List, LongPredicate)}, in the view of a run. */
+  @Internal
+  public static TransactionCoordinatorLog read(
+      EvidenceView view, List<Path> logDirs, LongPredicate isAskedFor) {
+    return read(view, logDirs, isAskedFor, state -> {});
   }
 
   /**
@@ -55,13 +63,30 @@ public final class TransactionCoordinatorLog {
    */
   public static TransactionCoordinatorLog read(
       List<Path> logDirs, LongPredicate isAskedFor, Consumer<TransactionLogRecord.State> observer) {
-    return new TransactionCoordinatorLog(new StateTopic(logDirs, isAskedFor, observer, 1));
+    return read(EvidenceView.shared(), logDirs, isAskedFor, observer);
+  }
+
+  /** As {@link #read(List, LongPredicate, Consumer)}, in the view of a run. */
+  @Internal
+  public static TransactionCoordinatorLog read(
+      EvidenceView view,
+      List<Path> logDirs,
+      LongPredicate isAskedFor,
+      Consumer<TransactionLogRecord.State> observer) {
+    return new TransactionCoordinatorLog(new StateTopic(view, logDirs, isAskedFor, observer, 1));
   }
 
   /** Reads what log dirs say of all producer ids, several partitions of the topic at once. */
   public static TransactionCoordinatorLog readAll(List<Path> logDirs, int threads) {
+    return readAll(EvidenceView.shared(), logDirs, threads);
+  }
+
+  /** As {@link #readAll(List, int)}, in the view of a run. */
+  @Internal
+  public static TransactionCoordinatorLog readAll(
+      EvidenceView view, List<Path> logDirs, int threads) {
     return new TransactionCoordinatorLog(
-        new StateTopic(logDirs, producerId -> true, state -> {}, threads));
+        new StateTopic(view, logDirs, producerId -> true, state -> {}, threads));
   }
 
   /**

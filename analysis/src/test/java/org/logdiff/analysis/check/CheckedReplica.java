@@ -18,6 +18,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 /** The transaction checks on one partition of a log dir, as a test asks for them. */
@@ -29,13 +30,17 @@ public final class CheckedReplica {
         logDirPath,
         partition,
         (findings, name) -> {
-          Coordinator coordinator = new Coordinator(List.of(logDirPath), BrokerNames.STORED);
+          Coordinator coordinator =
+              new Coordinator(EvidenceView.shared(), List.of(logDirPath), BrokerNames.STORED);
           return TransactionChecks.of(
               findings,
               (open, replay) ->
                   coordinator.judge(
                       new ReplicaSource(
-                          "", LogDir.unknown(logDirPath), logDirPath.resolve(partition), name),
+                          "",
+                          LogDir.unknown(EvidenceView.shared(), logDirPath),
+                          logDirPath.resolve(partition),
+                          name),
                       findings.context().replica(),
                       ClusterMetadataLog.read(List.of(logDirPath), Set.of(name.topic())),
                       open,

@@ -19,6 +19,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.format.disk.EvidenceView;
 
 /** What seems wrong only while a broker writes is not told. */
 @SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
@@ -74,7 +75,7 @@ class RepeatedCheckupTest {
   @Test
   void looksAgainIfAFileHasGone() throws IOException {
     CheckedPartition checked =
-        new RepeatedCheckup(directory)
+        new RepeatedCheckup(EvidenceView.shared(), directory)
             .run(
                 complaints -> {
                   if (looks++ == 0) {
@@ -88,7 +89,7 @@ class RepeatedCheckupTest {
     assertThrows(
         NoSuchFileException.class,
         () ->
-            new RepeatedCheckup(directory)
+            new RepeatedCheckup(EvidenceView.shared(), directory)
                 .run(
                     complaints -> {
                       throw new NoSuchFileException("nobody writes");
@@ -102,7 +103,7 @@ class RepeatedCheckupTest {
 
   /** Each look finds one thing, at the offsets given, and then nothing. */
   private CheckedPartition run(boolean isWritten, long... found) throws IOException {
-    return new RepeatedCheckup(directory)
+    return new RepeatedCheckup(EvidenceView.shared(), directory)
         .run(
             complaints -> {
               if (isWritten) {

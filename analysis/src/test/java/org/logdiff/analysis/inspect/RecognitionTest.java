@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.format.disk.EvidenceView;
 
 /** A file under another name is recognised by what is in it. */
 class RecognitionTest {
@@ -26,7 +27,7 @@ class RecognitionTest {
         if (kind != FileKind.UNRECOGNISED && hasContent(file, kind)) {
           Path renamed = scratch.resolve("evidence-" + recognised);
           Files.copy(file, renamed);
-          Recognition found = Recognition.of(renamed);
+          Recognition found = Recognition.of(EvidenceView.shared(), renamed);
           // What a snapshot of KRaft holds is a log.
           FileKind expected = kind == FileKind.KRAFT_SNAPSHOT ? FileKind.LOG : kind;
           assertEquals(expected, found.kind(), file::toString);
@@ -69,6 +70,6 @@ class RecognitionTest {
   @Test
   void noise() throws IOException {
     Path noise = Files.writeString(scratch.resolve("noise"), "some text that is no broker's\n");
-    assertEquals(FileKind.UNRECOGNISED, Recognition.of(noise).kind());
+    assertEquals(FileKind.UNRECOGNISED, Recognition.of(EvidenceView.shared(), noise).kind());
   }
 }

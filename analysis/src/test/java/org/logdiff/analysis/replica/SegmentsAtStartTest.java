@@ -26,6 +26,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Every stage at which a crash can stop a cleaning or a split: the segments that are compared are
@@ -187,7 +188,7 @@ class SegmentsAtStartTest {
     ReplicaSource source =
         new ReplicaSource(
             "kafka1",
-            LogDir.unknown(directory.getParent()),
+            LogDir.unknown(EvidenceView.shared(), directory.getParent()),
             directory,
             TopicPartition.parse("foo-0").orElseThrow());
     return ReplicaOpener.open(source, notes, new ArrayList<>()).orElseThrow();

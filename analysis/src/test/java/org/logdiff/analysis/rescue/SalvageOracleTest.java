@@ -40,6 +40,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFile;
@@ -407,7 +408,8 @@ class SalvageOracleTest {
   private static Set<Long> exported(ExportRequest request) throws IOException {
     Set<Long> offsets = new TreeSet<>();
     try (Export export =
-        Export.open(request, (what, done, total) -> {}, new ArrayList<>()).orElseThrow()) {
+        Export.open(EvidenceView.shared(), request, (what, done, total) -> {}, new ArrayList<>())
+            .orElseThrow()) {
       export.run(
           (batch, record) -> {
             offsets.add(record.offset());
@@ -421,6 +423,7 @@ class SalvageOracleTest {
   private static Optional<SalvageReport> salvage(
       Path replica, Path out, List<List<Path>> beside, List<String> failures) throws IOException {
     return Salvage.run(
+        EvidenceView.shared(),
         new SalvageRequest(
             List.of(replica),
             Optional.empty(),

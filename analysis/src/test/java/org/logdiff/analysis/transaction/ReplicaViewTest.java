@@ -30,6 +30,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.TransactionIndex;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -106,7 +107,7 @@ class ReplicaViewTest {
     ReplicaSource source =
         new ReplicaSource(
             "kafka1",
-            LogDir.unknown(directory.getParent()),
+            LogDir.unknown(EvidenceView.shared(), directory.getParent()),
             directory,
             TopicPartition.parse(PARTITION).orElseThrow());
     return ReplicaOpener.open(source, new ArrayList<>(), new ArrayList<>()).orElseThrow();

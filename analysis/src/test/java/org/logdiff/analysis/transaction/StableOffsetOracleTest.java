@@ -39,6 +39,7 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
@@ -177,6 +178,7 @@ class StableOffsetOracleTest {
 
   private static SortedMap<TopicPartition, List<ReplicaSource>> resolve(List<Path> logDirs) {
     return new RequestResolver(
+            EvidenceView.shared(),
             request(logDirs).directories(),
             new PartitionSelection(List.of("foo-0"), List.of()),
             false,

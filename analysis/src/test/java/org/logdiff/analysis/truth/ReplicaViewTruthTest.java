@@ -32,6 +32,7 @@ import org.logdiff.analysis.transaction.listing.ReplicaTransactions;
 import org.logdiff.analysis.transaction.listing.Seen;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -145,7 +146,10 @@ class ReplicaViewTruthTest {
 
   private static Replica open(CapturedCase captured, ConsumedView consumed) throws IOException {
     RequestResolver resolver =
-        new RequestResolver(captured.request(captured.brokers()).directories(), BrokerNames.STORED);
+        new RequestResolver(
+            EvidenceView.shared(),
+            captured.request(captured.brokers()).directories(),
+            BrokerNames.STORED);
     SortedMap<TopicPartition, List<ReplicaSource>> sources = resolver.resolve();
     ReplicaSource source =
         sources.get(TopicPartition.parse(consumed.partition()).orElseThrow()).stream()

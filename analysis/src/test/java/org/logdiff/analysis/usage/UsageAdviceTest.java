@@ -42,6 +42,7 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.InternalLog;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;
 
 /**
@@ -423,6 +424,7 @@ class UsageAdviceTest {
     touch(logDir.resolve("meta.properties"), 0);
     UsageReport report =
         Usage.of(
+            EvidenceView.shared(),
             new UsageRequest(
                 List.of(logDirs),
                 List.of(),

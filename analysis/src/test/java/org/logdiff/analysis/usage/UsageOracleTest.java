@@ -37,6 +37,7 @@ import org.logdiff.analysis.usage.DirectoryUsage.Compaction;
 import org.logdiff.analysis.usage.DirectoryUsage.Expiry;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -208,6 +209,7 @@ class UsageOracleTest {
             "log.cleaner.io.buffer.load.factor=0.9"));
     UsageReport report =
         Usage.of(
+            EvidenceView.shared(),
             new UsageRequest(
                 List.of(List.of(logDir)),
                 List.of(),

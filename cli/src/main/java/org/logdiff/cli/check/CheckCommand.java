@@ -107,14 +107,18 @@ public final class CheckCommand extends ConsoleCommand {
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     Result<CheckReport> found;
     try (ProgressLine progress = console.progress()) {
-      found = Checkup.result(request, console.brokerNames(), progress);
+      found = Checkup.result(console.view(), request, console.brokerNames(), progress);
     }
     found.report().failures().forEach(console::complain);
-    Redaction redaction = privacy.redaction(request.paths(), partitions.given(spec.commandLine()));
+    Redaction redaction =
+        privacy.redaction(console.view(), request.paths(), partitions.given(spec.commandLine()));
     Result<CheckReport> unknown =
         PlannedStarts.addedTo(
+            console.view(),
             Results.revised(
-                found, new KnownInReport(fingerprints).without(found.report()), Checkup::resultOf),
+                found,
+                new KnownInReport(fingerprints).without(found.report()),
+                report -> Checkup.resultOf(console.view(), report)),
             new PlannedStarts.Given(
                 request.paths(), request.config(), request.namesNodes(), console.brokerNames()),
             fingerprints);
@@ -123,7 +127,10 @@ public final class CheckCommand extends ConsoleCommand {
     CheckReport report = inRedacted.without(redaction.of(unknown.report(), CheckReport.class));
     Result<CheckReport> shown =
         Results.revised(
-            unknown, report, inRedacted.without(redaction.ofStarts(unknown)), Checkup::resultOf);
+            unknown,
+            report,
+            inRedacted.without(redaction.ofStarts(unknown)),
+            each -> Checkup.resultOf(console.view(), each));
     boolean written =
         form.write(
             console,

@@ -149,7 +149,9 @@ public final class CleanCommand extends ConsoleCommand {
       }
       CleaningReport report;
       try (ProgressLine progress = console.progress()) {
-        report = CleaningReplay.run(request, directories, console.brokerNames(), progress);
+        report =
+            CleaningReplay.run(
+                console.view(), request, directories, console.brokerNames(), progress);
       }
       directories.finish((int) report.passes().stream().filter(PassResult::isPass).count());
       report.failures().forEach(console::complain);

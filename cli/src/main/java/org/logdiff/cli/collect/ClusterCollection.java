@@ -65,7 +65,7 @@ public final class ClusterCollection {
             console,
             command,
             options,
-            FetchedEvidence.plan(options, request.selection(), List.of()))) {
+            FetchedEvidence.plan(console.view(), options, request.selection(), List.of()))) {
       if (options.wantsEstimate()) {
         return evidence.print(
             isWhole ? evidence.fetch().estimate() : evidence.stream(FetchSchedule.ALL).estimate());
@@ -106,7 +106,7 @@ public final class ClusterCollection {
     evidence.showing(
         () -> {
           evidence.fetch().run();
-          Confirmation.run(evidence.fetch(), comparison());
+          Confirmation.run(console.view(), evidence.fetch(), comparison());
           return null;
         });
     tellOfTieredOffsets(evidence.fetch());
@@ -176,7 +176,9 @@ public final class ClusterCollection {
 
     SlimCollector.InParts of(Path node) throws IOException {
       if (!copies.containsKey(node)) {
-        copies.put(node, new SlimCollector.InParts(request.of(node), sink, fetch.progress()));
+        copies.put(
+            node,
+            new SlimCollector.InParts(console.view(), request.of(node), sink, fetch.progress()));
       }
       return copies.get(node);
     }
@@ -187,7 +189,7 @@ public final class ClusterCollection {
     Set<String> topics = new TreeSet<>();
     for (TopicPartition partition : fetch.partitions().keySet()) {
       for (Path replica : fetch.replicasOf(partition)) {
-        if (FetchedReplica.in(PartitionDirectory.list(replica).orElseThrow())
+        if (FetchedReplica.in(PartitionDirectory.list(console.view(), replica).orElseThrow())
             .filter(copy -> copy.logStartOffset() < copy.localStartOffset())
             .isPresent()) {
           topics.add(partition.topic());

@@ -177,7 +177,7 @@ public final class CollectCommand extends ConsoleCommand {
   private void collect(CollectRequest request, Utf8Writer out) throws IOException {
     TarZst archive = new TarZst(out.bytes(), console::wantsResults);
     try (ProgressLine progress = console.progress()) {
-      report = SlimCollector.run(request, archive, progress);
+      report = SlimCollector.run(console.view(), request, archive, progress);
     }
     archiveBytes = archive.finish();
   }

@@ -52,6 +52,7 @@ import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.monitoring.MarkdownSummary;
 import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.ClusterStream;
 import org.logdiff.live.Scope;
 import org.logdiff.live.state.StateFile;
@@ -217,9 +218,10 @@ public final class CompareCommand extends ConsoleCommand {
             console,
             spec.commandLine(),
             cluster,
-            FetchedEvidence.plan(cluster, scope, request.directories()))) {
+            FetchedEvidence.plan(console.view(), cluster, scope, request.directories()))) {
       StateRun run =
           StateRun.begin(
+              console.view(),
               stateFile,
               new StateSchedule.Request(scope, limits, !request.directories().isEmpty()),
               () -> cluster.brokers(spec.commandLine()),
@@ -235,7 +237,7 @@ public final class CompareCommand extends ConsoleCommand {
           run.finish(result.report(), fingerprints, !redact.redacts());
       return tell(
           fetched.fetch().addedTo(request),
-          run.withStoredOutcomes(result),
+          run.withStoredOutcomes(console.view(), result),
           remembered,
           fingerprints,
           privacy,
@@ -267,7 +269,7 @@ public final class CompareCommand extends ConsoleCommand {
     if (report.partitions().isEmpty()
         && !report.failures().isEmpty()
         && !cluster.isGiven(spec.commandLine())
-        && isOneBroker(request)) {
+        && isOneBroker(console.view(), request)) {
       console.advise("Add the other brokers' log dirs. With only one you can run:");
       for (String name : List.of("check", "start", "txns", "inspect")) {
         console.advise("  logdiff %-12s %s".formatted(name + " DIR", questions.get(name)));
@@ -279,18 +281,21 @@ public final class CompareCommand extends ConsoleCommand {
             requiresAllReplicas,
             fingerprints,
             ReportRecipe.optionsOf(spec.commandLine().getParseResult()));
-    Result<ComparisonReport> finished = recipe.finished(compared, start);
+    Result<ComparisonReport> finished = recipe.finished(console.view(), compared, start);
     if (!redact.redacts()) {
       keeper.accept(recipe, finished);
     }
     evidence.unrevealed(finished.report(), keys).ifPresent(console::complain);
     Redaction redaction =
-        privacy.redaction(request.directories(), partitions.given(spec.commandLine()));
-    Result<ComparisonReport> shown = recipe.redacted(finished, redaction);
+        privacy.redaction(
+            console.view(), request.directories(), partitions.given(spec.commandLine()));
+    Result<ComparisonReport> shown = recipe.redacted(console.view(), finished, redaction);
     if (remembered.isPresent()) {
       shown =
           Results.revised(
-              shown, remembered.get().summary().appliedTo(shown.report()), Comparison::resultOf);
+              shown,
+              remembered.get().summary().appliedTo(shown.report()),
+              each -> Comparison.resultOf(console.view(), each));
     }
     return ExitStatus.of(shown.report())
         .and(write(recipe, redaction, shown, remembered, keys, start, detail))
@@ -313,8 +318,8 @@ public final class CompareCommand extends ConsoleCommand {
     return unmatched.isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
-  private static boolean isOneBroker(ComparisonRequest request) {
-    return HeldReplicas.of(request.directories()).replicas().stream()
+  private static boolean isOneBroker(EvidenceView view, ComparisonRequest request) {
+    return HeldReplicas.of(view, request.directories()).replicas().stream()
             .map(HeldReplicas.HeldReplica::broker)
             .distinct()
             .count()
@@ -338,7 +343,7 @@ public final class CompareCommand extends ConsoleCommand {
                 new JsonRenderer(
                         tool(redaction),
                         run,
-                        recipe.json(shown.report(), redaction),
+                        recipe.json(console.view(), shown.report(), redaction),
                         keys,
                         console.brokerNames())
                     .render(chosen, remembered, json),

@@ -69,7 +69,7 @@ public final class PageOptions {
             true,
             console,
             out -> {
-              if (DisputedKeys.write(result, console.brokerNames(), out, gaps) == 0
+              if (DisputedKeys.write(console.view(), result, console.brokerNames(), out, gaps) == 0
                   && gaps.isEmpty()) {
                 console.complain(
                     "--disputed-keys: the list is empty: the plan leaves no key's value to be chosen");

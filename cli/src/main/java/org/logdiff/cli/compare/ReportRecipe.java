@@ -20,6 +20,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.compare.json.RequestJson;
 import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import picocli.CommandLine.Model.OptionSpec;
@@ -103,12 +104,14 @@ public record ReportRecipe(
    *
    * @param at when the brokers of the plan would start
    */
-  public Result<ComparisonReport> finished(Result<ComparisonReport> compared, Instant at) {
+  public Result<ComparisonReport> finished(
+      EvidenceView view, Result<ComparisonReport> compared, Instant at) {
     ComparisonReport report = compared.report();
     report = requiresAllReplicas ? report.requiringAllReplicas() : report;
     report = known.isEmpty() ? report : report.without(known);
     return PlannedStarts.addedTo(
-        Results.revised(compared, report, Comparison::resultOf),
+        view,
+        Results.revised(compared, report, each -> Comparison.resultOf(view, each)),
         new PlannedStarts.Given(
             request.directories(),
             request.config(),
@@ -119,18 +122,19 @@ public record ReportRecipe(
   }
 
   /** A redacted report has fingerprints of its own, which may be known too. */
-  public Result<ComparisonReport> redacted(Result<ComparisonReport> finished, Redaction redaction) {
+  public Result<ComparisonReport> redacted(
+      EvidenceView view, Result<ComparisonReport> finished, Redaction redaction) {
     return redaction == Redaction.NONE
         ? finished
         : Results.revised(
             finished,
             redaction.of(finished.report()).without(known),
             new KnownInReport(known).without(redaction.ofStarts(finished)),
-            Comparison::resultOf);
+            report -> Comparison.resultOf(view, report));
   }
 
   /** The recipe as the JSON of a report has it. */
-  public RequestJson json(ComparisonReport shown, Redaction redaction) {
+  public RequestJson json(EvidenceView view, ComparisonReport shown, Redaction redaction) {
     // Anybody could test a guessed key against a fingerprint that was made without the secret.
     Stream<String> fingerprints =
         redaction == Redaction.NONE
@@ -141,23 +145,31 @@ public record ReportRecipe(
     boolean hasQuestion =
         shown.partitions().stream()
             .anyMatch(partition -> partition.background().premises().question() != null);
-    List<List<Path>> brokers = Intake.of(request.directories()).brokers();
+    List<List<Path>> brokers = Intake.of(view, request.directories()).brokers();
     return new RequestJson(
-        brokers.stream().flatMap(broker -> nodeIdOf(broker).stream()).distinct().sorted().toList(),
-        partitionDirectoriesIn(brokers),
+        brokers.stream()
+            .flatMap(broker -> nodeIdOf(view, broker).stream())
+            .distinct()
+            .sorted()
+            .toList(),
+        partitionDirectoriesIn(view, brokers),
         options.stream().map(redaction::ofOption).toList(),
         fingerprints.sorted().toList(),
         hasQuestion ? request.statement().commandLine() : List.of());
   }
 
   /** How many of the brokers' directories hold segments themselves. */
-  public static int partitionDirectoriesIn(List<List<Path>> brokers) {
-    return (int) brokers.stream().flatMap(List::stream).filter(ReportRecipe::hasSegments).count();
+  public static int partitionDirectoriesIn(EvidenceView view, List<List<Path>> brokers) {
+    return (int)
+        brokers.stream()
+            .flatMap(List::stream)
+            .filter(directory -> hasSegments(view, directory))
+            .count();
   }
 
-  private static boolean hasSegments(Path directory) {
+  private static boolean hasSegments(EvidenceView view, Path directory) {
     try {
-      return PartitionDirectory.list(directory)
+      return PartitionDirectory.list(view, directory)
           .filter(each -> !each.segments().isEmpty())
           .isPresent();
     } catch (IOException e) {
@@ -166,10 +178,10 @@ public record ReportRecipe(
   }
 
   /** The node id of one broker's directories; empty if they do not show it. */
-  public static Optional<Integer> nodeIdOf(List<Path> directories) {
+  public static Optional<Integer> nodeIdOf(EvidenceView view, List<Path> directories) {
     for (Path directory : directories) {
       try {
-        OptionalInt nodeId = LogDirectory.nodeIdOf(directory);
+        OptionalInt nodeId = LogDirectory.nodeIdOf(view, directory);
         if (nodeId.isPresent()) {
           return Optional.of(nodeId.getAsInt());
         }

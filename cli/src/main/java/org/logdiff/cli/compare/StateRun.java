@@ -10,6 +10,7 @@ import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.output.monitoring.ShownState;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.ClientSettings;
 import org.logdiff.live.FetchSchedule;
 import org.logdiff.live.Observation;
@@ -30,6 +31,7 @@ record StateRun(ComparisonRequest request, FetchSchedule schedule, Optional<Stat
    * @throws IOException if the cluster does not answer, or the file is refused
    */
   static StateRun begin(
+      EvidenceView view,
       Optional<StateFile> file,
       StateSchedule.Request wanted,
       Supplier<ClientSettings> brokers,
@@ -51,17 +53,19 @@ record StateRun(ComparisonRequest request, FetchSchedule schedule, Optional<Stat
     return new StateRun(
         request.with(request.config().with(observed.shared()), request.ignoresIds()),
         new StateSchedule(
-            observed.shared(), observed.observation(), wanted, System::currentTimeMillis),
+            view, observed.shared(), observed.observation(), wanted, System::currentTimeMillis),
         file);
   }
 
   /**
    * The result with what earlier runs know of the open transactions. Call it after {@link #finish}.
    */
-  Result<ComparisonReport> withStoredOutcomes(Result<ComparisonReport> result) {
+  Result<ComparisonReport> withStoredOutcomes(EvidenceView view, Result<ComparisonReport> result) {
     return schedule instanceof StateSchedule remembering
         ? Results.revised(
-            result, remembering.withStoredOutcomes(result.report()), Comparison::resultOf)
+            result,
+            remembering.withStoredOutcomes(result.report()),
+            report -> Comparison.resultOf(view, report))
         : result;
   }
 

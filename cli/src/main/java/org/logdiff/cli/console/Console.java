@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * What a run has around it: where results and complaints go, and what the environment says. The
@@ -34,6 +35,7 @@ public final class Console {
   private final boolean errIsTerminal;
   private final Map<String, String> environment;
   private Printable printable;
+  private EvidenceView view;
   private final InputStream in;
   private final boolean inIsTerminal;
   private final Interruption interruption;
@@ -85,7 +87,8 @@ public final class Console {
         Map.copyOf(environment),
         in,
         inIsTerminal,
-        new Interruption());
+        new Interruption(),
+        new EvidenceView());
   }
 
   /** What is piped is not wrapped, so that grep finds whole sentences and paths. */
@@ -105,7 +108,8 @@ public final class Console {
       Map<String, String> environment,
       InputStream in,
       boolean inIsTerminal,
-      Interruption interruption) {
+      Interruption interruption,
+      EvidenceView view) {
     this.results = results;
     this.lines = new Utf8Writer(new BufferedOutputStream(results, WRITE_BYTES));
     this.out = new PrintWriter(lines);
@@ -117,6 +121,7 @@ public final class Console {
     this.in = in;
     this.inIsTerminal = inIsTerminal;
     this.interruption = interruption;
+    this.view = view;
   }
 
   /**
@@ -151,7 +156,8 @@ public final class Console {
         environment,
         in,
         inIsTerminal,
-        ofCommand);
+        ofCommand,
+        view);
   }
 
   /**
@@ -167,7 +173,8 @@ public final class Console {
         environment,
         in,
         inIsTerminal,
-        interruption);
+        interruption,
+        view);
   }
 
   /** What the user gives, if not by arguments. */
@@ -221,6 +228,16 @@ public final class Console {
 
   public Printable printable() {
     return printable;
+  }
+
+  /** Sets the view in which commands read the evidence. */
+  public void use(EvidenceView other) {
+    view = other;
+  }
+
+  /** The files as the running command sees them. */
+  public EvidenceView view() {
+    return view;
   }
 
   /** Sets the names of brokers for the command that is about to run. */

@@ -252,7 +252,7 @@ public final class ExportCommand extends ConsoleCommand {
   }
 
   private void exportOne(ExportRequest request, Progress progress) throws IOException {
-    try (Export export = Export.open(request, progress, failures).orElse(null)) {
+    try (Export export = Export.open(console.view(), request, progress, failures).orElse(null)) {
       if (export != null) {
         target.write(writer -> writer.write(export));
       }
@@ -262,7 +262,9 @@ public final class ExportCommand extends ConsoleCommand {
   /** A partition that cannot be opened does not keep the others from being exported. */
   private TopicExport exportAll(
       PartitionSelection selection, ExportRequest request, Progress progress) throws IOException {
-    TopicExport all = TopicExport.of(brokers(directories), selection, request, progress, failures);
+    TopicExport all =
+        TopicExport.of(
+            console.view(), brokers(directories), selection, request, progress, failures);
     if (failures.isEmpty()) {
       target.write(
           writer -> {

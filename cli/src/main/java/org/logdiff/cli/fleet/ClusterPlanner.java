@@ -13,9 +13,7 @@ import org.logdiff.analysis.ClusterComparison;
 import org.logdiff.analysis.replica.intake.PlaceFinder;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
-import org.logdiff.format.disk.StandIns;
-import org.logdiff.format.view.EvidenceView;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Cuts one cluster into bundles, by the names, sizes and times of its files. */
 public final class ClusterPlanner {
@@ -40,27 +38,34 @@ public final class ClusterPlanner {
   private final Map<Path, Long> weights = new HashMap<>();
   private boolean hasArchives;
 
-  private ClusterPlanner() {}
+  private final EvidenceView view;
 
-  /** At least one bundle. What cannot be read is told when that is compared. */
-  public static List<Bundle> bundles(Path cluster, FleetSettings settings) {
-    ClusterPlanner planner = new ClusterPlanner();
-    String name = cluster.getFileName().toString();
-    planner.stamp.putString(name + settings);
-    return EvidenceView.newRun(
-        () -> {
-          long weight = planner.walk(cluster);
-          String id = HexFormat.of().toHexDigits(planner.stamp.getAsLong());
-          List<Bundle> bundles =
-              planner.hasArchives
-                  ? List.of()
-                  : planner.cut(
-                      new ClusterComparison(settings.request(cluster).build()),
-                      settings.selection(),
-                      name,
-                      id);
-          return bundles.isEmpty() ? List.of(new Bundle(name, id, List.of(), weight)) : bundles;
-        });
+  private ClusterPlanner(EvidenceView view) {
+    this.view = view;
+  }
+
+  /**
+   * At least one bundle. What cannot be read is told when that is compared.
+   *
+   * @param ofFleet the cluster is read in a new run of this view
+   */
+  public static List<Bundle> bundles(EvidenceView ofFleet, Path cluster, FleetSettings settings) {
+    try (EvidenceView view = ofFleet.newRun()) {
+      ClusterPlanner planner = new ClusterPlanner(view);
+      String name = cluster.getFileName().toString();
+      planner.stamp.putString(name + settings);
+      long weight = planner.walk(cluster);
+      String id = HexFormat.of().toHexDigits(planner.stamp.getAsLong());
+      List<Bundle> bundles =
+          planner.hasArchives
+              ? List.of()
+              : planner.cut(
+                  new ClusterComparison(view, settings.request(cluster).build()),
+                  settings.selection(),
+                  name,
+                  id);
+      return bundles.isEmpty() ? List.of(new Bundle(name, id, List.of(), weight)) : bundles;
+    }
   }
 
   private List<Bundle> cut(
@@ -75,7 +80,7 @@ public final class ClusterPlanner {
                         cluster.directories(partition).stream()
                             .mapToLong(
                                 directory ->
-                                    weights.getOrDefault(StandIns.real(directory), FILE_WEIGHT))
+                                    weights.getOrDefault(view.real(directory), FILE_WEIGHT))
                             .sum()))
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
             .toList();
@@ -104,7 +109,7 @@ public final class ClusterPlanner {
 
   private long walk(Path cluster) {
     try {
-      DirectoryEntry entry = ReadOnlyFile.describe(cluster);
+      DirectoryEntry entry = view.describe(cluster);
       return entry == null ? FILE_WEIGHT : walk(entry, 0);
     } catch (IOException e) {
       return FILE_WEIGHT;
@@ -124,7 +129,7 @@ public final class ClusterPlanner {
     }
     try {
       for (DirectoryEntry inside :
-          depth < DEEPEST ? ReadOnlyFile.listAsItLies(entry.path()) : List.<DirectoryEntry>of()) {
+          depth < DEEPEST ? view.listAsItLies(entry.path()) : List.<DirectoryEntry>of()) {
         weight += walk(inside, depth + 1);
       }
     } catch (IOException e) {

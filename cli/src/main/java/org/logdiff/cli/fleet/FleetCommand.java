@@ -165,6 +165,7 @@ public final class FleetCommand extends ConsoleCommand {
     int threads = capacity.threads(spec.commandLine());
     FleetPlan plan =
         FleetPlan.of(
+            console.view(),
             root,
             clusters -> {
               Queue<Bundle> bundles = new ConcurrentLinkedQueue<>();
@@ -173,7 +174,8 @@ public final class FleetCommand extends ConsoleCommand {
                   clusters.size(),
                   i ->
                       bundles.addAll(
-                          ClusterPlanner.bundles(root.resolve(clusters.get(i)), settings)));
+                          ClusterPlanner.bundles(
+                              console.view(), root.resolve(clusters.get(i)), settings)));
               return List.copyOf(bundles);
             });
     results.begin(plan);
@@ -188,7 +190,7 @@ public final class FleetCommand extends ConsoleCommand {
     try (ProgressLine progress = console.progress()) {
       progress.planned("", () -> FleetPlan.weightOf(left));
       Map<String, Long> done = new HashMap<>();
-      new FleetWorker(root, settings, threads, capacity.memoryBytes())
+      new FleetWorker(console.view(), root, settings, threads, capacity.memoryBytes())
           .compare(
               left,
               (bundle, result) -> {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.intake.PlaceFinder;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * All bundles of a fleet: cluster by cluster, the largest first.
@@ -27,15 +27,16 @@ public record FleetPlan(List<Bundle> bundles, List<String> ignored) {
   /**
    * @throws IOException if the folder cannot be listed, or holds no clusters
    */
-  public static FleetPlan of(Path evidence, Planning planning) throws IOException {
+  public static FleetPlan of(EvidenceView view, Path evidence, Planning planning)
+      throws IOException {
     List<String> clusters = new ArrayList<>();
     List<String> ignored = new ArrayList<>();
-    DirectoryEntry root = ReadOnlyFile.describe(evidence);
+    DirectoryEntry root = view.describe(evidence);
     if (root == null || !root.isDirectory()) {
       throw new IOException(
           evidence + ": not a directory; give the one that contains CLUSTER/BROKER");
     }
-    for (DirectoryEntry entry : ReadOnlyFile.list(evidence)) {
+    for (DirectoryEntry entry : view.list(evidence)) {
       boolean isCluster =
           (entry.isDirectory() || entry.isBrokenLink() || PlaceFinder.isNamedArchive(entry.name()))
               && !entry.name().startsWith(".")

@@ -11,15 +11,17 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.view.EvidenceView;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Compares bundles, and opens each cluster once. Nothing that goes wrong with one partition stops
  * the others.
  */
 public final class FleetWorker {
+  private final EvidenceView view;
   private final Path evidence;
   private final FleetSettings settings;
   private final Set<String> known;
@@ -32,7 +34,9 @@ public final class FleetWorker {
     void take(Bundle bundle, BundleResult result) throws IOException;
   }
 
-  public FleetWorker(Path evidence, FleetSettings settings, int threads, long memoryBytes) {
+  public FleetWorker(
+      EvidenceView view, Path evidence, FleetSettings settings, int threads, long memoryBytes) {
+    this.view = view;
     this.evidence = evidence;
     this.settings = settings;
     this.threads = threads;
@@ -46,20 +50,19 @@ public final class FleetWorker {
   public void compare(List<Bundle> bundles, Sink sink) throws IOException {
     for (List<Bundle> ofCluster : FleetPlan.byCluster(bundles)) {
       Path folder = evidence.resolve(ofCluster.get(0).cluster());
-      EvidenceView.newRun(
-          () -> {
-            ComparisonRequest request =
-                settings.request(folder).threads(threads).memoryBytes(memoryBytes).build();
-            cluster = cluster == null ? new ClusterComparison(request) : cluster.then(request);
-            for (Bundle bundle : ofCluster) {
-              sink.take(bundle, compare(bundle));
-            }
-            return null;
-          });
+      try (EvidenceView ofRun = view.newRun()) {
+        ComparisonRequest request =
+            settings.request(folder).threads(threads).memoryBytes(memoryBytes).build();
+        cluster =
+            cluster == null ? new ClusterComparison(ofRun, request) : cluster.then(ofRun, request);
+        for (Bundle bundle : ofCluster) {
+          sink.take(bundle, compare(ofRun, bundle));
+        }
+      }
     }
   }
 
-  private BundleResult compare(Bundle bundle) {
+  private BundleResult compare(EvidenceView ofRun, Bundle bundle) {
     List<TopicPartition> partitions =
         bundle.partitions().isEmpty()
             ? cluster.partitions().stream().filter(settings.selection()::takes).toList()
@@ -84,6 +87,7 @@ public final class FleetWorker {
         .forEach(each -> result.notes().addAll(each.notes()));
     for (int from = 0; from < partitions.size(); from += ClusterPlanner.MOST_PARTITIONS) {
       compare(
+          ofRun,
           bundle.cluster(),
           partitions.subList(
               from, Math.min(partitions.size(), from + ClusterPlanner.MOST_PARTITIONS)),
@@ -93,7 +97,8 @@ public final class FleetWorker {
   }
 
   /** A partition is assessed again only if one of its findings is known. */
-  private ClusterComparison.Outcome withoutKnown(ClusterComparison.Outcome outcome) {
+  private ClusterComparison.Outcome withoutKnown(
+      EvidenceView ofRun, ClusterComparison.Outcome outcome) {
     Optional<PartitionReport> unknown =
         outcome.report().map(report -> known.isEmpty() ? report : report.without(known));
     return unknown.equals(outcome.report())
@@ -103,16 +108,19 @@ public final class FleetWorker {
             unknown,
             outcome.failures(),
             outcome.notes(),
-            unknown.map(PartitionFacts::of).map(Planner::resultOf));
+            unknown
+                .map(each -> PartitionFacts.of(SlimCopies.of(ofRun), each))
+                .map(Planner::resultOf));
   }
 
-  private void compare(String name, List<TopicPartition> partitions, BundleResult into) {
+  private void compare(
+      EvidenceView ofRun, String name, List<TopicPartition> partitions, BundleResult into) {
     try {
       ClusterComparison.Outcomes outcomes = cluster.compare(partitions, Progress.NONE);
       into.rows()
           .addAll(
               outcomes.partitions().stream()
-                  .map(outcome -> FleetRow.of(name, withoutKnown(outcome)))
+                  .map(outcome -> FleetRow.of(name, withoutKnown(ofRun, outcome)))
                   .toList());
       into.notes().addAll(outcomes.notes());
       into.failures().addAll(outcomes.failures());
@@ -129,8 +137,8 @@ public final class FleetWorker {
                     List.of(),
                     List.of("could not be compared (" + e + "); run logdiff on it alone")));
       } else {
-        compare(name, partitions.subList(0, partitions.size() / 2), into);
-        compare(name, partitions.subList(partitions.size() / 2, partitions.size()), into);
+        compare(ofRun, name, partitions.subList(0, partitions.size() / 2), into);
+        compare(ofRun, name, partitions.subList(partitions.size() / 2, partitions.size()), into);
       }
     }
     if (Thread.currentThread().isInterrupted()) {

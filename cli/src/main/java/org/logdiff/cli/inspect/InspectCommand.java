@@ -208,13 +208,15 @@ public final class InspectCommand extends ConsoleCommand {
             console,
             spec.commandLine(),
             cluster,
-            FetchedEvidence.planOne(new PartitionSelection(paths, List.of()), nodeId, false))) {
+            FetchedEvidence.planOne(
+                console.view(), new PartitionSelection(paths, List.of()), nodeId, false))) {
       if (cluster.wantsEstimate()) {
         return fetched.print(fetched.fetch().estimate());
       }
       // A summary has the sizes of the files, and an explanation needs all of the log.
       InspectedOffsets offsets =
           new InspectedOffsets(
+              console.view(),
               explain || summary ? Selection.ALL : selection.selection(spec.commandLine(), records),
               selection.detail());
       fetched.showing(() -> offsets.fetch(fetched.fetch()));
@@ -257,7 +259,7 @@ public final class InspectCommand extends ConsoleCommand {
     List<List<Path>> found = new ArrayList<>();
     for (String given : givenPaths) {
       try {
-        found.add(Inspection.expand(given));
+        found.add(Inspection.expand(console.view(), given));
       } catch (IOException e) {
         // The inspection reports it.
       }
@@ -285,7 +287,7 @@ public final class InspectCommand extends ConsoleCommand {
 
   /** The directories of the partitions that are selected, in what was given. */
   private List<String> selected(PartitionSelection wanted) {
-    HeldReplicas held = HeldReplicas.of(brokers(paths), console.brokerNames());
+    HeldReplicas held = HeldReplicas.of(console.view(), brokers(paths), console.brokerNames());
     held.failures().forEach(console::complain);
     hasFailed |= !held.failures().isEmpty();
     return held.replicas().stream()
@@ -314,7 +316,7 @@ public final class InspectCommand extends ConsoleCommand {
           new InspectionJson(
               json, new ShownParts(output.showsKeys(), showsValues), form(builtIn), atMs, records);
       if (summary) {
-        lines.endWith(new LogSummaries(new TransactionOutcomes(() -> true)));
+        lines.endWith(new LogSummaries(new TransactionOutcomes(console.view(), () -> true)));
       }
       lines.start(tool());
       renderers.add(lines);
@@ -336,7 +338,7 @@ public final class InspectCommand extends ConsoleCommand {
             explain,
             Optional.ofNullable(payload),
             summary || format != null);
-    Inspection.run(request, new Showing(renderers, json != null && text != null));
+    Inspection.run(console.view(), request, new Showing(renderers, json != null && text != null));
     for (ItemRenderer renderer : renderers) {
       renderer.finished();
     }
@@ -349,7 +351,7 @@ public final class InspectCommand extends ConsoleCommand {
           console,
           builtIn.equals(Optional.of(Decoder.SCHEMA)) ? format.decodedBy(records) : format);
     }
-    TransactionOutcomes outcomes = new TransactionOutcomes(console::wantsResults);
+    TransactionOutcomes outcomes = new TransactionOutcomes(console.view(), console::wantsResults);
     if (summary) {
       return new InspectionSummary(text, output.paint(console), console.printable(), outcomes);
     }

@@ -14,6 +14,7 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.key.history.KeySearch;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.ClusterFetch;
 import org.logdiff.live.ClusterStream;
 
@@ -25,6 +26,7 @@ final class ClusterKeySearch {
    * @param stopped the log dirs of brokers that are not running
    */
   static KeySearch run(
+      EvidenceView view,
       ClusterStream stream,
       List<List<Path>> stopped,
       PartitionSelection selection,
@@ -37,12 +39,13 @@ final class ClusterKeySearch {
     for (List<TopicPartition> part = stream.next(); !part.isEmpty(); part = stream.next()) {
       List<List<Path>> brokers = new ArrayList<>(stopped);
       fetch.directories().forEach(directory -> brokers.add(List.of(directory)));
-      searches.add(KeySearch.runOn(brokers, Set.copyOf(part)::contains, key, limit, names));
+      searches.add(KeySearch.runOn(view, brokers, Set.copyOf(part)::contains, key, limit, names));
     }
     if (!stopped.isEmpty()) {
       Set<TopicPartition> fetched = fetch.available();
       searches.add(
           KeySearch.runOn(
+              view,
               stopped,
               each -> selection.takes(each) && !fetched.contains(each),
               key,

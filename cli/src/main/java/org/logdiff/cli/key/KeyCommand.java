@@ -120,14 +120,15 @@ public final class KeyCommand extends ConsoleCommand {
     }
     PartitionSelection selection = partitions.given(spec.commandLine());
     if (!cluster.isGiven(spec.commandLine())) {
-      return tell(KeySearch.run(brokers, selection, filter, limit, console.brokerNames()));
+      return tell(
+          KeySearch.run(console.view(), brokers, selection, filter, limit, console.brokerNames()));
     }
     try (FetchedEvidence fetched =
         FetchedEvidence.of(
             console,
             spec.commandLine(),
             cluster,
-            FetchedEvidence.planRecords(selection, brokers))) {
+            FetchedEvidence.planRecords(console.view(), selection, brokers))) {
       ClusterStream stream = fetched.stream(FetchSchedule.ALL);
       if (cluster.wantsEstimate()) {
         return fetched.print(stream.estimate());
@@ -140,7 +141,13 @@ public final class KeyCommand extends ConsoleCommand {
           fetched.showing(
               () ->
                   ClusterKeySearch.run(
-                      stream, brokers, selection, filter, limit, console.brokerNames())));
+                      console.view(),
+                      stream,
+                      brokers,
+                      selection,
+                      filter,
+                      limit,
+                      console.brokerNames())));
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }

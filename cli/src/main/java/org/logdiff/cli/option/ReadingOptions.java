@@ -28,7 +28,7 @@ public final class ReadingOptions {
     if (wanted == null) {
       return run.getAsInt();
     }
-    try (ReadingPace pace = ReadingPace.begin(wanted)) {
+    try (ReadingPace pace = console.view().beginPace(wanted)) {
       int status = run.getAsInt();
       if (pace.filesThroughCache() > 0) {
         console.advise(

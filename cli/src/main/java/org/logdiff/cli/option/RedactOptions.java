@@ -22,6 +22,7 @@ import org.logdiff.cli.output.key.Salt;
 import org.logdiff.cli.output.redact.HiddenNames;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -80,17 +81,20 @@ public final class RedactOptions {
   /** What the options say, with the secret read. */
   public record Privacy(Optional<Salt> salt, boolean redactsTopics, BrokerNames brokerNames) {
     /** For a report on these directories. */
-    public Redaction redaction(List<List<Path>> directories, PartitionSelection selection) {
+    public Redaction redaction(
+        EvidenceView view, List<List<Path>> directories, PartitionSelection selection) {
       return salt.isEmpty()
           ? Redaction.NONE
           : new Redaction(
               salt.get(),
-              HiddenNames.of(directories, selection, salt.get(), redactsTopics, brokerNames));
+              HiddenNames.of(view, directories, selection, salt.get(), redactsTopics, brokerNames));
     }
 
     /** A listing of transactions has the brokers' own names, so these are hidden too. */
-    public Redaction redaction(TransactionsRequest request, TransactionsReport report) {
+    public Redaction redaction(
+        EvidenceView view, TransactionsRequest request, TransactionsReport report) {
       return redaction(
+          view,
           List.of(request.directories()),
           new PartitionSelection(request.partition().stream().toList(), List.of()),
           Stream.concat(
@@ -100,10 +104,12 @@ public final class RedactOptions {
 
     /** Likewise, across partitions. */
     public Redaction redaction(
+        EvidenceView view,
         List<List<Path>> directories,
         Optional<String> transactionalId,
         WholeTransactionsReport report) {
       return redaction(
+          view,
           directories,
           PartitionSelection.ALL,
           Stream.concat(
@@ -116,13 +122,17 @@ public final class RedactOptions {
 
     /** Likewise, of a broker or a cluster. Its notes can name partitions that have no directory. */
     public Redaction redaction(
-        List<List<Path>> directories, PartitionSelection selection, SurveyReport report) {
+        EvidenceView view,
+        List<List<Path>> directories,
+        PartitionSelection selection,
+        SurveyReport report) {
       List<String> partitions = new ArrayList<>(selection.partitions());
       report.notExamined().stream()
           .map(NotExamined::what)
           .filter(what -> TopicPartition.parse(what).isPresent())
           .forEach(partitions::add);
       return redaction(
+          view,
           directories,
           new PartitionSelection(partitions, selection.topicGlobs()),
           brokers(report.notExamined()),
@@ -130,6 +140,7 @@ public final class RedactOptions {
     }
 
     private Redaction redaction(
+        EvidenceView view,
         List<List<Path>> directories,
         PartitionSelection selection,
         Stream<String> brokers,
@@ -138,7 +149,7 @@ public final class RedactOptions {
         return Redaction.NONE;
       }
       HiddenNames names =
-          HiddenNames.of(directories, selection, salt.get(), redactsTopics, brokerNames)
+          HiddenNames.of(view, directories, selection, salt.get(), redactsTopics, brokerNames)
               .withBrokers(directories, brokers);
       transactionalId.ifPresent(names::withTransactionalId);
       return new Redaction(salt.get(), names);

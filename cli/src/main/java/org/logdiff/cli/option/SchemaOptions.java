@@ -54,6 +54,7 @@ public final class SchemaOptions {
   public RecordDecoder decoder(Console console, Supplier<List<List<Path>>> evidence) {
     try {
       return RecordDecoder.of(
+          console.view(),
           evidence,
           paths,
           new RecordDecoder.MessageTypes(

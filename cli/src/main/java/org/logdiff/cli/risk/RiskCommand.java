@@ -144,7 +144,7 @@ public final class RiskCommand extends ConsoleCommand {
   private final BiFunction<RiskRequest, Progress, Result<RiskReport>> assessment;
 
   public RiskCommand(Console console) {
-    this(console, RiskAssessment::result);
+    this(console, (request, progress) -> RiskAssessment.result(console.view(), request, progress));
   }
 
   RiskCommand(Console console, BiFunction<RiskRequest, Progress, Result<RiskReport>> assessment) {
@@ -177,7 +177,7 @@ public final class RiskCommand extends ConsoleCommand {
             console,
             spec.commandLine(),
             cluster,
-            FetchedEvidence.plan(cluster, scope, given.directories()))) {
+            FetchedEvidence.plan(console.view(), cluster, scope, given.directories()))) {
       if (cluster.wantsEstimate()) {
         return fetched.print(fetched.stream(FetchSchedule.ALL).estimate());
       }
@@ -215,7 +215,7 @@ public final class RiskCommand extends ConsoleCommand {
     Result<RiskReport> result =
         assess(
             fetched,
-            StateSchedule.storingErrors(now.shared(), now.observation()),
+            StateSchedule.storingErrors(console.view(), now.shared(), now.observation()),
             new RiskRequest(
                 request.comparison().with(observed, ignoresIds),
                 request.atMs(),
@@ -225,7 +225,7 @@ public final class RiskCommand extends ConsoleCommand {
         result,
         StateSummary.appliedTo(result.report(), now.shared(), scope, request.known()),
         result.ofStarts(),
-        RiskAssessment::resultOf);
+        report -> RiskAssessment.resultOf(console.view(), report));
   }
 
   private int forecast(Detail detail) {
@@ -290,12 +290,16 @@ public final class RiskCommand extends ConsoleCommand {
     ComparisonRequest given = request.comparison();
     Result<RiskReport> result =
         PlannedStarts.addedTo(
+            console.view(),
             assessed,
             new PlannedStarts.Given(
                 given.directories(), request.config(), given.namesNodes(), console.brokerNames()),
             request.known());
     Redaction redaction =
-        privacy.redaction(request.comparison().directories(), partitions.given(spec.commandLine()));
+        privacy.redaction(
+            console.view(),
+            request.comparison().directories(),
+            partitions.given(spec.commandLine()));
     KeyDisclosure keys =
         new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt()).decodedBy(decoder);
     Result<RiskReport> shown =
@@ -303,7 +307,7 @@ public final class RiskCommand extends ConsoleCommand {
             result,
             redaction.of(report, RiskReport.class),
             redaction.ofStarts(result),
-            RiskAssessment::resultOf);
+            each -> RiskAssessment.resultOf(console.view(), each));
     return ExitStatus.of(report).and(write(shown, keys, tool(redaction), detail)).code();
   }
 

@@ -131,7 +131,7 @@ public final class SalvageCommand extends ConsoleCommand {
           .filter(Objects::nonNull)
           .forEach(failures::add);
       if (failures.isEmpty()) {
-        report = Salvage.run(request, output, progress, failures);
+        report = Salvage.run(console.view(), request, output, progress, failures);
       }
       if (report.isPresent()) {
         output.publish();
@@ -166,7 +166,7 @@ public final class SalvageCommand extends ConsoleCommand {
 
   private List<Path> ofOneBroker() {
     List<List<Path>> given = brokers(directories);
-    if (given.size() > 1 && Intake.of(given).brokers().size() != 1) {
+    if (given.size() > 1 && Intake.of(console.view(), given).brokers().size() != 1) {
       throw problem(
           "these are not the log dirs of one broker; give the other brokers after --beside");
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.manual.CompletionWords;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /** What an option or parameter can be, by its label. */
 final class CandidateWords {
@@ -33,7 +33,7 @@ final class CandidateWords {
   List<String> of(String command, String label, String word, List<String> before) {
     return switch (label) {
       case "PLACE" -> places(word);
-      case "FILE", "DIR", "PATH" -> paths(word);
+      case "FILE", "DIR", "PATH" -> paths(session.view(), word);
       case "T-P" -> session.holdings().partitions().stream().map(TopicPartition::toString).toList();
       case "GLOB" ->
           session.holdings().partitions().stream().map(TopicPartition::topic).distinct().toList();
@@ -85,11 +85,11 @@ final class CandidateWords {
   }
 
   /** Files and directories, the latter with a slash. */
-  private static List<String> paths(String word) {
+  private static List<String> paths(EvidenceView view, String word) {
     int slash = word.lastIndexOf('/');
     String prefix = word.substring(0, slash + 1);
     try {
-      return ReadOnlyFile.list(Path.of(prefix.isEmpty() ? "." : prefix)).stream()
+      return view.list(Path.of(prefix.isEmpty() ? "." : prefix)).stream()
           .map(entry -> prefix + entry.name() + (entry.isDirectory() ? "/" : ""))
           .toList();
     } catch (IOException | InvalidPathException e) {

@@ -146,9 +146,10 @@ final class Comparisons {
 
   private Result<ComparisonReport> run(ReportRecipe recipe) {
     try (ProgressLine progress = session.console().progress()) {
-      Result<ComparisonReport> compared = Comparison.result(recipe.request(), progress);
+      Result<ComparisonReport> compared =
+          Comparison.result(session.view(), recipe.request(), progress);
       compared.report().failures().forEach(session.console()::complain);
-      return recipe.finished(compared, session.start());
+      return recipe.finished(session.view(), compared, session.start());
     }
   }
 

@@ -42,7 +42,9 @@ final class EntryView {
       return;
     }
     InspectionText text =
-        text().asTable(new TransactionOutcomes(session.console()::wantsResults), false);
+        text()
+            .asTable(
+                new TransactionOutcomes(session.view(), session.console()::wantsResults), false);
     for (LogEntry entry :
         passed.stream().sorted(Comparator.comparingLong(LogEntry::offset)).toList()) {
       text.render(entry.item() instanceof Item.LogRecord record ? decoded(record) : entry.item());

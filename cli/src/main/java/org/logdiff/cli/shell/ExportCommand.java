@@ -98,7 +98,7 @@ final class ExportCommand extends SessionCommand {
                       runner.tool(),
                       run,
                       recipe(whole.getKey(), fingerprints)
-                          .json(whole.getValue().report(), Redaction.NONE),
+                          .json(session().view(), whole.getValue().report(), Redaction.NONE),
                       KeyDisclosure.of(session().settings().showsKeys()),
                       BrokerNames.STORED)
                   .render(result, seen(notes, hasValues), out);
@@ -127,7 +127,7 @@ final class ExportCommand extends SessionCommand {
   private SessionJson seen(List<SessionJson.Note> notes, boolean hasValues) {
     SessionRecord record = session().record();
     return SessionJson.of(
-        new ExhibitReader(Map.of(), hasValues, unread).readAll(record.seen()),
+        new ExhibitReader(session().view(), Map.of(), hasValues, unread).readAll(record.seen()),
         record.notKept(),
         record.marks(),
         notes);

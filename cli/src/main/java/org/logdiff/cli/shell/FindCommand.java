@@ -134,7 +134,8 @@ final class FindCommand extends ShowingCommand {
   /** Of one replica: what is a gap on one is none on another. */
   private int gap(long from) throws NotHere, IOException {
     HeldReplica replica = session().replica();
-    Optional<LogExtent> extent = LogExtent.of(replica.directory(), replica.storedLogStart());
+    Optional<LogExtent> extent =
+        LogExtent.of(session().view(), replica.directory(), replica.storedLogStart());
     LogSteps steps;
     Optional<LogSteps.Gap> gap;
     try (SearchProgress progress = new SearchProgress(session(), back)) {

@@ -104,7 +104,8 @@ final class GotoCommand extends ShowingCommand {
   private long bound(Bound bound, boolean isLowest) throws NotHere, IOException {
     OptionalLong best = OptionalLong.empty();
     for (HeldReplica replica : session().replicas()) {
-      Optional<LogExtent> extent = LogExtent.of(replica.directory(), replica.storedLogStart());
+      Optional<LogExtent> extent =
+          LogExtent.of(session().view(), replica.directory(), replica.storedLogStart());
       if (extent.isPresent()) {
         long found = Math.max(0, bound.of(extent.get()));
         best =

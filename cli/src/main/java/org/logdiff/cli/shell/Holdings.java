@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * What the directories of a session hold.
@@ -22,8 +23,8 @@ record Holdings(List<String> arguments, List<List<Path>> paths, HeldReplicas hel
     paths = List.copyOf(paths);
   }
 
-  static Holdings of(List<String> arguments, List<List<Path>> paths) {
-    return new Holdings(arguments, paths, HeldReplicas.of(paths));
+  static Holdings of(EvidenceView view, List<String> arguments, List<List<Path>> paths) {
+    return new Holdings(arguments, paths, HeldReplicas.of(view, paths));
   }
 
   /** In the order of nodes. */

@@ -9,7 +9,7 @@ import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -46,7 +46,7 @@ final class LsCommand extends SessionCommand {
     } else if (position.broker().isEmpty()) {
       replicas(session().holdings().at(position), listing);
     } else {
-      files(session().holdings().at(position).get(0), position.file(), listing);
+      files(session().view(), session().holdings().at(position).get(0), position.file(), listing);
     }
     return DONE;
   }
@@ -83,7 +83,8 @@ final class LsCommand extends SessionCommand {
   private void replicas(List<HeldReplica> replicas, ListingText listing) throws IOException {
     List<List<String>> rows = new ArrayList<>();
     for (HeldReplica replica : replicas) {
-      Optional<LogExtent> extent = LogExtent.of(replica.directory(), replica.storedLogStart());
+      Optional<LogExtent> extent =
+          LogExtent.of(session().view(), replica.directory(), replica.storedLogStart());
       rows.add(
           List.of(
               replica.broker(),
@@ -95,21 +96,22 @@ final class LsCommand extends SessionCommand {
                               + ", log end "
                               + e.endOffset())
                   .orElse("no segment"),
-              Figures.count(segments(replica), "segment", "segments")));
+              Figures.count(segments(session().view(), replica), "segment", "segments")));
     }
     listing.table(rows);
   }
 
-  private static int segments(HeldReplica replica) throws IOException {
-    return PartitionDirectory.list(replica.directory())
+  private static int segments(EvidenceView view, HeldReplica replica) throws IOException {
+    return PartitionDirectory.list(view, replica.directory())
         .map(directory -> directory.segments().size())
         .orElse(0);
   }
 
-  private static void files(HeldReplica replica, Optional<String> only, ListingText listing)
+  private static void files(
+      EvidenceView view, HeldReplica replica, Optional<String> only, ListingText listing)
       throws IOException {
     List<List<String>> rows = new ArrayList<>();
-    for (DirectoryEntry entry : ReadOnlyFile.list(replica.directory())) {
+    for (DirectoryEntry entry : view.list(replica.directory())) {
       if (only.isEmpty() || only.get().equals(entry.name())) {
         rows.add(List.of(entry.name(), entry.isDirectory() ? "" : entry.sizeBytes() + " bytes"));
       }

@@ -10,15 +10,17 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Finds the position that words as {@code kafka2/foo-0}, {@code ..} or {@code 16.log} mean. */
 final class Places {
   private static final String UP = "..";
 
+  private final EvidenceView view;
   private final Holdings holdings;
 
-  Places(Holdings holdings) {
+  Places(EvidenceView view, Holdings holdings) {
+    this.view = view;
     this.holdings = holdings;
   }
 
@@ -164,7 +166,7 @@ final class Places {
       return List.of();
     }
     try {
-      return ReadOnlyFile.list(replica.get().directory()).stream()
+      return view.list(replica.get().directory()).stream()
           .filter(entry -> !entry.isDirectory())
           .map(DirectoryEntry::name)
           .sorted()

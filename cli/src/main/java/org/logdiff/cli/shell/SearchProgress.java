@@ -42,7 +42,10 @@ final class SearchProgress implements AutoCloseable {
   private LogSteps steps(HeldReplica replica, Path place, Optional<Long> found) {
     Reading reading = new Reading(replica, found);
     return new LogSteps(
-        place, () -> !reading.isBeyond && session.console().wantsResults(), reading);
+        session.view(),
+        place,
+        () -> !reading.isBeyond && session.console().wantsResults(),
+        reading);
   }
 
   @Override
@@ -77,9 +80,10 @@ final class SearchProgress implements AutoCloseable {
     /** An estimate, because it takes all offsets to need the same space. */
     private long bytesBeyond(long offset) {
       try {
-        Optional<LogExtent> extent = LogExtent.of(replica.directory(), OptionalLong.empty());
+        Optional<LogExtent> extent =
+            LogExtent.of(session.view(), replica.directory(), OptionalLong.empty());
         long size =
-            PartitionDirectory.list(replica.directory()).stream()
+            PartitionDirectory.list(session.view(), replica.directory()).stream()
                 .flatMap(directory -> directory.segments().stream())
                 .mapToLong(segment -> segment.log().sizeBytes())
                 .sum();

@@ -23,11 +23,13 @@ import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.disk.EvidenceView;
 
 /** What the shell remembers between commands. */
 final class Session {
   private static final int MOST_LINES = 2000;
 
+  private final EvidenceView view;
   private Console console;
   private final Holdings holdings;
   private Settings settings;
@@ -52,15 +54,20 @@ final class Session {
   private boolean isOver;
 
   Session(Console console, Holdings holdings, Settings settings, Position start) {
+    view = console.view();
     this.console = console;
     this.holdings = holdings;
     this.settings = settings;
-    this.places = new Places(holdings);
+    this.places = new Places(view, holdings);
     this.position = start;
   }
 
   Console console() {
     return console;
+  }
+
+  EvidenceView view() {
+    return view;
   }
 
   Holdings holdings() {
@@ -305,7 +312,7 @@ final class Session {
   }
 
   LogSteps steps(HeldReplica replica) {
-    return new LogSteps(place(replica), console::wantsResults);
+    return new LogSteps(view, place(replica), console::wantsResults);
   }
 
   /** All replicas of the partition, also if the user has gone to one of them. */
@@ -320,7 +327,7 @@ final class Session {
       all.add(
           new Neighbourhood.Place(replica.broker(), replica.directory(), replica.storedLogStart()));
     }
-    return Neighbourhood.of(offset, all, before, after, console::wantsResults);
+    return Neighbourhood.of(view, offset, all, before, after, console::wantsResults);
   }
 
   void use(Settings other) {

@@ -41,7 +41,7 @@ public final class ShellStart {
    */
   public int run(
       List<String> arguments, List<List<Path>> directories, String place, List<String> commands) {
-    Holdings holdings = Holdings.of(arguments, directories);
+    Holdings holdings = Holdings.of(process.view(), arguments, directories);
     holdings.held().failures().forEach(process::complain);
     if (holdings.held().replicas().isEmpty()) {
       if (holdings.held().failures().isEmpty()) {
@@ -50,7 +50,9 @@ public final class ShellStart {
       return SessionCommand.NOT_DONE;
     }
     Optional<Position> start =
-        place == null ? Optional.of(Position.TOP) : new Places(holdings).find(Position.TOP, place);
+        place == null
+            ? Optional.of(Position.TOP)
+            : new Places(process.view(), holdings).find(Position.TOP, place);
     if (start.isEmpty()) {
       process.complain("--place: there is no '" + place + "' in these directories");
       return SessionCommand.NOT_DONE;

@@ -211,7 +211,8 @@ final class TransactionText {
       return;
     }
     long producerId = transaction.producerId();
-    TransactionCoordinatorLog log = TransactionCoordinatorLog.read(logDirs, id -> id == producerId);
+    TransactionCoordinatorLog log =
+        TransactionCoordinatorLog.read(session.view(), logDirs, id -> id == producerId);
     List<CoordinatorEntry> all = log.of(producerId);
     // The comparison has more evidence, so nothing is concluded that its finding does not cite.
     Optional<CoordinatorOutcome> outcome =

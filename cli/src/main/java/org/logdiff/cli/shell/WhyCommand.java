@@ -80,7 +80,7 @@ final class WhyCommand extends SessionCommand {
     }
     try (CleanedDirectories nowhere = new CleanedDirectories(Optional.empty());
         ProgressLine progress = session().console().progress()) {
-      return CleaningReplay.run(request, nowhere, progress);
+      return CleaningReplay.run(session().view(), request, nowhere, progress);
     }
   }
 }

@@ -162,7 +162,10 @@ public final class StartCommand extends ConsoleCommand {
     }
     try (FetchedEvidence fetched =
         FetchedEvidence.of(
-            console, spec.commandLine(), cluster, FetchedEvidence.planBeside(cluster, all))) {
+            console,
+            spec.commandLine(),
+            cluster,
+            FetchedEvidence.planBeside(console.view(), cluster, all))) {
       ComparisonRequest given = comparison(all, request.config());
       ClusterStream stream = fetched.stream(FetchSchedule.ALL);
       if (cluster.wantsEstimate()) {
@@ -197,7 +200,7 @@ public final class StartCommand extends ConsoleCommand {
       Detail detail) {
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     Result<StartReport> result =
-        new Starts(request)
+        new Starts(console.view(), request)
             .result(
                 isQuick
                     ? Optional.empty()
@@ -208,6 +211,7 @@ public final class StartCommand extends ConsoleCommand {
     found.failures().forEach(console::complain);
     Redaction redaction =
         privacy.redaction(
+            console.view(),
             comparison.directories(),
             new PartitionSelection(
                 found.brokers().stream()
@@ -253,7 +257,7 @@ public final class StartCommand extends ConsoleCommand {
 
   private ComparisonReport compare(ComparisonRequest request) {
     try (ProgressLine progress = console.progress()) {
-      return Comparison.run(request, progress);
+      return Comparison.run(console.view(), request, progress);
     }
   }
 }

@@ -52,7 +52,7 @@ final class StartExamination implements Examination {
       List<Path> logDirs, List<ReplicaSource> logs, ClusterMetadataLog metadata) {
     try (ProgressLine progress = console.progress()) {
       return Checkup.ofLogsToServe(
-          logDirs, logs, metadata, config, console.brokerNames(), progress);
+          console.view(), logDirs, logs, metadata, config, console.brokerNames(), progress);
     }
   }
 

@@ -21,6 +21,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.ClusterFetch;
 import org.logdiff.live.ClusterStream;
 import org.logdiff.live.ClusterTransactions;
@@ -30,10 +31,13 @@ import picocli.CommandLine;
 
 /** Fetches from a running cluster what {@code txns} needs. */
 public final class TransactionFetch implements AutoCloseable {
+  private final EvidenceView view;
   private final ClusterTransactions.Answer answer;
   private final Optional<FetchedEvidence> evidence;
 
-  private TransactionFetch(ClusterTransactions.Answer answer, Optional<FetchedEvidence> evidence) {
+  private TransactionFetch(
+      EvidenceView view, ClusterTransactions.Answer answer, Optional<FetchedEvidence> evidence) {
+    this.view = view;
     this.answer = answer;
     this.evidence = evidence;
   }
@@ -54,11 +58,12 @@ public final class TransactionFetch implements AutoCloseable {
         ClusterTransactions.ask(
             cluster.brokers(command), Optional.of(selection).filter(each -> isOnlyOpen), broker);
     if (isOnlyOpen && answer.held().isEmpty()) {
-      return new TransactionFetch(answer, Optional.empty());
+      return new TransactionFetch(console.view(), answer, Optional.empty());
     }
     // Without a selection only compacted topics would be fetched.
     FetchPlan all =
         FetchedEvidence.planOne(
+            console.view(),
             selection.takesAll() ? new PartitionSelection(List.of(), List.of("*")) : selection,
             broker,
             cluster.wantsCoordinators());
@@ -74,7 +79,7 @@ public final class TransactionFetch implements AutoCloseable {
             all.selection(), isWanted, all.replicas(), all.withCoordinators(), all.pace());
     FetchedEvidence evidence = FetchedEvidence.of(console, command, cluster, plan);
     evidence.fetch().postponeTransactionState();
-    return new TransactionFetch(answer, Optional.of(evidence));
+    return new TransactionFetch(console.view(), answer, Optional.of(evidence));
   }
 
   /**
@@ -107,7 +112,7 @@ public final class TransactionFetch implements AutoCloseable {
       return completed(SurveyReport.EMPTY);
     }
     ClusterStream stream = evidence.get().stream(FetchSchedule.ALL);
-    TransactionSurvey survey = new TransactionSurvey(request);
+    TransactionSurvey survey = new TransactionSurvey(view, request);
     return evidence
         .get()
         .showing(

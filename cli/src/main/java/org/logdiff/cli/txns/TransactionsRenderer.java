@@ -25,11 +25,13 @@ import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlanSection;
 import org.logdiff.cli.output.text.Symptom;
+import org.logdiff.format.disk.EvidenceView;
 
 /** The transactions of a replica for people. */
 public final class TransactionsRenderer {
   private static final int INDENT = 2;
 
+  private final EvidenceView view;
   private final Paint paint;
   private final Printable printable;
   private final Detail detail;
@@ -38,7 +40,9 @@ public final class TransactionsRenderer {
   /**
    * @param mostEnded how many of the transactions that have ended are listed, the last ones
    */
-  public TransactionsRenderer(Paint paint, Printable printable, Detail detail, int mostEnded) {
+  public TransactionsRenderer(
+      EvidenceView view, Paint paint, Printable printable, Detail detail, int mostEnded) {
+    this.view = view;
     this.paint = paint;
     this.printable = printable;
     this.detail = detail;
@@ -63,7 +67,7 @@ public final class TransactionsRenderer {
       new StuckLsoSection(page).render(report, detail);
       new TransactionRemarks(page).render(report, detail);
       transactions(report, filter, page);
-      new TimeoutSection(page, FetchedReplica.isIn(report.replica().get().directory()))
+      new TimeoutSection(page, FetchedReplica.isIn(view, report.replica().get().directory()))
           .render(report.fates().aborts(), detail == Detail.VERBOSE ? mostEnded : 1);
       new PlanSection(page).render(result.plan(), detail);
     }

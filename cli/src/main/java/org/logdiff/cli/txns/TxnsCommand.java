@@ -193,7 +193,7 @@ public final class TxnsCommand extends ConsoleCommand {
    */
   private boolean isOfOneReplica(List<Path> paths, PartitionSelection selection) {
     return (namesOnePartition(selection) || selection.takesAll())
-        && !ReplicaChoice.isAmbiguous(paths, !selection.takesAll());
+        && !ReplicaChoice.isAmbiguous(console.view(), paths, !selection.takesAll());
   }
 
   private int ofCluster(PartitionSelection selection, OptionalInt nodeId, Detail detail) {
@@ -252,7 +252,7 @@ public final class TxnsCommand extends ConsoleCommand {
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     SurveyReport found;
     try (ProgressLine progress = console.progress()) {
-      found = TransactionSurvey.run(request, progress::advanced);
+      found = TransactionSurvey.run(console.view(), request, progress::advanced);
     }
     return tell(found, brokers, privacy, detail);
   }
@@ -266,9 +266,10 @@ public final class TxnsCommand extends ConsoleCommand {
     if (found.failures().isEmpty() && found.isIncomplete()) {
       console.complain("not everything could be examined; what is listed may be incomplete");
     }
-    Redaction redaction = privacy.redaction(brokers, partitions.given(spec.commandLine()), found);
+    Redaction redaction =
+        privacy.redaction(console.view(), brokers, partitions.given(spec.commandLine()), found);
     SurveyReport report = redaction.of(found, SurveyReport.class);
-    Result<SurveyReport> result = OpenTransactionResults.of(report);
+    Result<SurveyReport> result = OpenTransactionResults.of(console.view(), report);
     ExitStatus status = report.isIncomplete() ? ExitStatus.NOT_DONE : ExitStatus.CLEAN;
     boolean written =
         FormOptions.writeTo(
@@ -306,13 +307,14 @@ public final class TxnsCommand extends ConsoleCommand {
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     TransactionsReport report;
     try (ProgressLine progress = console.progress()) {
-      report = TransactionListing.run(request, others, console.brokerNames(), progress);
+      report =
+          TransactionListing.run(console.view(), request, others, console.brokerNames(), progress);
     }
     report.failures().forEach(console::complain);
     if (report.failures().isEmpty() && report.isIncomplete()) {
       console.complain("part of the log was unreadable; what is listed may be wrong");
     }
-    Redaction redaction = privacy.redaction(request, report);
+    Redaction redaction = privacy.redaction(console.view(), request, report);
     return ExitStatus.of(report)
         .and(
             write(redaction.of(report, TransactionsReport.class), request, tool(redaction), detail))
@@ -333,9 +335,15 @@ public final class TxnsCommand extends ConsoleCommand {
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     WholeTransactionsReport found =
         WholeTransactions.run(
-            brokers, Optional.ofNullable(transactionalId), filter, limit, console.brokerNames());
+            console.view(),
+            brokers,
+            Optional.ofNullable(transactionalId),
+            filter,
+            limit,
+            console.brokerNames());
     found.failures().forEach(console::complain);
-    Redaction redaction = privacy.redaction(brokers, Optional.ofNullable(transactionalId), found);
+    Redaction redaction =
+        privacy.redaction(console.view(), brokers, Optional.ofNullable(transactionalId), found);
     WholeTransactionsReport report = redaction.of(found, WholeTransactionsReport.class);
     boolean written =
         output.write(
@@ -355,7 +363,7 @@ public final class TxnsCommand extends ConsoleCommand {
 
   private ExitStatus write(
       TransactionsReport report, TransactionsRequest request, ToolJson tool, Detail detail) {
-    Result<TransactionsReport> result = OpenTransactionResults.of(report);
+    Result<TransactionsReport> result = OpenTransactionResults.of(console.view(), report);
     boolean written =
         output.write(
             console,
@@ -363,6 +371,7 @@ public final class TxnsCommand extends ConsoleCommand {
                 JsonDocument.write(TransactionsJson.of(result, tool), console.brokerNames(), json),
             text ->
                 new TransactionsRenderer(
+                        console.view(),
                         output.paint(console),
                         console.printable(),
                         detail,

@@ -142,7 +142,7 @@ public final class UsageCommand extends ConsoleCommand {
                     Stream.concat(request.broker().stream(), request.beside().stream()).toList()));
     UsageReport report;
     try (ProgressLine progress = console.progress()) {
-      report = Usage.of(request, progress::advanced);
+      report = Usage.of(console.view(), request, progress::advanced);
     }
     report.failures().forEach(console::complain);
     ExitStatus status =

@@ -14,12 +14,14 @@ import java.util.function.UnaryOperator;
 import org.logdiff.analysis.compare.evidence.FileDigest;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** Holds a document against the files that it speaks of, wherever they are now. */
 final class FilesCheck {
+  private final EvidenceView view;
   private final List<Directory> directories = new ArrayList<>();
   private final List<Problem> problems = new ArrayList<>();
   private final List<Problem> notChecked = new ArrayList<>();
@@ -36,11 +38,16 @@ final class FilesCheck {
    * @param salt with which a redacted report has hashed its digests again
    * @param revealing gives a path the topic's name back
    */
-  FilesCheck(List<Path> directories, Optional<Salt> salt, UnaryOperator<String> revealing) {
+  FilesCheck(
+      EvidenceView view,
+      List<Path> directories,
+      Optional<Salt> salt,
+      UnaryOperator<String> revealing) {
+    this.view = view;
     this.revealing = revealing;
     this.salt = salt;
     for (Path directory : directories) {
-      this.directories.add(new Directory(directory, nodeId(directory)));
+      this.directories.add(new Directory(directory, nodeId(view, directory)));
     }
   }
 
@@ -108,7 +115,7 @@ final class FilesCheck {
       boolean isWhole) {
     List<Path> found = new ArrayList<>();
     for (Path file : placesOf(path, nodeId)) {
-      try (ReadOnlyFile open = ReadOnlyFile.open(file)) {
+      try (ReadOnlyFile open = view.open(file)) {
         boolean isLongEnough =
             isWhole
                 ? open.sizeBytes() == length
@@ -207,9 +214,9 @@ final class FilesCheck {
     return name != null && PartitionDirectoryName.parse(name.toString()).isPresent();
   }
 
-  private static OptionalInt nodeId(Path directory) {
+  private static OptionalInt nodeId(EvidenceView view, Path directory) {
     try {
-      return LogDirectory.nodeIdOf(directory);
+      return LogDirectory.nodeIdOf(view, directory);
     } catch (IOException e) {
       return OptionalInt.empty();
     }

@@ -58,7 +58,7 @@ final class NewComparison implements Verifier.Comparer {
     Redaction redaction = request.redaction(brokers, secret, names);
     Result<ComparisonReport> compared;
     try (ProgressLine progress = console.progress()) {
-      compared = Comparison.result(recipe.request(), progress);
+      compared = Comparison.result(console.view(), recipe.request(), progress);
     }
     if (!request.hasRequest()) {
       recipe =
@@ -69,7 +69,8 @@ final class NewComparison implements Verifier.Comparer {
               List.of());
     }
     Instant at = startOf(document);
-    Result<ComparisonReport> shown = recipe.redacted(recipe.finished(compared, at), redaction);
+    Result<ComparisonReport> shown =
+        recipe.redacted(console.view(), recipe.finished(console.view(), compared, at), redaction);
     StringWriter json = new StringWriter();
     try {
       new JsonRenderer(tool, RunJson.since(at, null), request.keys(secret), names)

@@ -25,6 +25,7 @@ import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,6 +38,7 @@ import picocli.CommandLine.ParameterException;
 final class RecordedRequest {
   private static final long MEMORY_BYTES = 512L << 20;
 
+  private final EvidenceView view;
   @Mixin private PartitionOptions partitions;
   @Mixin private StatementOptions statement;
   @Mixin private EvidenceOptions evidence;
@@ -72,7 +74,8 @@ final class RecordedRequest {
    * @param reveal gives a partition of a redacted report its topic's name back
    * @throws ParameterException if the options cannot be read
    */
-  RecordedRequest(JsonNode document, UnaryOperator<String> reveal) {
+  RecordedRequest(EvidenceView view, JsonNode document, UnaryOperator<String> reveal) {
+    this.view = view;
     this.document = document;
     List<String> recorded = recordedWords();
     List<String> words = withoutHiddenValues(recorded);
@@ -166,7 +169,8 @@ final class RecordedRequest {
    */
   ReportRecipe recipe(List<List<Path>> brokers, Optional<GivenConfig> given, BrokerNames names) {
     int partitionDirectories = document.at("/request/partitionDirectories").intValue();
-    if (hasRequest() && partitionDirectories != ReportRecipe.partitionDirectoriesIn(brokers)) {
+    if (hasRequest()
+        && partitionDirectories != ReportRecipe.partitionDirectoriesIn(view, brokers)) {
       lacking.add(
           partitionDirectories == 0
               ? "the report was made from whole log dirs, so give those"
@@ -215,7 +219,8 @@ final class RecordedRequest {
   }
 
   Redaction redaction(List<List<Path>> brokers, Optional<Salt> salt, BrokerNames names) {
-    return new RedactOptions.Privacy(salt, redactsTopics, names).redaction(brokers, selection);
+    return new RedactOptions.Privacy(salt, redactsTopics, names)
+        .redaction(view, brokers, selection);
   }
 
   KeyDisclosure keys(Optional<Salt> salt) {

@@ -19,6 +19,7 @@ import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.cli.output.redact.HiddenNames;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -34,6 +35,7 @@ final class Verifier {
     JsonNode compare(JsonNode document, RecordedRequest request, List<List<Path>> brokers);
   }
 
+  private final EvidenceView view;
   private final JsonNode document;
   private final Optional<Salt> salt;
   private final boolean isOfThisBuild;
@@ -47,7 +49,8 @@ final class Verifier {
    * @param salt that a redacted document was made with; empty if it is not there
    * @param today the build that checks it
    */
-  Verifier(JsonNode document, Optional<Salt> salt, ToolJson today) {
+  Verifier(EvidenceView view, JsonNode document, Optional<Salt> salt, ToolJson today) {
+    this.view = view;
     JsonNode tool = document.path("tool");
     this.isOfThisBuild =
         today.version().equals(tool.path("version").textValue())
@@ -62,10 +65,10 @@ final class Verifier {
   Verification verify(List<List<Path>> brokers, Comparer comparer) {
     List<Path> directories = brokers.stream().flatMap(List::stream).toList();
     UnaryOperator<String> reveal =
-        salt.map(secret -> HiddenNames.revealing(directories, secret))
+        salt.map(secret -> HiddenNames.revealing(view, directories, secret))
             .orElse(UnaryOperator.identity());
     DocumentCheck inside = new DocumentCheck();
-    FilesCheck outside = new FilesCheck(directories, salt, reveal);
+    FilesCheck outside = new FilesCheck(view, directories, salt, reveal);
     problems.addAll(EvidenceSchema.problems(document));
     if (!problems.isEmpty()) {
       notChecked.add(new Problem("", "the content, because the report does not match its schema"));
@@ -103,7 +106,7 @@ final class Verifier {
       List<List<Path>> given, Comparer comparer, UnaryOperator<String> reveal) {
     RecordedRequest request;
     try {
-      request = new RecordedRequest(document, reveal);
+      request = new RecordedRequest(view, document, reveal);
     } catch (ParameterException e) {
       (isOfThisBuild ? problems : notChecked)
           .add(new Problem("/request", "the recorded options cannot be read: " + e.getMessage()));
@@ -137,7 +140,7 @@ final class Verifier {
     Set<Integer> missing = new TreeSet<>(recorded);
     List<List<Path>> brokers = new ArrayList<>();
     for (List<Path> broker : given) {
-      Optional<Integer> nodeId = ReportRecipe.nodeIdOf(broker);
+      Optional<Integer> nodeId = ReportRecipe.nodeIdOf(view, broker);
       nodeId.ifPresent(missing::remove);
       // A report of an earlier release names only the nodes that have replicas in it.
       if (nodeId.isPresent()
@@ -171,7 +174,7 @@ final class Verifier {
             .filter(partition -> !partition.each("replicas").isEmpty())
             .map(partition -> partition.text("partition"))
             .collect(Collectors.toSet());
-    return HeldReplicas.of(List.of(broker)).replicas().stream()
+    return HeldReplicas.of(view, List.of(broker)).replicas().stream()
         .anyMatch(replica -> names.contains(replica.partition().toString()));
   }
 

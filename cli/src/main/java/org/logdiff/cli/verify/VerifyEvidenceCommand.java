@@ -98,7 +98,7 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
         return ExitStatus.NOT_DONE.code();
       }
     }
-    Intake intake = Intake.of(brokers);
+    Intake intake = Intake.of(console.view(), brokers);
     for (Path path : brokers.stream().flatMap(List::stream).toList()) {
       if (Files.notExists(path)) {
         return refuse(path + " does not exist");
@@ -113,7 +113,7 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
       return ExitStatus.NOT_DONE.code();
     }
     Verification verification =
-        new Verifier(read, secret, tool())
+        new Verifier(console.view(), read, secret, tool())
             .verify(intake.brokers(), new NewComparison(console, tool(), secret, settings));
     boolean written =
         form.write(

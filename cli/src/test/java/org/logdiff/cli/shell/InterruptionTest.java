@@ -18,6 +18,7 @@ import org.logdiff.cli.ShellLending;
 import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Interruption;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Ctrl-C ends the command and not the shell. */
 class InterruptionTest {
@@ -37,6 +38,7 @@ class InterruptionTest {
         new Session(
             console,
             Holdings.of(
+                EvidenceView.shared(),
                 brokers.stream().map(Path::toString).toList(),
                 brokers.stream().map(List::of).toList()),
             new Settings(false, false, ColorMode.NEVER, Optional.empty()),

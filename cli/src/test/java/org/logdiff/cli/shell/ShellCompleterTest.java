@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.cli.ShellLending;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.console.ColorMode;
+import org.logdiff.format.disk.EvidenceView;
 
 class ShellCompleterTest {
   private static final Path SAMPLE =
@@ -33,6 +34,7 @@ class ShellCompleterTest {
         new Session(
             new TestConsole().console,
             Holdings.of(
+                EvidenceView.shared(),
                 brokers.stream().map(Path::toString).toList(),
                 brokers.stream().map(List::of).toList()),
             new Settings(false, false, ColorMode.NEVER, Optional.empty()),

@@ -34,6 +34,7 @@ import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.verify.Verification.Outcome;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
@@ -131,7 +132,9 @@ class EveryFieldTest {
 
   private static Outcome outcome(
       JsonNode report, List<List<Path>> brokers, Verifier.Comparer comparer) {
-    return new Verifier(report, Optional.empty(), TOOL).verify(brokers, comparer).outcome();
+    return new Verifier(EvidenceView.shared(), report, Optional.empty(), TOOL)
+        .verify(brokers, comparer)
+        .outcome();
   }
 
   private static List<Field> fields(JsonNode report) {

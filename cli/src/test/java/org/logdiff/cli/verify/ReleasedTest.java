@@ -29,10 +29,8 @@ import org.logdiff.cli.Golden;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.WatchedCluster;
-import org.logdiff.cli.input.unpack.Unpacker;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.disk.StandIns;
 import org.logdiff.live.state.ClusterState;
 import org.logdiff.live.state.StateFile;
 import org.logdiff.live.state.StoredVerdict;
@@ -49,10 +47,6 @@ class ReleasedTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final String LOST = "lost-tombstone";
   private static final String STUCK = "stuck-lso-gravestone-tv2-killed";
-
-  static {
-    StandIns.unpackWith(new Unpacker(Path.of(System.getProperty("java.io.tmpdir"))));
-  }
 
   /** The files of all releases that match. An early release lacks what came with a later one. */
   private static List<Path> recorded(String glob) throws IOException {

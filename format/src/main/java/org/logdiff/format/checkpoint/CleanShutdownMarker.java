@@ -8,7 +8,9 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
+import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
 
 /**
@@ -48,7 +50,13 @@ public record CleanShutdownMarker(OptionalInt version, OptionalLong brokerEpoch)
    * @throws IOException if it cannot be read
    */
   public static Decoded<CleanShutdownMarker> read(Path path) throws IOException {
-    return WholeFile.decode(path, LIMIT_BYTES, CleanShutdownMarker::decode);
+    return read(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #read(Path)}, in the view of a run. */
+  @Internal
+  public static Decoded<CleanShutdownMarker> read(EvidenceView view, Path path) throws IOException {
+    return WholeFile.decode(view, path, LIMIT_BYTES, CleanShutdownMarker::decode);
   }
 
   /** Decodes the bytes of a file. Damaged content gives a marker without fields: it does exist. */

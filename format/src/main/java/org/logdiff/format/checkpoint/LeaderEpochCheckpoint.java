@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
+import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
 
 /**
@@ -41,7 +43,14 @@ public record LeaderEpochCheckpoint(List<EpochEntry> entries) {
    * @throws IOException if it cannot be read
    */
   public static Decoded<LeaderEpochCheckpoint> read(Path path) throws IOException {
-    return WholeFile.decode(path, LIMIT_BYTES, LeaderEpochCheckpoint::decode);
+    return read(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #read(Path)}, in the view of a run. */
+  @Internal
+  public static Decoded<LeaderEpochCheckpoint> read(EvidenceView view, Path path)
+      throws IOException {
+    return WholeFile.decode(view, path, LIMIT_BYTES, LeaderEpochCheckpoint::decode);
   }
 
   /** Decodes the bytes of a file. */

@@ -13,8 +13,10 @@ import java.util.TreeMap;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
+import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.damage.Damages;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
 
 /**
@@ -74,7 +76,13 @@ public record MetaProperties(
    * @throws IOException if it cannot be read
    */
   public static Decoded<MetaProperties> read(Path path) throws IOException {
-    return WholeFile.decode(path, LIMIT_BYTES, MetaProperties::decode);
+    return read(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #read(Path)}, in the view of a run. */
+  @Internal
+  public static Decoded<MetaProperties> read(EvidenceView view, Path path) throws IOException {
+    return WholeFile.decode(view, path, LIMIT_BYTES, MetaProperties::decode);
   }
 
   /** Decodes the bytes of a file. */

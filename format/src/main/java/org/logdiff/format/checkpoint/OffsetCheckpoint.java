@@ -9,8 +9,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
+import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.damage.Damages;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
 
 /**
@@ -68,7 +70,13 @@ public record OffsetCheckpoint(SortedMap<TopicPartition, Long> offsets) {
    * @throws IOException if it cannot be read
    */
   public static Decoded<OffsetCheckpoint> read(Path path) throws IOException {
-    return WholeFile.decode(path, LIMIT_BYTES, OffsetCheckpoint::decode);
+    return read(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #read(Path)}, in the view of a run. */
+  @Internal
+  public static Decoded<OffsetCheckpoint> read(EvidenceView view, Path path) throws IOException {
+    return WholeFile.decode(view, path, LIMIT_BYTES, OffsetCheckpoint::decode);
   }
 
   /** Decodes the bytes of a file. */

@@ -7,8 +7,10 @@ import java.util.Optional;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
+import org.logdiff.format.Internal;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.damage.Damages;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
 
 /**
@@ -48,7 +50,13 @@ public record PartitionMetadata(int version, KafkaUuid topicId) {
    * @throws IOException if it cannot be read
    */
   public static Decoded<PartitionMetadata> read(Path path) throws IOException {
-    return WholeFile.decode(path, LIMIT_BYTES, PartitionMetadata::decode);
+    return read(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #read(Path)}, in the view of a run. */
+  @Internal
+  public static Decoded<PartitionMetadata> read(EvidenceView view, Path path) throws IOException {
+    return WholeFile.decode(view, path, LIMIT_BYTES, PartitionMetadata::decode);
   }
 
   /** Decodes the bytes of a file. */

@@ -4,13 +4,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.logdiff.format.Internal;
 
 /**
- * Shows evidence that lies in another file system, such as an object store, below a path of this
- * one. {@link ReadOnlyFile} asks here first. A mount belongs to the current {@code EvidenceView},
- * and to the runs that begin in that view.
+ * The types with which an {@link EvidenceView} shows another file system, such as an object store,
+ * below a local path. The static methods are released, and work on the {@linkplain
+ * EvidenceView#shared shared view}.
  */
 @Internal
 public final class Mounts {
@@ -40,20 +39,10 @@ public final class Mounts {
    * @param root absolute
    */
   public static void mount(Path root, Store store) {
-    DiskView.current().mounts.put(root, store);
+    EvidenceView.shared().mount(root, store);
   }
 
   public static boolean holds(Path path) {
-    return storeOf(path) != null;
-  }
-
-  /** Null for a path of this file system. */
-  static Store storeOf(Path path) {
-    for (Map.Entry<Path, Store> mount : DiskView.current().mounts.entrySet()) {
-      if (path.startsWith(mount.getKey())) {
-        return mount.getValue();
-      }
-    }
-    return null;
+    return EvidenceView.shared().isMounted(path);
   }
 }

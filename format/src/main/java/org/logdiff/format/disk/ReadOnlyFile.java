@@ -22,13 +22,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Collectors;
 import org.logdiff.format.Internal;
 
 /**
  * The one door to the evidence. Every file is opened here, for reading only; directories are listed
  * here; nothing in {@code format} or {@code analysis} reaches the file system by another way (a
- * test forbids it).
+ * test forbids it). The static methods that take only a path read through the {@linkplain
+ * EvidenceView#shared shared view}.
  *
  * <p>Reads are positional, so one open file serves several threads. A failing medium gives an
  * {@link IOException} that names the file and the position; memory maps, which would turn it into a
@@ -109,19 +109,17 @@ public final class ReadOnlyFile implements Closeable {
    *     nowhere
    */
   public static ReadOnlyFile open(Path path) throws IOException {
-    return open(path, ReadingPace.current());
+    return EvidenceView.shared().open(path);
+  }
+
+  static ReadOnlyFile inStore(Path path, Path real, Mounts.Store store) throws IOException {
+    return new ReadOnlyFile(path, real, store);
   }
 
   /**
-   * @param wanted null for as fast as can be
+   * @param pace null for full speed
    */
-  static ReadOnlyFile open(Path path, ReadingPace wanted) throws IOException {
-    ReadingPace pace = wanted != null && wanted.appliesTo(path) ? wanted : null;
-    StandIns.requireReadable(path);
-    Path real = StandIns.real(path);
-    if (Mounts.holds(real)) {
-      return new ReadOnlyFile(path, real, Mounts.storeOf(real));
-    }
+  static ReadOnlyFile onDisk(Path path, Path real, ReadingPace pace) throws IOException {
     FileChannel channel = openChannel(real);
     try {
       ReadOnlyFile pastCache = pace == null ? null : openPastCache(path, real, pace);
@@ -188,15 +186,7 @@ public final class ReadOnlyFile implements Closeable {
 
   /** Reads a whole small file. A file above the limit gives an {@link IOException} that says so. */
   public static byte[] readAll(Path path, int limitBytes) throws IOException {
-    try (ReadOnlyFile file = open(path)) {
-      if (file.sizeBytes() > limitBytes) {
-        throw new IOException(
-            path + ": " + file.sizeBytes() + " bytes, more than the limit of " + limitBytes);
-      }
-      byte[] bytes = new byte[(int) file.sizeBytes()];
-      file.readFully(bytes, 0, bytes.length, 0);
-      return bytes;
-    }
+    return EvidenceView.shared().readAll(path, limitBytes);
   }
 
   /**
@@ -204,30 +194,16 @@ public final class ReadOnlyFile implements Closeable {
    * One link that leads nowhere hides no other entry.
    */
   public static List<DirectoryEntry> list(Path directory) throws IOException {
-    return List.copyOf(StandIns.shown(directory, listAsItLies(directory)));
+    return EvidenceView.shared().list(directory);
   }
 
   /** The same under the names that are there; nothing is unpacked for it. */
   public static List<DirectoryEntry> listAsItLies(Path directory) throws IOException {
-    Path real = StandIns.real(directory);
-    List<DirectoryEntry> entries = new ArrayList<>();
-    if (Mounts.holds(real)) {
-      Mounts.storeOf(real)
-          .list(real)
-          .forEach(entry -> entries.add(entry.at(directory.resolve(entry.name()))));
-    } else {
-      list(directory, real, entries);
-    }
-    // Each name is made once, and not for every comparison.
-    return entries.stream()
-        .map(entry -> Map.entry(entry.name(), entry))
-        .sorted(Map.Entry.comparingByKey())
-        .map(Map.Entry::getValue)
-        .collect(Collectors.toCollection(ArrayList::new));
+    return EvidenceView.shared().listAsItLies(directory);
   }
 
-  private static void list(Path directory, Path real, List<DirectoryEntry> entries)
-      throws IOException {
+  static List<DirectoryEntry> listOnDisk(Path directory, Path real) throws IOException {
+    List<DirectoryEntry> entries = new ArrayList<>();
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(real)) {
       for (Path found : stream) {
         Path child = real == directory ? found : directory.resolve(found.getFileName());
@@ -239,6 +215,7 @@ public final class ReadOnlyFile implements Closeable {
     } catch (java.nio.file.DirectoryIteratorException e) {
       throw e.getCause();
     }
+    return entries;
   }
 
   private static DirectoryEntry listed(Path child, Path real) throws IOException {
@@ -264,11 +241,10 @@ public final class ReadOnlyFile implements Closeable {
    * @throws IOException if it cannot be looked at, or is a symbolic link that leads nowhere
    */
   public static DirectoryEntry describe(Path path) throws IOException {
-    Path real = StandIns.real(path);
-    if (Mounts.holds(real)) {
-      DirectoryEntry entry = Mounts.storeOf(real).describe(real);
-      return entry == null ? null : entry.at(path);
-    }
+    return EvidenceView.shared().describe(path);
+  }
+
+  static DirectoryEntry describeOnDisk(Path path, Path real) throws IOException {
     try {
       return entry(path, attributes(real), false);
     } catch (NoSuchFileException e) {
@@ -283,10 +259,12 @@ public final class ReadOnlyFile implements Closeable {
    */
   @Internal
   public static Map<String, Object> ownerAndMode(Path path) throws IOException {
+    return EvidenceView.shared().ownerAndMode(path);
+  }
+
+  static Map<String, Object> ownerAndModeOnDisk(Path path) throws IOException {
     try {
-      return Mounts.holds(path) || !StandIns.real(path).equals(path)
-          ? Map.of()
-          : Files.readAttributes(path, "unix:uid,gid,mode");
+      return Files.readAttributes(path, "unix:uid,gid,mode");
     } catch (NoSuchFileException | UnsupportedOperationException e) {
       return Map.of();
     }
@@ -314,14 +292,20 @@ public final class ReadOnlyFile implements Closeable {
 
   /** Whether two paths lead to the same file or directory. */
   public static boolean isSame(Path a, Path b) throws IOException {
-    return Mounts.holds(a) || Mounts.holds(b)
-        ? a.equals(b)
-        : Files.isSameFile(StandIns.real(a), StandIns.real(b));
+    return EvidenceView.shared().isSame(a, b);
+  }
+
+  static boolean isSameOnDisk(Path a, Path b) throws IOException {
+    return Files.isSameFile(a, b);
   }
 
   /** The path with all links resolved. */
   public static Path realPath(Path path) throws IOException {
-    return Mounts.holds(path) ? path : StandIns.real(path).toRealPath();
+    return EvidenceView.shared().realPath(path);
+  }
+
+  static Path realPathOnDisk(Path real) throws IOException {
+    return real.toRealPath();
   }
 
   public Path path() {

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.logdiff.format.Internal;
 
 /**
- * Leaves a disk and the page cache to the broker beside us. While one is open, all files that
- * {@link ReadOnlyFile} opens are together read at most so fast, and past the page cache where the
+ * Leaves a disk and the page cache to the broker beside us. While one is open, all files that its
+ * {@link EvidenceView} opens are together read at most so fast, and past the page cache where the
  * file system allows it (O_DIRECT): what the broker has there stays, and nothing is added. Java has
  * no posix_fadvise, which would drop behind us what the broker may need as well.
  */
@@ -45,25 +45,26 @@ public final class ReadingPace implements AutoCloseable {
   /** When all that has been read would have been read at this pace. */
   private long dueNanos;
 
+  private volatile boolean isClosed;
+
+  ReadingPace(long bytesPerSecond) {
+    this(bytesPerSecond, SYSTEM);
+  }
+
   ReadingPace(long bytesPerSecond, Clock clock) {
     this.bytesPerSecond = bytesPerSecond;
     this.clock = clock;
     dueNanos = clock.nanoTime();
   }
 
-  /**
-   * Holds for each file that the current {@code EvidenceView} opens until the pace is closed. It
-   * replaces another pace.
-   */
+  /** As {@link EvidenceView#beginPace}, for the {@linkplain EvidenceView#shared shared view}. */
   public static ReadingPace begin(long bytesPerSecond) {
-    ReadingPace pace = new ReadingPace(bytesPerSecond, SYSTEM);
-    DiskView.current().pace = pace;
-    return pace;
+    return EvidenceView.shared().beginPace(bytesPerSecond);
   }
 
-  /** What holds for files that are opened now, or null. */
+  /** As {@link EvidenceView#pace}, for the shared view. */
   public static ReadingPace current() {
-    return DiskView.current().pace;
+    return EvidenceView.shared().pace();
   }
 
   /**
@@ -116,8 +117,10 @@ public final class ReadingPace implements AutoCloseable {
 
   @Override
   public void close() {
-    if (current() == this) {
-      DiskView.current().pace = null;
-    }
+    isClosed = true;
+  }
+
+  boolean isClosed() {
+    return isClosed;
   }
 }

@@ -24,7 +24,14 @@ public final class WholeFile {
    */
   public static <T> Decoded<T> decode(
       Path path, int limitBytes, Function<byte[], Decoded<T>> decoder) throws IOException {
-    try (ReadOnlyFile file = ReadOnlyFile.open(path)) {
+    return decode(EvidenceView.shared(), path, limitBytes, decoder);
+  }
+
+  /** As {@link #decode(Path, int, Function)}, in the view of a run. */
+  public static <T> Decoded<T> decode(
+      EvidenceView view, Path path, int limitBytes, Function<byte[], Decoded<T>> decoder)
+      throws IOException {
+    try (ReadOnlyFile file = view.open(path)) {
       long sizeBytes = file.sizeBytes();
       if (sizeBytes > limitBytes) {
         return Decoded.nothing(List.of(tooLong(sizeBytes, limitBytes)));

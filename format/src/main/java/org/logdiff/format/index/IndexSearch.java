@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
@@ -22,9 +23,9 @@ final class IndexSearch<E> implements Closeable {
   private final EntryFormat<E> format;
   private final EntrySlots slots;
 
-  IndexSearch(Path path, EntryFormat<E> format) throws IOException {
+  IndexSearch(EvidenceView view, Path path, EntryFormat<E> format) throws IOException {
     this.format = format;
-    file = ReadOnlyFile.open(path);
+    file = view.open(path);
     try {
       slots = findSlots();
     } catch (IOException e) {

@@ -8,7 +8,9 @@ import java.util.Optional;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.FieldBytes;
+import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
 
 /**
@@ -74,7 +76,13 @@ public final class OffsetIndex {
    * @throws IOException if it cannot be read
    */
   public static Decoded<OffsetIndex> read(Path path) throws IOException {
-    return WholeFile.decode(path, LIMIT_BYTES, OffsetIndex::of);
+    return read(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #read(Path)}, in the view of a run. */
+  @Internal
+  public static Decoded<OffsetIndex> read(EvidenceView view, Path path) throws IOException {
+    return WholeFile.decode(view, path, LIMIT_BYTES, OffsetIndex::of);
   }
 
   /** Decodes the bytes of a file, which are copied. */

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.format.Internal;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Looks up offsets in an offset index without reading it as a whole: binary search with positional
@@ -25,8 +27,8 @@ import java.util.Optional;
 public final class OffsetIndexLookup implements Closeable {
   private final IndexSearch<OffsetIndexEntry> search;
 
-  private OffsetIndexLookup(Path path) throws IOException {
-    search = new IndexSearch<>(path, EntryFormat.OFFSET);
+  private OffsetIndexLookup(EvidenceView view, Path path) throws IOException {
+    search = new IndexSearch<>(view, path, EntryFormat.OFFSET);
   }
 
   /**
@@ -35,7 +37,13 @@ public final class OffsetIndexLookup implements Closeable {
    * @throws IOException if it does not exist or cannot be read
    */
   public static OffsetIndexLookup open(Path path) throws IOException {
-    return new OffsetIndexLookup(path);
+    return open(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #open(Path)}, in the view of a run. */
+  @Internal
+  public static OffsetIndexLookup open(EvidenceView view, Path path) throws IOException {
+    return new OffsetIndexLookup(view, path);
   }
 
   /** Entries in use. */

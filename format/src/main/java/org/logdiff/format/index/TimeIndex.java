@@ -8,7 +8,9 @@ import java.util.Optional;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.FieldBytes;
+import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.disk.WholeFile;
 
@@ -60,7 +62,13 @@ public final class TimeIndex {
    * @throws IOException if it cannot be read
    */
   public static Decoded<TimeIndex> read(Path path) throws IOException {
-    return WholeFile.decode(path, LIMIT_BYTES, TimeIndex::of);
+    return read(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #read(Path)}, in the view of a run. */
+  @Internal
+  public static Decoded<TimeIndex> read(EvidenceView view, Path path) throws IOException {
+    return WholeFile.decode(view, path, LIMIT_BYTES, TimeIndex::of);
   }
 
   /**
@@ -70,7 +78,14 @@ public final class TimeIndex {
    * @throws IOException if it cannot be read
    */
   public static Optional<TimeIndexEntry> lastEntry(Path path) throws IOException {
-    try (ReadOnlyFile file = ReadOnlyFile.open(path)) {
+    return lastEntry(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #lastEntry(Path)}, in the view of a run. */
+  @Internal
+  public static Optional<TimeIndexEntry> lastEntry(EvidenceView view, Path path)
+      throws IOException {
+    try (ReadOnlyFile file = view.open(path)) {
       byte[] bytes = new byte[ENTRY_SIZE_BYTES];
       long at = file.sizeBytes() / ENTRY_SIZE_BYTES * ENTRY_SIZE_BYTES - ENTRY_SIZE_BYTES;
       if (at < 0 || file.read(bytes, 0, bytes.length, at) < bytes.length) {

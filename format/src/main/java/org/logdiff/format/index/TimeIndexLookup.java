@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.logdiff.format.Internal;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Looks up timestamps in a time index without reading it as a whole. As {@link OffsetIndexLookup}:
@@ -16,8 +17,8 @@ import org.logdiff.format.Internal;
 public final class TimeIndexLookup implements Closeable {
   private final IndexSearch<TimeIndexEntry> search;
 
-  private TimeIndexLookup(Path path) throws IOException {
-    search = new IndexSearch<>(path, EntryFormat.TIME);
+  private TimeIndexLookup(EvidenceView view, Path path) throws IOException {
+    search = new IndexSearch<>(view, path, EntryFormat.TIME);
   }
 
   /**
@@ -26,7 +27,13 @@ public final class TimeIndexLookup implements Closeable {
    * @throws IOException if it does not exist or cannot be read
    */
   public static TimeIndexLookup open(Path path) throws IOException {
-    return new TimeIndexLookup(path);
+    return open(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #open(Path)}, in the view of a run. */
+  @Internal
+  public static TimeIndexLookup open(EvidenceView view, Path path) throws IOException {
+    return new TimeIndexLookup(view, path);
   }
 
   /** Slots after the last entry, all zero in an intact file. */

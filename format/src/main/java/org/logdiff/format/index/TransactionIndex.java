@@ -9,7 +9,9 @@ import org.logdiff.format.Bytes;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.FieldBytes;
+import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
 
 /**
@@ -64,7 +66,13 @@ public record TransactionIndex(
    * @throws IOException if it cannot be read
    */
   public static Decoded<TransactionIndex> read(Path path) throws IOException {
-    return WholeFile.decode(path, LIMIT_BYTES, TransactionIndex::decode);
+    return read(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #read(Path)}, in the view of a run. */
+  @Internal
+  public static Decoded<TransactionIndex> read(EvidenceView view, Path path) throws IOException {
+    return WholeFile.decode(view, path, LIMIT_BYTES, TransactionIndex::decode);
   }
 
   /** Decodes the bytes of a file. */

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * A log dir of a broker ({@code log.dirs}) as it was when it was listed. Its partitions are known
@@ -40,13 +41,14 @@ public final class LogDirectory {
   /** Twelve times the interval at which brokers write their high watermarks by default. */
   private static final long IN_USE_MS = 60_000;
 
+  private final EvidenceView view;
   private final Path path;
   private final List<DirectoryEntry> entries;
   private final List<PartitionDirectoryName> partitions;
   private final List<DirectoryEntry> brokerFiles;
   private final List<DirectoryEntry> unrecognised;
 
-  private LogDirectory(Path path, List<DirectoryEntry> entries) {
+  private LogDirectory(EvidenceView view, Path path, List<DirectoryEntry> entries) {
     List<PartitionDirectoryName> partitionNames = new ArrayList<>();
     List<DirectoryEntry> ofBroker = new ArrayList<>();
     List<DirectoryEntry> others = new ArrayList<>();
@@ -62,6 +64,7 @@ public final class LogDirectory {
         others.add(entry);
       }
     }
+    this.view = view;
     this.path = path;
     this.entries = entries;
     this.partitions = partitionNames.stream().sorted().toList();
@@ -75,8 +78,14 @@ public final class LogDirectory {
    * @throws IOException if it cannot be listed
    */
   public static Optional<LogDirectory> list(Path path) throws IOException {
+    return list(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #list(Path)}, in the view of a run. */
+  @Internal
+  public static Optional<LogDirectory> list(EvidenceView view, Path path) throws IOException {
     try {
-      return Optional.of(new LogDirectory(path, ReadOnlyFile.list(path)));
+      return Optional.of(new LogDirectory(view, path, view.list(path)));
     } catch (NoSuchFileException | NotDirectoryException e) {
       return Optional.empty();
     }
@@ -88,9 +97,15 @@ public final class LogDirectory {
    * @throws IOException if it cannot be read
    */
   public static OptionalInt nodeIdOf(Path directory) throws IOException {
+    return nodeIdOf(EvidenceView.shared(), directory);
+  }
+
+  /** As {@link #nodeIdOf(Path)}, in the view of a run. */
+  @Internal
+  public static OptionalInt nodeIdOf(EvidenceView view, Path directory) throws IOException {
     Path parent = directory.toAbsolutePath().normalize().getParent();
     for (Path each : parent == null ? List.of(directory) : List.of(directory, parent)) {
-      Optional<LogDirectory> listed = list(each);
+      Optional<LogDirectory> listed = list(view, each);
       if (listed.isPresent() && listed.get().hasMetaProperties()) {
         return listed
             .get()
@@ -101,6 +116,12 @@ public final class LogDirectory {
       }
     }
     return OptionalInt.empty();
+  }
+
+  /** The view in which the directory was listed, and in which its files are read. */
+  @Internal
+  public EvidenceView view() {
+    return view;
   }
 
   public Path path() {
@@ -128,7 +149,7 @@ public final class LogDirectory {
    * @throws IOException if it cannot be listed
    */
   public Optional<PartitionDirectory> partition(PartitionDirectoryName name) throws IOException {
-    return PartitionDirectory.list(path.resolve(name.name()));
+    return PartitionDirectory.list(view, path.resolve(name.name()));
   }
 
   /** The broker's own files and directories that are not partitions, by name. */
@@ -202,7 +223,7 @@ public final class LogDirectory {
 
   private <T> SmallFile<T> read(String fileName, SmallFile.Reader<T> reader) throws IOException {
     Path file = path.resolve(fileName);
-    return isListed(fileName) ? SmallFile.read(file, reader) : SmallFile.absent(file);
+    return isListed(fileName) ? SmallFile.read(view, file, reader) : SmallFile.absent(file);
   }
 
   private boolean isListed(String fileName) {

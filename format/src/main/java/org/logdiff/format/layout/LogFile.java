@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.logdiff.format.Internal;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
@@ -29,8 +31,14 @@ public record LogFile(LogFileName name, DirectoryEntry entry) {
    * @throws IOException if it cannot be read
    */
   public Optional<ReadOnlyFile> open() throws IOException {
+    return open(EvidenceView.shared());
+  }
+
+  /** As {@link #open()}, in the view of a run. */
+  @Internal
+  public Optional<ReadOnlyFile> open(EvidenceView view) throws IOException {
     try {
-      return Optional.of(ReadOnlyFile.open(path()));
+      return Optional.of(view.open(path()));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }

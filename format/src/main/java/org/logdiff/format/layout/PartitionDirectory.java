@@ -10,10 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.format.Internal;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.TransactionIndex;
 import org.logdiff.format.snapshot.ProducerSnapshot;
 
@@ -31,6 +32,7 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
  * whether the set changed.
  */
 public final class PartitionDirectory {
+  private final EvidenceView view;
   private final Path path;
   private final List<DirectoryEntry> entries;
   private final List<SegmentFiles> segments;
@@ -42,7 +44,8 @@ public final class PartitionDirectory {
   private final List<LogFile> leftoverFiles;
   private final List<DirectoryEntry> unrecognised;
 
-  private PartitionDirectory(Path path, List<DirectoryEntry> entries) {
+  private PartitionDirectory(EvidenceView view, Path path, List<DirectoryEntry> entries) {
+    this.view = view;
     this.path = path;
     this.entries = entries;
     Sorter sorter = new Sorter(entries);
@@ -66,11 +69,23 @@ public final class PartitionDirectory {
    * @throws IOException if it cannot be listed
    */
   public static Optional<PartitionDirectory> list(Path path) throws IOException {
+    return list(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #list(Path)}, in the view of a run. */
+  @Internal
+  public static Optional<PartitionDirectory> list(EvidenceView view, Path path) throws IOException {
     try {
-      return Optional.of(new PartitionDirectory(path, ReadOnlyFile.list(path)));
+      return Optional.of(new PartitionDirectory(view, path, view.list(path)));
     } catch (NoSuchFileException | NotDirectoryException e) {
       return Optional.empty();
     }
+  }
+
+  /** The view in which the directory was listed, and in which its files are read. */
+  @Internal
+  public EvidenceView view() {
+    return view;
   }
 
   public Path path() {
@@ -156,7 +171,14 @@ public final class PartitionDirectory {
    * @throws IOException if it cannot be read
    */
   public static SmallFile<ProducerSnapshot> readProducerSnapshot(LogFile file) throws IOException {
-    return SmallFile.read(file.path(), ProducerSnapshot::read);
+    return readProducerSnapshot(EvidenceView.shared(), file);
+  }
+
+  /** As {@link #readProducerSnapshot(LogFile)}, in the view of a run. */
+  @Internal
+  public static SmallFile<ProducerSnapshot> readProducerSnapshot(EvidenceView view, LogFile file)
+      throws IOException {
+    return SmallFile.read(view, file.path(), ProducerSnapshot::read);
   }
 
   /**
@@ -165,7 +187,14 @@ public final class PartitionDirectory {
    * @throws IOException if it cannot be read
    */
   public static SmallFile<TransactionIndex> readTransactionIndex(LogFile file) throws IOException {
-    return SmallFile.read(file.path(), TransactionIndex::read);
+    return readTransactionIndex(EvidenceView.shared(), file);
+  }
+
+  /** As {@link #readTransactionIndex(LogFile)}, in the view of a run. */
+  @Internal
+  public static SmallFile<TransactionIndex> readTransactionIndex(EvidenceView view, LogFile file)
+      throws IOException {
+    return SmallFile.read(view, file.path(), TransactionIndex::read);
   }
 
   /**
@@ -186,7 +215,7 @@ public final class PartitionDirectory {
       throws IOException {
     boolean isListed = stateFiles.stream().anyMatch(file -> file.name().kind() == kind);
     Path file = path.resolve(fileName);
-    return isListed ? SmallFile.read(file, reader) : SmallFile.absent(file);
+    return isListed ? SmallFile.read(view, file, reader) : SmallFile.absent(file);
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.format.Damage;
 import org.logdiff.format.Decoded;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * A small file of a directory that a broker may be changing: whether it is there, and what it says.
@@ -27,16 +28,16 @@ public record SmallFile<T>(Path path, Presence presence, Optional<Decoded<T>> co
 
   /** Reads a file of one format. */
   interface Reader<T> {
-    Decoded<T> read(Path path) throws IOException;
+    Decoded<T> read(EvidenceView view, Path path) throws IOException;
   }
 
   static <T> SmallFile<T> absent(Path path) {
     return new SmallFile<>(path, Presence.ABSENT, Optional.empty());
   }
 
-  static <T> SmallFile<T> read(Path path, Reader<T> reader) throws IOException {
+  static <T> SmallFile<T> read(EvidenceView view, Path path, Reader<T> reader) throws IOException {
     try {
-      return new SmallFile<>(path, Presence.PRESENT, Optional.of(reader.read(path)));
+      return new SmallFile<>(path, Presence.PRESENT, Optional.of(reader.read(view, path)));
     } catch (NoSuchFileException e) {
       return new SmallFile<>(path, Presence.VANISHED, Optional.empty());
     }

@@ -10,7 +10,9 @@ import java.util.zip.CRC32C;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.FieldBytes;
+import org.logdiff.format.Internal;
 import org.logdiff.format.damage.Damages;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.WholeFile;
 
 /**
@@ -84,7 +86,13 @@ public record ProducerSnapshot(short version, long crc, List<ProducerEntry> prod
    * @throws IOException if it cannot be read
    */
   public static Decoded<ProducerSnapshot> read(Path path) throws IOException {
-    return WholeFile.decode(path, LIMIT_BYTES, ProducerSnapshot::decode);
+    return read(EvidenceView.shared(), path);
+  }
+
+  /** As {@link #read(Path)}, in the view of a run. */
+  @Internal
+  public static Decoded<ProducerSnapshot> read(EvidenceView view, Path path) throws IOException {
+    return WholeFile.decode(view, path, LIMIT_BYTES, ProducerSnapshot::decode);
   }
 
   /** The bytes of a file with these entries. */

@@ -56,8 +56,8 @@ class ReadingPaceTest {
   @Test
   void allFilesTogetherKeepToIt() throws IOException {
     ReadingPace pace = new ReadingPace(2 * MIB, clock);
-    try (ReadOnlyFile one = ReadOnlyFile.open(file, pace);
-        ReadOnlyFile other = ReadOnlyFile.open(file, pace)) {
+    try (ReadOnlyFile one = new EvidenceView().open(file, pace);
+        ReadOnlyFile other = new EvidenceView().open(file, pace)) {
       long opened = clock.millis();
       byte[] bytes = new byte[4 * MIB];
       one.readFully(bytes, 0, 4 * MIB, 0);
@@ -73,8 +73,9 @@ class ReadingPaceTest {
     Path fetched = Files.createDirectory(directory.resolve("fetched"));
     ReadingPace pace = new ReadingPace(MIB, clock);
     pace.exempt(fetched);
-    try (ReadOnlyFile copy = ReadOnlyFile.open(Files.copy(file, fetched.resolve("copy")), pace);
-        ReadOnlyFile original = ReadOnlyFile.open(file, pace)) {
+    try (ReadOnlyFile copy =
+            new EvidenceView().open(Files.copy(file, fetched.resolve("copy")), pace);
+        ReadOnlyFile original = new EvidenceView().open(file, pace)) {
       long opened = clock.millis();
       copy.readFully(new byte[3 * MIB], 0, 3 * MIB, 0);
       assertEquals(0, clock.millis() - opened);
@@ -85,7 +86,7 @@ class ReadingPaceTest {
 
   @Test
   void whatWasNotReadIsNotMadeUpFor() throws IOException {
-    try (ReadOnlyFile one = ReadOnlyFile.open(file, new ReadingPace(MIB, clock))) {
+    try (ReadOnlyFile one = new EvidenceView().open(file, new ReadingPace(MIB, clock))) {
       clock.sleep(TimeUnit.HOURS.toNanos(1));
       long before = clock.millis();
       one.readFully(new byte[3 * MIB], 0, 3 * MIB, 0);
@@ -96,7 +97,7 @@ class ReadingPaceTest {
   @Test
   void everyRangeIsReadAsEver() throws IOException {
     Random random = new Random(2);
-    try (ReadOnlyFile paced = ReadOnlyFile.open(file, new ReadingPace(100 * MIB, clock))) {
+    try (ReadOnlyFile paced = new EvidenceView().open(file, new ReadingPace(100 * MIB, clock))) {
       for (int i = 0; i < 300; i++) {
         int from = random.nextInt(content.length + 1);
         int length = random.nextInt(i % 3 == 0 ? content.length : 10_000);

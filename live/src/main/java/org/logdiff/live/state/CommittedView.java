@@ -13,6 +13,7 @@ import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
@@ -49,26 +50,30 @@ final class CommittedView {
    * @return empty if some records cannot be read
    */
   static Optional<CommittedView> read(
-      Path directory, Set<Long> hashes, Set<Transaction> transactions) throws IOException {
+      EvidenceView view, Path directory, Set<Long> hashes, Set<Transaction> transactions)
+      throws IOException {
     List<SegmentFiles> segments =
-        PartitionDirectory.list(directory).map(PartitionDirectory::segments).orElse(List.of());
+        PartitionDirectory.list(view, directory)
+            .map(PartitionDirectory::segments)
+            .orElse(List.of());
     if (segments.isEmpty()) {
       return Optional.empty();
     }
-    CommittedView view = new CommittedView(hashes, transactions);
-    view.startOffset = segments.get(0).baseOffset();
+    CommittedView committed = new CommittedView(hashes, transactions);
+    committed.startOffset = segments.get(0).baseOffset();
     SegmentCursor batches = new SegmentCursor();
     for (SegmentFiles segment : segments) {
-      try (ReadOnlyFile file = ReadOnlyFile.open(segment.log().path())) {
+      try (ReadOnlyFile file = view.open(segment.log().path())) {
         batches.open(file, segment.baseOffset());
         for (SpanKind kind = batches.next(); kind != null; kind = batches.next()) {
-          if (kind != SpanKind.PREALLOCATED && !(kind == SpanKind.BATCH && view.add(batches))) {
+          if (kind != SpanKind.PREALLOCATED
+              && !(kind == SpanKind.BATCH && committed.add(batches))) {
             return Optional.empty();
           }
         }
       }
     }
-    return Optional.of(view);
+    return Optional.of(committed);
   }
 
   /** Returns whether all records of the batch could be read. */

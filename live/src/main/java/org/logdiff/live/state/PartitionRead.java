@@ -9,6 +9,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.FetchSchedule;
 import org.logdiff.live.state.StoredVerdict.Doubt;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
@@ -27,14 +28,17 @@ record PartitionRead(
     Map<String, Recurrence> recurrences) {
 
   static PartitionRead of(
-      FetchSchedule.Compared result, long runStartMs, Optional<PartitionState> state)
+      EvidenceView view,
+      FetchSchedule.Compared result,
+      long runStartMs,
+      Optional<PartitionState> state)
       throws IOException {
     List<StoredFindings> stored = state.map(each -> each.verdict().findings()).orElse(List.of());
     return new PartitionRead(
         runStartMs,
         result.described(),
         result.copies().size(),
-        stored.isEmpty() ? Map.of() : Recurrence.of(stored, result.copies()));
+        stored.isEmpty() ? Map.of() : Recurrence.of(view, stored, result.copies()));
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Lack;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
 
 /**
@@ -35,7 +36,8 @@ record Recurrence(
    *
    * @return by the groups' fingerprints; without those for which a replica could not be read
    */
-  static Map<String, Recurrence> of(List<StoredFindings> findings, Collection<Path> replicas)
+  static Map<String, Recurrence> of(
+      EvidenceView view, List<StoredFindings> findings, Collection<Path> replicas)
       throws IOException {
     Map<String, Recurrence> all = new HashMap<>();
     findings.stream()
@@ -57,16 +59,19 @@ record Recurrence(
             .collect(Collectors.toSet());
     List<CommittedView> views = new ArrayList<>();
     for (Path replica : replicas) {
-      Optional<CommittedView> view = CommittedView.read(replica, hashes, stuck);
-      if (view.isEmpty()) {
+      Optional<CommittedView> read = CommittedView.read(view, replica, hashes, stuck);
+      if (read.isEmpty()) {
         return all;
       }
-      views.add(view.get());
+      views.add(read.get());
     }
     for (StoredFindings each : wanted) {
       all.put(
           each.fingerprint(),
-          views.stream().map(view -> in(view, each)).reduce(Recurrence::and).orElseThrow());
+          views.stream()
+              .map(committed -> in(committed, each))
+              .reduce(Recurrence::and)
+              .orElseThrow());
     }
     return all;
   }

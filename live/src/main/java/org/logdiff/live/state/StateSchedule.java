@@ -19,6 +19,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.ClusterListing;
 import org.logdiff.live.FetchSchedule;
 import org.logdiff.live.ListedPartition;
@@ -31,6 +32,7 @@ import org.logdiff.live.state.PartitionState.Presence;
  * A comparison with a state file: it takes partitions in the order of need, and stores verdicts.
  */
 public final class StateSchedule implements FetchSchedule {
+  private final EvidenceView view;
   private final SharedState shared;
   private final Request request;
   private final long startMs;
@@ -72,7 +74,12 @@ public final class StateSchedule implements FetchSchedule {
    * @param observation which the state has already
    */
   public StateSchedule(
-      SharedState shared, Observation observation, Request request, LongSupplier clock) {
+      EvidenceView view,
+      SharedState shared,
+      Observation observation,
+      Request request,
+      LongSupplier clock) {
+    this.view = view;
     this.shared = shared;
     this.request = request;
     this.clock = clock;
@@ -100,7 +107,8 @@ public final class StateSchedule implements FetchSchedule {
   /**
    * For {@code risk}, which takes every partition, stores the errors that it finds, and ends none.
    */
-  public static FetchSchedule storingErrors(SharedState shared, Observation observation) {
+  public static FetchSchedule storingErrors(
+      EvidenceView view, SharedState shared, Observation observation) {
     return new FetchSchedule() {
       @Override
       public List<TopicPartition> choose(ClusterListing listing) throws IOException {
@@ -112,7 +120,7 @@ public final class StateSchedule implements FetchSchedule {
         List<Consumer<ClusterState>> changes = new ArrayList<>();
         for (Compared each : part) {
           if (each.report().filter(own -> own.verdict() == Verdict.INCONSISTENT).isPresent()) {
-            PartitionRead read = PartitionRead.of(each, observation.atMs(), Optional.empty());
+            PartitionRead read = PartitionRead.of(view, each, observation.atMs(), Optional.empty());
             changes.add(
                 state ->
                     state.change(
@@ -203,7 +211,8 @@ public final class StateSchedule implements FetchSchedule {
     Map<TopicPartition, PartitionRead> own = new HashMap<>();
     for (Compared each : part) {
       own.put(
-          each.partition(), PartitionRead.of(each, startMs, shared.state().of(each.partition())));
+          each.partition(),
+          PartitionRead.of(view, each, startMs, shared.state().of(each.partition())));
     }
     reads.putAll(own);
     List<Compared> results = List.copyOf(part);

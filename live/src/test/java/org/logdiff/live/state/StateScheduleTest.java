@@ -33,6 +33,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.ClusterListing;
 import org.logdiff.live.FetchSchedule;
 import org.logdiff.live.ListedPartition;
@@ -66,6 +67,7 @@ class StateScheduleTest {
       shared = SharedState.after(observation, file);
       schedule =
           new StateSchedule(
+              EvidenceView.shared(),
               shared,
               observation,
               new StateSchedule.Request(

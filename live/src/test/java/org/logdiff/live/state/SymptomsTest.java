@@ -15,6 +15,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
 import org.logdiff.samples.Samples;
 
@@ -43,7 +44,8 @@ class SymptomsTest {
         assertTrue(loss.symptoms().isComplete(), () -> report.partition() + " " + loss);
         for (ReplicaSummary replica : report.replicas()) {
           Recurrence shown =
-              Recurrence.of(List.of(loss), List.of(replica.directory())).get(loss.fingerprint());
+              Recurrence.of(EvidenceView.shared(), List.of(loss), List.of(replica.directory()))
+                  .get(loss.fingerprint());
           String where = report.partition() + " on " + replica.name() + ": " + loss;
           if (replica.nodeId() == loss.node().orElseThrow()) {
             assertTrue(shown.isOnAll() || !shown.absent().isEmpty(), where);

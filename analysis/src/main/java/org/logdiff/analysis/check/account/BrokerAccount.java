@@ -29,7 +29,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -43,6 +43,7 @@ import org.logdiff.format.message.InternalTopic;
 public final class BrokerAccount {
   private static final String METADATA_LOG = InternalTopic.CLUSTER_METADATA.topic() + "-0";
 
+  private final EvidenceView view;
   private final ClusterMetadataLog metadata;
   private final GivenConfig given;
   private final List<LogDir> logDirs = new ArrayList<>();
@@ -60,13 +61,15 @@ public final class BrokerAccount {
    * @param metadata read for at least the topics that will be asked for
    * @throws IOException if a log dir cannot be listed
    */
-  public BrokerAccount(List<Path> logDirs, ClusterMetadataLog metadata, GivenConfig given)
+  public BrokerAccount(
+      EvidenceView view, List<Path> logDirs, ClusterMetadataLog metadata, GivenConfig given)
       throws IOException {
+    this.view = view;
     this.metadata = metadata;
     this.given = given;
-    foreign = new ForeignLogs(logDirs, metadata);
+    foreign = new ForeignLogs(view, logDirs, metadata);
     for (Path path : logDirs) {
-      Optional<LogDirectory> listing = LogDirectory.list(path);
+      Optional<LogDirectory> listing = LogDirectory.list(view, path);
       if (listing.isPresent()) {
         add(listing.get());
       }
@@ -78,16 +81,18 @@ public final class BrokerAccount {
             .findFirst();
   }
 
-  private BrokerAccount(ClusterMetadataLog metadata, GivenConfig given) {
+  private BrokerAccount(EvidenceView view, ClusterMetadataLog metadata, GivenConfig given) {
+    this.view = view;
     this.metadata = metadata;
     this.given = given;
-    foreign = new ForeignLogs(List.of(), metadata);
+    foreign = new ForeignLogs(view, List.of(), metadata);
     nodeId = Optional.empty();
   }
 
   /** For replicas whose log dirs are not known. */
-  public static BrokerAccount withoutLogDirs(ClusterMetadataLog metadata, GivenConfig given) {
-    return new BrokerAccount(metadata, given);
+  public static BrokerAccount withoutLogDirs(
+      EvidenceView view, ClusterMetadataLog metadata, GivenConfig given) {
+    return new BrokerAccount(view, metadata, given);
   }
 
   /** Each command reports damaged checkpoints in its own way, so their notes are dropped here. */
@@ -119,7 +124,7 @@ public final class BrokerAccount {
     for (Path logDir : all) {
       isMetadataCurrent |=
           logDirs.stream().noneMatch(own -> isSame(own.path(), logDir))
-              && ReadOnlyFile.describe(logDir.resolve(METADATA_LOG)) != null;
+              && view.describe(logDir.resolve(METADATA_LOG)) != null;
     }
     isMetadataCurrent &= metadata.isReadToTheEnd();
     return this;
@@ -146,7 +151,7 @@ public final class BrokerAccount {
         logDirs.stream()
             .filter(logDir -> logDir.path().resolve(directory.getFileName()).equals(directory))
             .findFirst()
-            .orElseGet(() -> LogDir.unknown(directory)),
+            .orElseGet(() -> LogDir.unknown(view, directory)),
         directory,
         partition);
   }
@@ -204,7 +209,7 @@ public final class BrokerAccount {
   }
 
   private static Optional<KafkaUuid> topicIdOf(ReplicaSource source) throws IOException {
-    return topicIdOf(PartitionDirectory.list(source.directory()));
+    return topicIdOf(PartitionDirectory.list(source.view(), source.directory()));
   }
 
   static Optional<KafkaUuid> topicIdOf(Optional<PartitionDirectory> listing) throws IOException {
@@ -233,7 +238,9 @@ public final class BrokerAccount {
       TopicPartition partition, Optional<Replica> replica, List<Replica> others)
       throws IOException {
     Optional<PartitionDirectory> listing =
-        replica.isEmpty() ? Optional.empty() : PartitionDirectory.list(replica.get().directory());
+        replica.isEmpty()
+            ? Optional.empty()
+            : PartitionDirectory.list(view, replica.get().directory());
     PartitionEvidence evidence = evidenceOf(partition, listing);
     PartitionAccount ofLog =
         replica.isPresent()
@@ -242,7 +249,7 @@ public final class BrokerAccount {
     List<Entry> entries = new ArrayList<>(ofLog.entries());
     for (Path directory : setAside.getOrDefault(partition, List.of())) {
       if (replica.filter(own -> isSame(own.directory(), directory)).isEmpty()) {
-        SetAsideDirectory.entryOf(evidence, directory, replica).ifPresent(entries::add);
+        SetAsideDirectory.entryOf(view, evidence, directory, replica).ifPresent(entries::add);
       }
     }
     return new PartitionAccount(
@@ -261,7 +268,7 @@ public final class BrokerAccount {
     ReplicaSource source = inUse.get(partition);
     try (Replica replica = source == null ? null : open(source).orElse(null)) {
       Optional<PartitionDirectory> listing =
-          replica == null ? Optional.empty() : PartitionDirectory.list(source.directory());
+          replica == null ? Optional.empty() : PartitionDirectory.list(view, source.directory());
       if (listing.isEmpty()) {
         return Optional.empty();
       }
@@ -293,7 +300,7 @@ public final class BrokerAccount {
 
   /** Whether the metadata says that a replica has every committed record of its partition. */
   public boolean hasAllCommitted(TopicPartition partition, Replica replica) throws IOException {
-    return evidenceOf(partition, PartitionDirectory.list(replica.directory()))
+    return evidenceOf(partition, PartitionDirectory.list(view, replica.directory()))
         .hasAllCommitted(replica.nodeId());
   }
 

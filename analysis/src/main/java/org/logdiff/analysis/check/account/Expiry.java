@@ -13,6 +13,7 @@ import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.message.InternalTopic;
 
@@ -39,6 +40,7 @@ final class Expiry implements RetentionRule.Segments {
   private static final List<ConfigKey> KEYS =
       List.of(ConfigKey.CLEANUP_POLICY, ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES);
 
+  private final EvidenceView view;
   private final PartitionEvidence evidence;
   private final List<SegmentFiles> segments;
   private final long logEndOffset;
@@ -52,6 +54,7 @@ final class Expiry implements RetentionRule.Segments {
   Expiry(PartitionEvidence evidence, List<SegmentFiles> segments, Replica replica) {
     // A log start offset inside a segment was set by DeleteRecords, or taken from the leader.
     this(
+        replica.view(),
         evidence,
         segments,
         replica.logEndOffset(),
@@ -61,10 +64,12 @@ final class Expiry implements RetentionRule.Segments {
   }
 
   private Expiry(
+      EvidenceView view,
       PartitionEvidence evidence,
       List<SegmentFiles> segments,
       long logEndOffset,
       long movedStartOffset) {
+    this.view = view;
     this.evidence = evidence;
     this.segments = segments;
     this.logEndOffset = logEndOffset;
@@ -154,6 +159,7 @@ final class Expiry implements RetentionRule.Segments {
                 .takeWhile(each -> each.log().entry().lastModifiedMs() < timeMs)
                 .count();
     return new Expiry(
+        view,
         evidence,
         segments.subList(0, count),
         count < segments.size() ? segments.get(count).baseOffset() : logEndOffset,
@@ -212,7 +218,7 @@ final class Expiry implements RetentionRule.Segments {
 
   @Override
   public long sizeBytes(int segment) {
-    return StoredSegment.sizeBytes(segments.get(segment));
+    return StoredSegment.sizeBytes(view, segments.get(segment));
   }
 
   @Override
@@ -222,6 +228,6 @@ final class Expiry implements RetentionRule.Segments {
 
   @Override
   public long largestTimestampMs(int segment) throws IOException {
-    return StoredSegment.largestTimestampMs(segments.get(segment));
+    return StoredSegment.largestTimestampMs(view, segments.get(segment));
   }
 }

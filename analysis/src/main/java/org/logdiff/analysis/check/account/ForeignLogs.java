@@ -27,6 +27,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
@@ -53,6 +54,7 @@ public final class ForeignLogs {
   /** So many batches of a segment are looked up on the other replicas. */
   private static final int SAMPLED_BATCHES = 8;
 
+  private final EvidenceView view;
   private final List<Path> logDirs;
   private final ClusterMetadataLog metadata;
   private final LeadershipClaims leaders;
@@ -86,7 +88,8 @@ public final class ForeignLogs {
   /**
    * @param logDirs of all brokers that were given
    */
-  public ForeignLogs(Collection<Path> logDirs, ClusterMetadataLog metadata) {
+  public ForeignLogs(EvidenceView view, Collection<Path> logDirs, ClusterMetadataLog metadata) {
+    this.view = view;
     this.logDirs = logDirs.stream().map(ForeignLogs::normal).distinct().toList();
     this.metadata = metadata;
     leaders = new LeadershipClaims(metadata);
@@ -115,7 +118,7 @@ public final class ForeignLogs {
       twins.addAll(candidates(own, segment));
     }
     for (Log twin : twins) {
-      try (Replica other = open(twin).orElse(null)) {
+      try (Replica other = open(view, twin).orElse(null)) {
         List<Segment> shared = other == null ? List.of() : sharedSegments(replica, other);
         if (!shared.isEmpty()) {
           return ofTwins(own, replica, twin, other, shared);
@@ -158,7 +161,7 @@ public final class ForeignLogs {
     boolean hasOwnTail = end < replica.logEndOffset();
     for (Log sibling : siblingsOf(own)) {
       hasOwnTail &=
-          PartitionCopy.of(sibling.directory(), own.partition()).logEndOffset()
+          PartitionCopy.of(view, sibling.directory(), own.partition()).logEndOffset()
               < replica.logEndOffset();
     }
     return Optional.of(
@@ -184,14 +187,14 @@ public final class ForeignLogs {
             any -> {
               Map<ByteBuffer, List<Log>> logs = new HashMap<>();
               for (Log log : sameName) {
-                firstBatchOf(log, segment.baseOffset())
+                firstBatchOf(view, log, segment.baseOffset())
                     .ifPresent(
                         first -> logs.computeIfAbsent(first, none -> new ArrayList<>()).add(log));
               }
               return logs;
             });
     List<Log> alike =
-        firstBatchOf(own, segment.baseOffset()).map(headers::get).orElse(List.of()).stream()
+        firstBatchOf(view, own, segment.baseOffset()).map(headers::get).orElse(List.of()).stream()
             .filter(log -> !log.partition().equals(own.partition()))
             .toList();
     return alike.stream().map(Log::partition).distinct().count() == 1 ? alike : List.of();
@@ -202,7 +205,7 @@ public final class ForeignLogs {
     List<Log> all = logsOf(topic);
     for (Log log : all.stream().map(Log::partition).distinct().count() > 1 ? all : List.<Log>of()) {
       try {
-        PartitionDirectory.list(log.directory()).stream()
+        PartitionDirectory.list(view, log.directory()).stream()
             .flatMap(listing -> listing.segments().stream())
             .filter(segment -> segment.log().sizeBytes() > 0)
             .forEach(
@@ -219,7 +222,7 @@ public final class ForeignLogs {
   private synchronized List<Log> logsOf(String topic) {
     for (Path logDir : isListed ? List.<Path>of() : logDirs) {
       try {
-        LogDirectory.list(logDir).stream()
+        LogDirectory.list(view, logDir).stream()
             .flatMap(listing -> listing.partitions().stream())
             .filter(name -> name.state() == PartitionDirectoryName.State.CURRENT)
             .forEach(
@@ -236,9 +239,9 @@ public final class ForeignLogs {
   }
 
   /** The header of a segment's first batch, which has its offset and its checksum. */
-  private static Optional<ByteBuffer> firstBatchOf(Log log, long baseOffset) {
+  private static Optional<ByteBuffer> firstBatchOf(EvidenceView view, Log log, long baseOffset) {
     Path path = log.directory().resolve(LogFileName.of(LogFileName.Kind.LOG, baseOffset).name());
-    try (ReadOnlyFile file = ReadOnlyFile.open(path)) {
+    try (ReadOnlyFile file = view.open(path)) {
       return file.sizeBytes() < RecordBatchHeader.SIZE_BYTES
           ? Optional.empty()
           : Optional.of(bytesOf(file, 0, RecordBatchHeader.SIZE_BYTES));
@@ -254,9 +257,9 @@ public final class ForeignLogs {
     return ByteBuffer.wrap(bytes);
   }
 
-  private static Optional<Replica> open(Log log) {
+  private static Optional<Replica> open(EvidenceView view, Log log) {
     try {
-      Optional<LogDirectory> listing = LogDirectory.list(log.directory().getParent());
+      Optional<LogDirectory> listing = LogDirectory.list(view, log.directory().getParent());
       return listing.isEmpty()
           ? Optional.empty()
           : ReplicaOpener.openLean(
@@ -334,7 +337,7 @@ public final class ForeignLogs {
     List<RecordBatchHeader> batches = dataBatchesOf(doubted, doubted.sizeBytes());
     boolean isContradicted = false;
     for (Log sibling : siblingsOf(log)) {
-      try (Replica other = open(sibling).orElse(null)) {
+      try (Replica other = open(view, sibling).orElse(null)) {
         for (RecordBatchHeader batch : other == null ? List.<RecordBatchHeader>of() : batches) {
           Optional<RecordBatchHeader> there = headerAt(other, batch.baseOffset());
           if (there.equals(Optional.of(batch))) {
@@ -363,6 +366,6 @@ public final class ForeignLogs {
     return PartitionEvidence.historyOf(
         metadata,
         log.partition(),
-        BrokerAccount.topicIdOf(PartitionDirectory.list(log.directory())));
+        BrokerAccount.topicIdOf(PartitionDirectory.list(view, log.directory())));
   }
 }

@@ -17,7 +17,6 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
-import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
  * Holds a log against the leaders that the metadata log names for its partition. None of these
@@ -111,11 +110,14 @@ final class LeadershipClaims {
   private boolean endsWhereLastClosed(Replica replica, int node) throws IOException {
     Path file = replica.directory().resolveSibling(CleanShutdownMarker.FILE_NAME);
     if (replica.lastStop().recoveryPoint().orElse(-1) != replica.logEndOffset()
-        || ReadOnlyFile.describe(file) == null) {
+        || replica.view().describe(file) == null) {
       return false;
     }
     long brokerEpoch =
-        CleanShutdownMarker.read(file).value().map(own -> own.brokerEpoch().orElse(-1)).orElse(-1L);
+        CleanShutdownMarker.read(replica.view(), file)
+            .value()
+            .map(own -> own.brokerEpoch().orElse(-1))
+            .orElse(-1L);
     List<BrokerEvent> since =
         eventsOf(node).stream().dropWhile(event -> event.at().offset() != brokerEpoch).toList();
     return !since.isEmpty()

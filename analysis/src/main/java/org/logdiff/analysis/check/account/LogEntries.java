@@ -48,7 +48,7 @@ final class LogEntries {
     orphanedIndexes = listing.map(SegmentOpener::orphanedBaseOffsets).orElse(List.of());
     for (SegmentFiles files : listing.map(PartitionDirectory::leftoverSegments).orElse(List.of())) {
       if (files.leftover().orElseThrow() == LeftoverSuffix.DELETED) {
-        StoredSegment.of(files)
+        StoredSegment.of(replica.view(), files)
             .filter(segment -> segment.endOffset() > segment.baseOffset())
             .ifPresent(deleted::add);
       }
@@ -273,7 +273,7 @@ final class LogEntries {
    * this one has deleted. They are judged as if they were still the first segments of this log.
    */
   private Optional<Expiry.Judgement> expiryOfHead(Replica other) throws IOException {
-    Optional<PartitionDirectory> files = PartitionDirectory.list(other.directory());
+    Optional<PartitionDirectory> files = PartitionDirectory.list(other.view(), other.directory());
     if (listing.isEmpty() || files.isEmpty() || other.fetched().isPresent()) {
       return Optional.empty();
     }

@@ -14,12 +14,14 @@ import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.checkpoint.EpochEntry;
 import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
 
 /** The entry of a {@code -stray}, {@code -delete} or {@code -future} directory. */
 final class SetAsideDirectory {
+  private final EvidenceView view;
   private final PartitionEvidence evidence;
   private final PartitionDirectoryName name;
   private final Path directory;
@@ -34,6 +36,7 @@ final class SetAsideDirectory {
       OffsetRange offsets,
       Optional<Replica> current)
       throws IOException {
+    view = listing.view();
     this.evidence = evidence;
     this.offsets = offsets;
     this.current = current;
@@ -54,15 +57,16 @@ final class SetAsideDirectory {
    * @param current the partition's directory in use, if there is one
    */
   static Optional<Entry> entryOf(
-      PartitionEvidence evidence, Path directory, Optional<Replica> current) throws IOException {
-    Optional<PartitionDirectory> listing = PartitionDirectory.list(directory);
+      EvidenceView view, PartitionEvidence evidence, Path directory, Optional<Replica> current)
+      throws IOException {
+    Optional<PartitionDirectory> listing = PartitionDirectory.list(view, directory);
     List<SegmentFiles> segments = listing.map(PartitionDirectory::segments).orElse(List.of());
     if (segments.stream().allMatch(segment -> segment.log().sizeBytes() == 0)) {
       return Optional.empty();
     }
     long first = segments.get(0).baseOffset();
     long end =
-        StoredSegment.of(segments.get(segments.size() - 1))
+        StoredSegment.of(view, segments.get(segments.size() - 1))
             .map(StoredSegment::endOffset)
             .orElse(first);
     return end <= first
@@ -132,7 +136,9 @@ final class SetAsideDirectory {
 
   private boolean isOfCurrentTopic() throws IOException {
     Optional<PartitionDirectory> inUse =
-        current.isEmpty() ? Optional.empty() : PartitionDirectory.list(current.get().directory());
+        current.isEmpty()
+            ? Optional.empty()
+            : PartitionDirectory.list(view, current.get().directory());
     return inUse.isPresent() && (topicId.isEmpty() || topicId.equals(topicIdOf(inUse.get())));
   }
 

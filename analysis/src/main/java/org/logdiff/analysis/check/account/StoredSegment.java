@@ -8,6 +8,7 @@ import org.logdiff.analysis.replica.SegmentOpener;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.index.TimeIndex;
@@ -22,10 +23,13 @@ import org.logdiff.format.layout.SegmentFiles;
 record StoredSegment(SegmentFiles files, long endOffset) {
 
   /** Empty if a running broker has erased it meanwhile. */
-  static Optional<StoredSegment> of(SegmentFiles files) throws IOException {
-    try (ReadOnlyFile log = ReadOnlyFile.open(files.log().path());
+  static Optional<StoredSegment> of(EvidenceView view, SegmentFiles files) throws IOException {
+    try (ReadOnlyFile log = view.open(files.log().path());
         OffsetIndexLookup index =
-            files.offsetIndex().flatMap(file -> SegmentOpener.index(file.path())).orElse(null)) {
+            files
+                .offsetIndex()
+                .flatMap(file -> SegmentOpener.index(view, file.path()))
+                .orElse(null)) {
       return Optional.of(
           new StoredSegment(files, LogEnd.of(log, files.baseOffset(), Optional.ofNullable(index))));
     } catch (NoSuchFileException e) {
@@ -37,22 +41,22 @@ record StoredSegment(SegmentFiles files, long endOffset) {
     return files.baseOffset();
   }
 
-  static long sizeBytes(SegmentFiles files) {
-    return SlimCopies.originalBytes(files.log().path(), files.log().sizeBytes());
+  static long sizeBytes(EvidenceView view, SegmentFiles files) {
+    return SlimCopies.of(view).originalBytes(files.log().path(), files.log().sizeBytes());
   }
 
   /** By its time index, else by its batches, else the time of its file. */
-  static long largestTimestampMs(SegmentFiles files) throws IOException {
+  static long largestTimestampMs(EvidenceView view, SegmentFiles files) throws IOException {
     long largest = -1;
     try {
       if (files.timeIndex().isPresent()) {
         largest =
-            TimeIndex.lastEntry(files.timeIndex().get().path())
+            TimeIndex.lastEntry(view, files.timeIndex().get().path())
                 .map(TimeIndexEntry::timestamp)
                 .orElse(-1L);
       }
       if (largest <= 0) {
-        try (ReadOnlyFile log = ReadOnlyFile.open(files.log().path())) {
+        try (ReadOnlyFile log = view.open(files.log().path())) {
           SegmentCursor headers = SegmentCursor.ofHeaders();
           headers.open(log, files.baseOffset());
           for (SpanKind kind = headers.next(); kind != null; kind = headers.next()) {

@@ -61,7 +61,7 @@ public final class UploadHistory {
     RecordCursor records = new RecordCursor();
     boolean isWhole = true;
     for (SegmentFiles segment : directory.segments()) {
-      try (ReadOnlyFile log = ReadOnlyFile.open(segment.log().path())) {
+      try (ReadOnlyFile log = directory.view().open(segment.log().path())) {
         batches.open(log, segment.baseOffset());
         for (SpanKind kind = batches.next(); kind != null; kind = batches.next()) {
           if (kind == SpanKind.BATCH && !batches.isControl()) {

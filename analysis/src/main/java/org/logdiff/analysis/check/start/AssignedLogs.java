@@ -12,6 +12,7 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Holds a broker's logs against the partitions that the cluster has assigned to it. A disk that was
@@ -28,6 +29,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
  * </table>
  */
 final class AssignedLogs {
+  private final EvidenceView view;
   private final BrokerLogDirs own;
   private final List<BrokerLogDirs> others;
   private final ClusterMetadataLog metadata;
@@ -36,15 +38,17 @@ final class AssignedLogs {
   private final int node;
 
   AssignedLogs(
+      EvidenceView view,
       BrokerLogDirs own,
       List<BrokerLogDirs> others,
       ClusterMetadataLog metadata,
       GivenConfig given) {
+    this.view = view;
     this.own = own;
     this.others = others;
     this.metadata = metadata;
     this.given = given;
-    elections = new ShortLogs(own, others, metadata, given);
+    elections = new ShortLogs(view, own, others, metadata, given);
     node = own.nodeId().orElse(-1);
   }
 
@@ -88,7 +92,7 @@ final class AssignedLogs {
     return others.stream()
         .filter(other -> other.nodeId().filter(roles.isr()::contains).isPresent())
         .flatMap(other -> other.inUse(partition).stream())
-        .anyMatch(directory -> PartitionCopy.of(directory, partition).logEndOffset() == 0);
+        .anyMatch(directory -> PartitionCopy.of(view, directory, partition).logEndOffset() == 0);
   }
 
   private Optional<KafkaUuid> absentLogDir(TopicPartition partition) {

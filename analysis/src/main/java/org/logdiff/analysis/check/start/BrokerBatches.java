@@ -10,6 +10,7 @@ import org.logdiff.format.batch.BatchChecksum;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
@@ -53,8 +54,8 @@ final class BrokerBatches implements Closeable {
   /**
    * @param end the position up to which the broker has the file
    */
-  BrokerBatches(Path path, long end) throws IOException {
-    log = ReadOnlyFile.open(path);
+  BrokerBatches(EvidenceView view, Path path, long end) throws IOException {
+    log = view.open(path);
     this.end = Math.min(end, log.sizeBytes());
   }
 

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 
 /**
@@ -21,13 +22,16 @@ import org.logdiff.format.layout.LogFileName;
 final class BrokerFiles {
   private static final String SWAP = ".swap";
 
+  private final EvidenceView view;
+
   /** By the names that they have by then. */
   private final SortedMap<String, DirectoryEntry> files = new TreeMap<>();
 
   private final CleanerProfile version;
 
-  BrokerFiles(List<DirectoryEntry> entries, CleanerProfile version)
+  BrokerFiles(EvidenceView view, List<DirectoryEntry> entries, CleanerProfile version)
       throws IOException, LoadFailure {
+    this.view = view;
     this.version = version;
     entries.stream()
         .filter(
@@ -115,6 +119,7 @@ final class BrokerFiles {
               + " because of this name; move the file away");
     }
     return new BrokerSegment(
+        view,
         version,
         base,
         log,

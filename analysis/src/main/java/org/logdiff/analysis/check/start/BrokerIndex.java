@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexEntry;
 
@@ -17,6 +18,7 @@ final class BrokerIndex {
   private static final int ENTRY_BYTES = 8;
   private static final int WARM_ENTRIES = 8192 / ENTRY_BYTES;
 
+  private final EvidenceView view;
   private final Path file;
   private final List<OffsetIndexEntry> built = new ArrayList<>();
   private final int slots;
@@ -24,7 +26,8 @@ final class BrokerIndex {
   /**
    * @param file null for an empty one, to be built
    */
-  BrokerIndex(DirectoryEntry file) {
+  BrokerIndex(EvidenceView view, DirectoryEntry file) {
+    this.view = view;
     this.file = file == null ? null : file.path();
     slots = file == null ? 0 : (int) (file.sizeBytes() / ENTRY_BYTES);
   }
@@ -71,13 +74,14 @@ final class BrokerIndex {
     if (file == null) {
       return built.get(slot);
     }
-    ByteBuffer bytes = slot(file, slot, ENTRY_BYTES);
+    ByteBuffer bytes = slot(view, file, slot, ENTRY_BYTES);
     return new OffsetIndexEntry(bytes.getInt(), bytes.getInt());
   }
 
   /** Of any index; zeros if a running broker has trimmed the file meanwhile. */
-  static ByteBuffer slot(Path index, long slot, int entryBytes) throws IOException {
-    try (ReadOnlyFile opened = ReadOnlyFile.open(index)) {
+  static ByteBuffer slot(EvidenceView view, Path index, long slot, int entryBytes)
+      throws IOException {
+    try (ReadOnlyFile opened = view.open(index)) {
       byte[] bytes = new byte[entryBytes];
       opened.read(bytes, 0, entryBytes, slot * entryBytes);
       return ByteBuffer.wrap(bytes);

@@ -8,6 +8,7 @@ import org.logdiff.analysis.check.start.BrokerBatches.Batch;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.layout.LogFileName;
@@ -16,6 +17,7 @@ import org.logdiff.format.layout.LogFileName;
 final class BrokerSegment {
   private static final int TIME_ENTRY_BYTES = 12;
 
+  private final EvidenceView view;
   final long baseOffset;
   final DirectoryEntry log;
   private final DirectoryEntry timeIndex;
@@ -37,17 +39,19 @@ final class BrokerSegment {
    * @param index null if there is none, as the time index
    */
   BrokerSegment(
+      EvidenceView view,
       CleanerProfile version,
       long baseOffset,
       DirectoryEntry log,
       DirectoryEntry index,
       DirectoryEntry timeIndex) {
+    this.view = view;
     this.baseOffset = baseOffset;
     this.log = log;
     this.version = version;
     this.timeIndex = timeIndex;
     this.storedIndex = index;
-    this.index = new BrokerIndex(index);
+    this.index = new BrokerIndex(view, index);
     sizeBytes = log.sizeBytes();
   }
 
@@ -83,7 +87,7 @@ final class BrokerSegment {
   boolean recover(long indexIntervalBytes, BrokerProducers producers)
       throws IOException, LoadFailure {
     isRecovered = true;
-    index = new BrokerIndex(null);
+    index = new BrokerIndex(view, null);
     lastBatch = null;
     maxTimestamp = -1;
     refusedOffset = -1;
@@ -163,7 +167,7 @@ final class BrokerSegment {
     sizeBytes = 0;
     highestOffset = -1;
     maxTimestamp = -1;
-    index = new BrokerIndex(null);
+    index = new BrokerIndex(view, null);
   }
 
   /**
@@ -187,7 +191,7 @@ final class BrokerSegment {
   boolean isMisledByIndex() throws IOException {
     try {
       return !isRecovered
-          && new BrokerSegment(version, baseOffset, log, null, null).readNextOffset()
+          && new BrokerSegment(view, version, baseOffset, log, null, null).readNextOffset()
               == intactEndOffset();
     } catch (LoadFailure e) {
       return false;
@@ -215,7 +219,7 @@ final class BrokerSegment {
           log.path(),
           "offset " + fromOffset + " comes after a higher one");
     }
-    try (BrokerBatches batches = new BrokerBatches(log.path(), endPosition)) {
+    try (BrokerBatches batches = new BrokerBatches(view, log.path(), endPosition)) {
       long highest = -1;
       for (Batch next = last; next != null; next = batches.at(last.end())) {
         if (producers != null) {
@@ -263,11 +267,11 @@ final class BrokerSegment {
 
   /** The offset after the last intact batch of the file as it is now, behind damage too. */
   long intactEndOffset() throws IOException {
-    try (ReadOnlyFile file = ReadOnlyFile.open(log.path());
+    try (ReadOnlyFile file = view.open(log.path());
         OffsetIndexLookup hint =
             storedIndex == null || storedIndex.sizeBytes() == 0
                 ? null
-                : OffsetIndexLookup.open(storedIndex.path())) {
+                : OffsetIndexLookup.open(view, storedIndex.path())) {
       return LogEnd.of(file, baseOffset, Optional.ofNullable(hint));
     }
   }
@@ -283,7 +287,7 @@ final class BrokerSegment {
     long slots = isRecovered || timeIndex == null ? 0 : timeIndex.sizeBytes() / TIME_ENTRY_BYTES;
     return slots == 0
         ? -1
-        : BrokerIndex.slot(timeIndex.path(), slots - 1, TIME_ENTRY_BYTES).getLong();
+        : BrokerIndex.slot(view, timeIndex.path(), slots - 1, TIME_ENTRY_BYTES).getLong();
   }
 
   /** -1 if it cannot be read. */
@@ -297,6 +301,6 @@ final class BrokerSegment {
   }
 
   BrokerBatches batches() throws IOException {
-    return new BrokerBatches(log.path(), sizeBytes);
+    return new BrokerBatches(view, log.path(), sizeBytes);
   }
 }

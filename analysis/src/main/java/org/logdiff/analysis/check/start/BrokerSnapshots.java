@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.snapshot.ProducerSnapshot;
 
@@ -17,6 +18,8 @@ import org.logdiff.format.snapshot.ProducerSnapshot;
  * UnifiedLog.rebuildProducerState}, {@code ProducerStateManager}, Kafka 4.4.0.
  */
 final class BrokerSnapshots {
+  private final EvidenceView view;
+
   /** Null for one that the broker has just taken. */
   private final NavigableMap<Long, DirectoryEntry> snapshots = new TreeMap<>();
 
@@ -26,8 +29,9 @@ final class BrokerSnapshots {
   /**
    * @param segments those that are loaded, at any time
    */
-  BrokerSnapshots(BrokerFiles files, NavigableMap<Long, BrokerSegment> segments)
+  BrokerSnapshots(EvidenceView view, BrokerFiles files, NavigableMap<Long, BrokerSegment> segments)
       throws LoadFailure {
+    this.view = view;
     this.segments = segments;
     files
         .offsets(".snapshot")
@@ -86,7 +90,7 @@ final class BrokerSnapshots {
       if (file == null) {
         return taken.get(snapshots.lastKey()).copy();
       }
-      Decoded<ProducerSnapshot> read = ProducerSnapshot.read(file.path());
+      Decoded<ProducerSnapshot> read = ProducerSnapshot.read(view, file.path());
       if (read.damages().isEmpty()) {
         return BrokerProducers.of(read.value().orElseThrow(), file.path());
       }

@@ -34,7 +34,7 @@ import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
-import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -45,6 +45,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
 final class BrokerStart {
   private static final int PARTITIONS_NAMED = 3;
 
+  private final EvidenceView view;
   private final BrokerLogDirs own;
   private final List<Path> newDisks;
   private final Cluster cluster;
@@ -80,12 +81,14 @@ final class BrokerStart {
    * @param newDisks the empty log dirs that the broker has besides its own
    */
   BrokerStart(
+      EvidenceView view,
       BrokerLogDirs own,
       List<Path> newDisks,
       Cluster cluster,
       StartRequest request,
       List<NotExamined> notes)
       throws IOException {
+    this.view = view;
     this.own = own;
     this.newDisks = newDisks;
     this.cluster = cluster;
@@ -101,7 +104,7 @@ final class BrokerStart {
 
   /** Simulates the loading, which reads only the ends of segments and what recovery reads. */
   void simulate() throws IOException {
-    NodeStart node = NodeStart.of(own, newDisks, cluster, request, notes);
+    NodeStart node = NodeStart.of(view, own, newDisks, cluster, request, notes);
     node.hazards().forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
     for (LogDirStart logDir : logDirs) {
       logDir.remark(name).ifPresent(notes::add);
@@ -111,12 +114,12 @@ final class BrokerStart {
         logs.add(log);
         log.hazards().forEach(hazard -> tell(hazard, partition.name()));
         // The broker sees the name that is there, not the one under which it was read.
-        LogDirStart.ifForeign(StandIns.real(log.directory()))
+        LogDirStart.ifForeign(view.real(log.directory()))
             .ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
       }
     }
     own.unknownEnds().ifPresent(notes::add);
-    RenamedSegments.note(name, logs).ifPresent(notes::add);
+    RenamedSegments.note(view, name, logs).ifPresent(notes::add);
     inQuorum();
     Map<TopicPartition, List<LoadedLog>> served =
         logs.stream()
@@ -187,7 +190,7 @@ final class BrokerStart {
       ComparedReplicas compared, Map<Path, Examination.CheckedLog> checked, StartFacts facts)
       throws IOException {
     Broker broker = new Broker(name, nodeId().orElse(null));
-    ServedReplicas served = new ServedReplicas(broker, compared, facts, notes);
+    ServedReplicas served = new ServedReplicas(view, broker, compared, facts, notes);
     for (LoadedLog log : servedLogs().toList()) {
       served.add(
           new ServedDamage(
@@ -303,7 +306,7 @@ final class BrokerStart {
     NodeStart.ofRelease(own, raft, cluster, request)
         .ifPresent(hazard -> tell(hazard, PartitionStart.METADATA.toString()));
     if (quorum.hazard().isPresent()) {
-      add(PartitionStart.METADATA.toString(), StartFindings.of(quorum).orElseThrow());
+      add(PartitionStart.METADATA.toString(), StartFindings.of(view, quorum).orElseThrow());
       return;
     }
     quorum.hazardOf(name).ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
@@ -356,7 +359,7 @@ final class BrokerStart {
               false));
       return;
     }
-    UnservedDirectories unserved = new UnservedDirectories(metadata);
+    UnservedDirectories unserved = new UnservedDirectories(view, metadata);
     for (int i = 0; i < logs.size(); i++) {
       LoadedLog log = logs.get(i);
       if (log.use() == LoadedLog.Use.SERVED
@@ -378,7 +381,7 @@ final class BrokerStart {
   }
 
   private Set<Hazard.Cause> setAsideUnknownTopics() throws IOException {
-    UnservedDirectories unserved = new UnservedDirectories(metadata);
+    UnservedDirectories unserved = new UnservedDirectories(view, metadata);
     for (int i = 0; i < logs.size(); i++) {
       LoadedLog log = logs.get(i);
       if ((log.use() == LoadedLog.Use.SERVED || log.use() == LoadedLog.Use.RENAMED_TO_STRAY)
@@ -410,7 +413,7 @@ final class BrokerStart {
   private void tell(Hazard hazard, String partition) {
     hazards.add(hazard);
     new StartFindings(name, nodeId(), partition)
-        .of(hazard)
+        .of(view, hazard)
         .ifPresentOrElse(
             finding -> add(partition, finding),
             () ->
@@ -426,7 +429,9 @@ final class BrokerStart {
     if (same.size() > 1) {
       List<PartitionCopy> copies =
           PartitionCopy.latestFirst(
-              same.stream().map(log -> PartitionCopy.of(log.directory(), partition)).toList());
+              same.stream()
+                  .map(log -> PartitionCopy.of(view, log.directory(), partition))
+                  .toList());
       Hazard hazard =
           new Hazard(
               Hazard.Cause.DUPLICATE_DIRECTORY,
@@ -440,7 +445,7 @@ final class BrokerStart {
               null);
       hazards.add(hazard);
       Finding finding =
-          new StartFindings(name, nodeId(), partition.toString()).of(hazard).orElseThrow();
+          new StartFindings(name, nodeId(), partition.toString()).of(view, hazard).orElseThrow();
       add(
           partition.toString(),
           finding.withDetail(
@@ -458,14 +463,14 @@ final class BrokerStart {
     Set<TopicPartition> told = new HashSet<>(replacedByShorter);
     for (LoadedLog log : logs) {
       if ((log.use() == LoadedLog.Use.RENAMED_TO_STRAY
-              && !isEmptied(log)
-              && !LogAccounting.isOfOtherTopic(log, metadata))
+              && !isEmptied(view, log)
+              && !LogAccounting.isOfOtherTopic(view, log, metadata))
           || log.hazards().stream().anyMatch(Hazard::leavesLogEndInDoubt)) {
         told.add(log.partition());
       }
     }
     List<BrokerLogDirs> others = cluster.nodes().stream().filter(node -> node != own).toList();
-    AssignedLogs assigned = new AssignedLogs(own, others, metadata, request.config());
+    AssignedLogs assigned = new AssignedLogs(view, own, others, metadata, request.config());
     for (LoadedLog log : logs) {
       if (log.use() == LoadedLog.Use.FUTURE && own.inUse(log.partition()).isEmpty()) {
         assigned
@@ -476,7 +481,7 @@ final class BrokerStart {
     }
     Predicate<TopicPartition> isUnknown =
         logDirs.stream().map(LogDirStart::notReplayed).reduce(told::contains, Predicate::or);
-    ShortLogs rule = new ShortLogs(own, others, metadata, request.config());
+    ShortLogs rule = new ShortLogs(view, own, others, metadata, request.config());
     Set<TopicPartition> partitions = new TreeSet<>();
     cluster.nodes().forEach(node -> partitions.addAll(node.partitions()));
     Map<TopicPartition, Hazard> shortLogs = new TreeMap<>();
@@ -507,7 +512,9 @@ final class BrokerStart {
     shortLogs.forEach(
         (partition, hazard) -> {
           Finding finding =
-              new StartFindings(name, nodeId(), partition.toString()).of(hazard).orElseThrow();
+              new StartFindings(name, nodeId(), partition.toString())
+                  .of(view, hazard)
+                  .orElseThrow();
           add(
               partition.toString(),
               finding.withDetail(
@@ -520,9 +527,9 @@ final class BrokerStart {
   }
 
   /** A directory without records and without a topic id is as good as none. */
-  private static boolean isEmptied(LoadedLog log) throws IOException {
+  private static boolean isEmptied(EvidenceView view, LoadedLog log) throws IOException {
     return log.logEndOffset() == log.logStartOffset()
-        && BrokerTexts.topicIdIfAny(log.directory()).isEmpty();
+        && BrokerTexts.topicIdIfAny(view, log.directory()).isEmpty();
   }
 
   /**

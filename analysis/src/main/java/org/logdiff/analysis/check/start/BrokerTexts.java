@@ -17,7 +17,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.EpochEntry;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /**
@@ -33,10 +33,12 @@ final class BrokerTexts {
   private BrokerTexts() {}
 
   /** The entries of a checkpoint of a log dir; none if it is not there or a number is none. */
-  static Map<TopicPartition, Long> offsets(Path file) throws IOException, LoadFailure {
+  static Map<TopicPartition, Long> offsets(EvidenceView view, Path file)
+      throws IOException, LoadFailure {
     Map<TopicPartition, Long> offsets = new HashMap<>();
     try {
       entries(
+          view,
           file,
           3,
           Hazard.Cause.MALFORMED_CHECKPOINT,
@@ -50,10 +52,11 @@ final class BrokerTexts {
     }
   }
 
-  static void readLeaderEpochs(Path file) throws IOException, LoadFailure {
+  static void readLeaderEpochs(EvidenceView view, Path file) throws IOException, LoadFailure {
     List<Long> numbers = new ArrayList<>();
     try {
       entries(
+          view,
           file,
           2,
           Hazard.Cause.MALFORMED_PARTITION_FILE,
@@ -69,12 +72,12 @@ final class BrokerTexts {
   }
 
   /** Empty if there is no such file. */
-  static Optional<KafkaUuid> topicId(Path file) throws IOException, LoadFailure {
-    if (ReadOnlyFile.describe(file) == null) {
+  static Optional<KafkaUuid> topicId(EvidenceView view, Path file) throws IOException, LoadFailure {
+    if (view.describe(file) == null) {
       return Optional.empty();
     }
     Hazard.Cause malformed = Hazard.Cause.MALFORMED_PARTITION_FILE;
-    List<String> lines = lines(file, malformed);
+    List<String> lines = lines(view, file, malformed);
     require(
         number(value(lines, 0, file), malformed, file) >= 0,
         malformed,
@@ -87,17 +90,17 @@ final class BrokerTexts {
   }
 
   /** Of a partition directory; empty also if the file is malformed, which loading it tells. */
-  static Optional<KafkaUuid> topicIdIfAny(Path directory) throws IOException {
+  static Optional<KafkaUuid> topicIdIfAny(EvidenceView view, Path directory) throws IOException {
     try {
-      return topicId(directory.resolve(PartitionMetadata.FILE_NAME));
+      return topicId(view, directory.resolve(PartitionMetadata.FILE_NAME));
     } catch (LoadFailure e) {
       return Optional.empty();
     }
   }
 
   /** Of a partition directory; -1 if it knows none. */
-  static int latestLeaderEpoch(Path directory) throws IOException {
-    Optional<PartitionDirectory> listing = PartitionDirectory.list(directory);
+  static int latestLeaderEpoch(EvidenceView view, Path directory) throws IOException {
+    Optional<PartitionDirectory> listing = PartitionDirectory.list(view, directory);
     return listing.isEmpty()
         ? -1
         : listing.get().leaderEpochs().value().stream()
@@ -119,9 +122,9 @@ final class BrokerTexts {
   }
 
   private static void entries(
-      Path file, int wordCount, Hazard.Cause malformed, Consumer<String[]> entry)
+      EvidenceView view, Path file, int wordCount, Hazard.Cause malformed, Consumer<String[]> entry)
       throws IOException, LoadFailure {
-    List<String> lines = ReadOnlyFile.describe(file) == null ? List.of() : lines(file, malformed);
+    List<String> lines = view.describe(file) == null ? List.of() : lines(view, file, malformed);
     require(
         lines.isEmpty() || number(lines.get(0), malformed, file) == 0,
         malformed,
@@ -146,11 +149,12 @@ final class BrokerTexts {
         "it counts " + count + " entries and has " + (lines.size() - 2));
   }
 
-  static List<String> lines(Path file, Hazard.Cause malformed) throws IOException, LoadFailure {
+  static List<String> lines(EvidenceView view, Path file, Hazard.Cause malformed)
+      throws IOException, LoadFailure {
     try {
       return StandardCharsets.UTF_8
           .newDecoder()
-          .decode(ByteBuffer.wrap(ReadOnlyFile.readAll(file, OffsetCheckpoint.LIMIT_BYTES)))
+          .decode(ByteBuffer.wrap(view.readAll(file, OffsetCheckpoint.LIMIT_BYTES)))
           .toString()
           .lines()
           .toList();

@@ -18,7 +18,7 @@ import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -41,6 +41,7 @@ final class FilePermissions {
       Pattern.compile(
           "\\d+\\.snapshot|.*checkpoint|meta\\.properties|partition\\.metadata|quorum-state");
 
+  private final EvidenceView view;
   private final BrokerLogDirs own;
 
   /** Of all log dirs, in the order of their names. */
@@ -50,8 +51,8 @@ final class FilePermissions {
    * @param mode the nine permission bits, as in {@code chmod}
    */
   record FileAccess(int userId, int groupId, int mode) {
-    static Optional<FileAccess> of(Path path) throws IOException {
-      return Optional.of(ReadOnlyFile.ownerAndMode(path))
+    static Optional<FileAccess> of(EvidenceView view, Path path) throws IOException {
+      return Optional.of(view.ownerAndMode(path))
           .filter(unix -> !unix.isEmpty())
           .map(
               unix ->
@@ -79,11 +80,12 @@ final class FilePermissions {
     }
   }
 
-  FilePermissions(BrokerLogDirs own, Source source) throws IOException {
+  FilePermissions(EvidenceView view, BrokerLogDirs own, Source source) throws IOException {
+    this.view = view;
     this.own = own;
     for (LogDirectory listing : own.listings()) {
       Path logDir = listing.path();
-      if (SlimCopies.holding(logDir).isPresent()) {
+      if (SlimCopies.of(view).holding(logDir).isPresent()) {
         continue;
       }
       addDirectory(logDir, logDir, source);
@@ -96,7 +98,7 @@ final class FilePermissions {
   private void addDirectory(Path logDir, Path directory, Source source) throws IOException {
     try {
       add(logDir, directory, READ | WRITE | ENTER, source);
-      for (DirectoryEntry entry : ReadOnlyFile.listAsItLies(directory)) {
+      for (DirectoryEntry entry : view.listAsItLies(directory)) {
         if (WRITTEN.matcher(entry.name()).matches()) {
           add(logDir, entry.path(), READ | WRITE, source);
         } else if (ONLY_READ.matcher(entry.name()).matches()) {

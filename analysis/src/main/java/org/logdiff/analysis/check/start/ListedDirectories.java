@@ -9,25 +9,29 @@ import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Which of the given directories each directory of a properties file is. The given ones may be
  * copies, so two paths match if they end in the same names, and no other path shares as many.
  */
 final class ListedDirectories {
+  private final EvidenceView view;
   private final List<String> listed;
   private final List<Path> given;
   private final Map<String, Path> matches = new HashMap<>();
 
-  ListedDirectories(NodeFile file, List<Path> given) {
+  ListedDirectories(EvidenceView view, NodeFile file, List<Path> given) {
+    this.view = view;
     this.given = given;
     listed = file.directories();
     for (String name : listed) {
       for (Path path : given) {
-        int shared = sharedNames(name, path);
+        int shared = sharedNames(view, name, path);
         if (shared > 0
-            && given.stream().filter(other -> sharedNames(name, other) >= shared).count() == 1
-            && listed.stream().filter(other -> sharedNames(other, path) >= shared).count() == 1) {
+            && given.stream().filter(other -> sharedNames(view, name, other) >= shared).count() == 1
+            && listed.stream().filter(other -> sharedNames(view, other, path) >= shared).count()
+                == 1) {
           matches.put(name, path);
         }
       }
@@ -38,7 +42,8 @@ final class ListedDirectories {
   boolean areRenamed() {
     return matches.isEmpty()
         && listed.size() == given.size()
-        && listed.stream().noneMatch(name -> given.stream().anyMatch(path -> isBeside(name, path)));
+        && listed.stream()
+            .noneMatch(name -> given.stream().anyMatch(path -> isBeside(view, name, path)));
   }
 
   /** As the file spells it. */
@@ -55,17 +60,18 @@ final class ListedDirectories {
   }
 
   /** A path next to a given one is a path of this host, so its name is meant as it is written. */
-  private static boolean isBeside(String name, Path path) {
+  private static boolean isBeside(EvidenceView view, String name, Path path) {
     List<String> own = names(name);
-    List<String> other = names(name.startsWith("/") ? absolute(path) : path.normalize().toString());
+    List<String> other =
+        names(name.startsWith("/") ? absolute(view, path) : path.normalize().toString());
     return !own.isEmpty()
         && own.size() == other.size()
         && own.subList(0, own.size() - 1).equals(other.subList(0, own.size() - 1));
   }
 
-  private static int sharedNames(String name, Path path) {
+  private static int sharedNames(EvidenceView view, String name, Path path) {
     List<String> own = names(name);
-    List<String> other = names(absolute(path));
+    List<String> other = names(absolute(view, path));
     int shared = 0;
     while (shared < Math.min(own.size(), other.size())
         && own.get(own.size() - 1 - shared).equals(other.get(other.size() - 1 - shared))) {
@@ -75,8 +81,8 @@ final class ListedDirectories {
     return shared == own.size() && shared == other.size() ? shared + 1 : shared;
   }
 
-  private static String absolute(Path path) {
-    return SlimCopies.originalOf(path).toAbsolutePath().normalize().toString();
+  private static String absolute(EvidenceView view, Path path) {
+    return SlimCopies.of(view).originalOf(path).toAbsolutePath().normalize().toString();
   }
 
   private static List<String> names(String path) {

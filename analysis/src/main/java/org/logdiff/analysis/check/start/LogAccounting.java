@@ -14,6 +14,7 @@ import org.logdiff.analysis.check.account.PartitionAccount;
 import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -22,19 +23,23 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * that directory. Every offset that drops out is either intended to, or gets a hazard.
  */
 final class LogAccounting {
+  private final EvidenceView view;
   private final BrokerAccount broker;
   private final LoadedLog log;
   private final ClusterMetadataLog metadata;
   private final List<Entry> absent = new ArrayList<>();
   private final List<Hazard> hazards = new ArrayList<>();
 
-  private LogAccounting(BrokerAccount broker, ClusterMetadataLog metadata, LoadedLog log) {
+  private LogAccounting(
+      EvidenceView view, BrokerAccount broker, ClusterMetadataLog metadata, LoadedLog log) {
+    this.view = view;
     this.broker = broker;
     this.log = log;
     this.metadata = metadata;
   }
 
   static AccountedLog of(
+      EvidenceView view,
       BrokerAccount broker,
       List<BrokerAccount> beside,
       ClusterMetadataLog metadata,
@@ -51,7 +56,8 @@ final class LogAccounting {
         || log.use() == LoadedLog.Use.NOT_LOADED) {
       return AccountedLog.NOTHING;
     }
-    return new LogAccounting(broker, metadata, log).of(broker.of(log.partition(), beside), atMs);
+    return new LogAccounting(view, broker, metadata, log)
+        .of(broker.of(log.partition(), beside), atMs);
   }
 
   private AccountedLog of(PartitionAccount account, long atMs) throws IOException {
@@ -146,15 +152,16 @@ final class LogAccounting {
 
   private boolean wasOnceAssigned() throws IOException {
     return metadata.isReadToTheEnd()
-        && BrokerTexts.topicIdIfAny(log.directory())
+        && BrokerTexts.topicIdIfAny(view, log.directory())
             .filter(id -> !metadata.neverHad(log.partition().topic(), id))
             .isPresent()
-        && !isOfOtherTopic(log, metadata);
+        && !isOfOtherTopic(view, log, metadata);
   }
 
   /** Whether the directory has the id of a topic with another name. */
-  static boolean isOfOtherTopic(LoadedLog log, ClusterMetadataLog metadata) throws IOException {
-    return BrokerTexts.topicIdIfAny(log.directory())
+  static boolean isOfOtherTopic(EvidenceView view, LoadedLog log, ClusterMetadataLog metadata)
+      throws IOException {
+    return BrokerTexts.topicIdIfAny(view, log.directory())
         .flatMap(metadata::topic)
         .filter(topic -> !topic.name().equals(log.partition().topic()))
         .isPresent();

@@ -30,7 +30,6 @@ import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -60,7 +59,7 @@ public final class LogDirStart {
     this.listing = listing;
     this.metadata = metadata;
     meta = listing.metaProperties().value();
-    quoted = QuotedStart.in(path());
+    quoted = QuotedStart.in(listing.view(), path());
     if (quoted.isPresent()) {
       hazards.addAll(quoted.get().hazards());
       return;
@@ -68,7 +67,7 @@ public final class LogDirStart {
     readMetaProperties();
     for (OffsetCheckpoint.Kind kind : OffsetCheckpoint.Kind.values()) {
       try {
-        checkpoints.put(kind, BrokerTexts.offsets(path().resolve(kind.fileName())));
+        checkpoints.put(kind, BrokerTexts.offsets(listing.view(), path().resolve(kind.fileName())));
       } catch (LoadFailure e) {
         hazards.add(e.hazard());
       }
@@ -96,7 +95,7 @@ public final class LogDirStart {
    */
   public List<Hazard> hazards(BrokerAccount account) throws IOException {
     List<Hazard> all = new ArrayList<>(hazards);
-    UnservedDirectories leftovers = new UnservedDirectories(metadata);
+    UnservedDirectories leftovers = new UnservedDirectories(listing.view(), metadata);
     for (PartitionDirectoryName name : listing.partitions()) {
       if (quoted.isPresent()
           || name.state() == PartitionDirectoryName.State.CURRENT
@@ -127,7 +126,7 @@ public final class LogDirStart {
         ? Optional.ofNullable(quoted.get().accounts().get(log.directory().getFileName().toString()))
             .map(stored -> stored.of(log))
             .orElse(AccountedLog.NOTHING)
-        : LogAccounting.of(account, beside, metadata, log, atMs);
+        : LogAccounting.of(listing.view(), account, beside, metadata, log, atMs);
   }
 
   Path path() {
@@ -150,7 +149,7 @@ public final class LogDirStart {
 
   /** Whether it is a slim copy that was made of some partitions only. */
   boolean isPartial() {
-    return SlimCopies.holding(path()).filter(SlimCopy::isPartial).isPresent();
+    return SlimCopies.of(listing.view()).holding(path()).filter(SlimCopy::isPartial).isPresent();
   }
 
   /** The partitions of which a slim copy cannot tell. */
@@ -163,12 +162,16 @@ public final class LogDirStart {
             .collect(Collectors.toSet());
     return partition ->
         others.contains(partition)
-            || SlimCopies.holding(path()).filter(copy -> copy.isOnlyWitness(partition)).isPresent();
+            || SlimCopies.of(listing.view())
+                .holding(path())
+                .filter(copy -> copy.isOnlyWitness(partition))
+                .isPresent();
   }
 
   /** What is to be said if it is a slim copy. */
   Optional<NotExamined> remark(String broker) {
-    return SlimCopies.holding(path())
+    return SlimCopies.of(listing.view())
+        .holding(path())
         .map(
             copy -> {
               boolean isWhole = !isPartial() && partitions().size() == listing.partitions().size();
@@ -210,8 +213,9 @@ public final class LogDirStart {
           name.partition(), directory, LoadedLog.Use.DELETED, -1, -1, List.of(), List.of());
     }
     return start.of(
+        listing.view(),
         directory,
-        ReadOnlyFile.list(directory),
+        listing.view().list(directory),
         name,
         wasClean,
         stored(OffsetCheckpoint.Kind.RECOVERY_POINT).getOrDefault(name.partition(), 0L),
@@ -273,9 +277,9 @@ public final class LogDirStart {
     Path file = path().resolve(LogDirectory.BOOTSTRAP_CHECKPOINT_FILE_NAME);
     if (!listing.partitions(PartitionStart.METADATA).isEmpty()
         && !metadata.isOnZooKeeper(meta)
-        && ReadOnlyFile.describe(file) != null) {
+        && listing.view().describe(file) != null) {
       try {
-        RaftRecords.readBootstrap(file);
+        RaftRecords.readBootstrap(listing.view(), file);
       } catch (LoadFailure e) {
         hazards.add(e.hazard());
       }
@@ -284,7 +288,7 @@ public final class LogDirStart {
 
   private Hazard holdsRecords(TopicPartition partition, Entry entry) throws IOException {
     boolean hasNoId =
-        ReadOnlyFile.describe(entry.directory().resolve(PartitionMetadata.FILE_NAME)) == null;
+        listing.view().describe(entry.directory().resolve(PartitionMetadata.FILE_NAME)) == null;
     return new Hazard(
             entry.location() == Location.STRAY_DIRECTORY
                 ? Hazard.Cause.STRAY_HOLDS_RECORDS
@@ -294,7 +298,7 @@ public final class LogDirStart {
             "it holds %s (%s)%s; %s"
                 .formatted(
                     partition,
-                    PartitionCopy.of(entry.directory(), partition).extent(),
+                    PartitionCopy.of(listing.view(), entry.directory(), partition).extent(),
                     hasNoId ? " and has no partition.metadata" : "",
                     entry.why()))
         .withTopicId(metadata.topic(partition.topic()).map(TopicHistory::topicId));

@@ -14,6 +14,7 @@ import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.TransactionIndex;
 import org.logdiff.format.index.UnrecognisedTxnIndexEntry;
 import org.logdiff.format.layout.LogFileName;
@@ -37,6 +38,7 @@ final class LogLoading {
       boolean isKnownIntact,
       CleanerProfile version) {}
 
+  private final EvidenceView view;
   private final Given given;
   private final BrokerFiles files;
   private final BrokerSnapshots snapshots;
@@ -48,13 +50,19 @@ final class LogLoading {
   /**
    * @param hazards takes what is lost, also before a failure
    */
-  LogLoading(Path directory, List<DirectoryEntry> entries, Given given, List<Hazard> hazards)
+  LogLoading(
+      EvidenceView view,
+      Path directory,
+      List<DirectoryEntry> entries,
+      Given given,
+      List<Hazard> hazards)
       throws IOException, LoadFailure {
+    this.view = view;
     this.given = given;
     this.hazards = hazards;
-    BrokerTexts.readLeaderEpochs(directory.resolve(LeaderEpochCheckpoint.FILE_NAME));
-    files = new BrokerFiles(entries, given.version());
-    snapshots = new BrokerSnapshots(files, segments);
+    BrokerTexts.readLeaderEpochs(view, directory.resolve(LeaderEpochCheckpoint.FILE_NAME));
+    files = new BrokerFiles(view, entries, given.version());
+    snapshots = new BrokerSnapshots(view, files, segments);
     loadSegments();
     if (!given.wasClean()) {
       recoverUnflushed();
@@ -131,7 +139,7 @@ final class LogLoading {
   /** {@code TransactionIndex.sanityCheck}, the only index that is checked at all. */
   private boolean isSane(DirectoryEntry file, long baseOffset) throws IOException, LoadFailure {
     TransactionIndex index =
-        file == null ? null : TransactionIndex.read(file.path()).value().orElse(null);
+        file == null ? null : TransactionIndex.read(view, file.path()).value().orElse(null);
     if (index == null) {
       return true;
     }

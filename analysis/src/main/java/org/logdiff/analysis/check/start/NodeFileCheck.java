@@ -11,6 +11,7 @@ import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 /**
@@ -20,6 +21,7 @@ import org.logdiff.format.layout.LogDirectory;
 final class NodeFileCheck {
   private static final int NAMED = 3;
 
+  private final EvidenceView view;
   private final BrokerLogDirs own;
   private final NodeFile file;
   private final List<Path> newDisks;
@@ -32,11 +34,13 @@ final class NodeFileCheck {
    * @param notes takes what may be wrong, and what could not be checked
    */
   NodeFileCheck(
+      EvidenceView view,
       BrokerLogDirs own,
       NodeFile file,
       List<Path> newDisks,
       Quorum quorum,
       List<NotExamined> notes) {
+    this.view = view;
     this.own = own;
     this.file = file;
     this.newDisks = newDisks;
@@ -150,7 +154,7 @@ final class NodeFileCheck {
   private void checkDirectories() {
     ListedDirectories listed =
         new ListedDirectories(
-            file, Stream.concat(own.paths().stream(), newDisks.stream()).toList());
+            view, file, Stream.concat(own.paths().stream(), newDisks.stream()).toList());
     if (Set.copyOf(file.logDirs()).size() < file.logDirs().size()) {
       note(
           "log.dirs",

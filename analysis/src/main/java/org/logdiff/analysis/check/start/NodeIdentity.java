@@ -14,6 +14,7 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 /**
@@ -77,7 +78,7 @@ record NodeIdentity(BrokerLogDirs own, ClusterMetadataLog metadata, Quorum quoru
   }
 
   /** Before metadata.version 3.7-IV2, and after a reformat, no directory id shows a changed id. */
-  Optional<NotExamined> doubt() throws IOException {
+  Optional<NotExamined> doubt(EvidenceView view) throws IOException {
     int node = own.nodeId().orElse(-1);
     if (node < 0
         || !metadata.isReadToTheEnd()
@@ -90,7 +91,7 @@ record NodeIdentity(BrokerLogDirs own, ClusterMetadataLog metadata, Quorum quoru
       Optional<Path> directory = own.inUse(partition);
       if (directory.isPresent()
           && !metadata.replicas(partition).isEmpty()
-          && BrokerTexts.topicIdIfAny(directory.get()).flatMap(metadata::topic).isPresent()) {
+          && BrokerTexts.topicIdIfAny(view, directory.get()).flatMap(metadata::topic).isPresent()) {
         return Optional.of(
             new NotExamined(
                 own.name(),

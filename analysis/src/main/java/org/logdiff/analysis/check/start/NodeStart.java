@@ -12,6 +12,7 @@ import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.replica.intake.SameNode;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * What a node needs before it loads any log: one identity, a properties file that fits its
@@ -27,6 +28,7 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
    * @param newDisks the empty directories that were given with the node's own
    */
   static NodeStart of(
+      EvidenceView view,
       BrokerLogDirs own,
       List<Path> newDisks,
       BrokerStart.Cluster cluster,
@@ -39,16 +41,18 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
     if (ofOtherNode.isPresent()) {
       return new NodeStart(List.of(ofOtherNode.get()), true);
     }
-    identity.doubt().ifPresent(notes::add);
+    identity.doubt(view).ifPresent(notes::add);
     fileOf(own, cluster, request, notes)
-        .map(file -> new NodeFileCheck(own, file, newDisks, cluster.quorum(), notes))
+        .map(file -> new NodeFileCheck(view, own, file, newDisks, cluster.quorum(), notes))
         .ifPresent(check -> hazards.addAll(check.hazards(request.release())));
     if (isKRaft(own, cluster, request)) {
       ofSeveralLogDirs(own, cluster).ifPresent(notes::add);
       newDisks.forEach(
           path -> hazards.add(new Hazard(Hazard.Cause.NOT_FORMATTED, path, path + " is empty")));
     }
-    hazards.addAll(new FilePermissions(own, FilePermissions.FileAccess::of).hazards(notes));
+    hazards.addAll(
+        new FilePermissions(view, own, path -> FilePermissions.FileAccess.of(view, path))
+            .hazards(notes));
     return new NodeStart(hazards, false);
   }
 
@@ -153,15 +157,15 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
    * say so: a properties file lists them all, or they have one directory id and no partition in
    * common, so that neither is a backup of the other.
    */
-  static List<List<Path>> joined(List<List<Path>> asked, GivenConfig given) {
+  static List<List<Path>> joined(EvidenceView view, List<List<Path>> asked, GivenConfig given) {
     List<Path> all = asked.stream().flatMap(List::stream).toList();
-    if (asked.size() > 1 && given.nodeFiles().stream().anyMatch(file -> lists(file, all))) {
+    if (asked.size() > 1 && given.nodeFiles().stream().anyMatch(file -> lists(view, file, all))) {
       return List.of(all);
     }
     List<List<Path>> joined = new ArrayList<>();
     for (List<Path> paths : asked) {
       int same = 0;
-      while (same < joined.size() && !SameNode.shareOnlyAnId(joined.get(same), paths)) {
+      while (same < joined.size() && !SameNode.shareOnlyAnId(view, joined.get(same), paths)) {
         same++;
       }
       if (same < joined.size()) {
@@ -174,8 +178,8 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
   }
 
   /** Whether a properties file names each of the directories. */
-  static boolean lists(NodeFile file, List<Path> directories) {
+  static boolean lists(EvidenceView view, NodeFile file, List<Path> directories) {
     return file.showsDirectories()
-        && new ListedDirectories(file, directories).notListed().isEmpty();
+        && new ListedDirectories(view, file, directories).notListed().isEmpty();
   }
 }

@@ -24,7 +24,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -96,10 +96,11 @@ public record PartitionStart(
         || (logDir.stoppedCleanly().isEmpty() && !topic.equals(METADATA_TOPIC))) {
       return Optional.empty();
     }
-    Optional<QuotedStart> quoted = QuotedStart.in(logDir.path());
+    Optional<QuotedStart> quoted = QuotedStart.in(logDir.view(), logDir.path());
     return quoted.isPresent()
         ? quoted.map(start -> start.logs().get(source.partition().toString()))
         : unlessChanged(
+            source.view(),
             source.directory(),
             () ->
                 new PartitionStart(
@@ -109,10 +110,11 @@ public record PartitionStart(
                         logDir::hasCleaned,
                         System.currentTimeMillis())
                     .of(
+                        source.view(),
                         source.directory(),
                         listing.isPresent() && logDir.stoppedCleanly().orElse(false)
                             ? listing.get().entries()
-                            : ReadOnlyFile.list(source.directory()),
+                            : source.view().list(source.directory()),
                         PartitionDirectoryName.parse(source.partition().toString()).orElseThrow(),
                         logDir.stoppedCleanly().orElse(false),
                         LogDir.entry(logDir.recoveryPoints(), source.partition()).orElse(0),
@@ -122,19 +124,22 @@ public record PartitionStart(
 
   /** The metadata log of a log dir; empty if a running node has changed it meanwhile. */
   static Optional<LoadedLog> metadataLog(
-      Path logDir, Optional<MetaProperties> meta, ClusterMetadataLog metadata) throws IOException {
-    Optional<QuotedStart> quoted = QuotedStart.in(logDir);
+      EvidenceView view, Path logDir, Optional<MetaProperties> meta, ClusterMetadataLog metadata)
+      throws IOException {
+    Optional<QuotedStart> quoted = QuotedStart.in(view, logDir);
     if (quoted.isPresent()) {
       return Optional.ofNullable(quoted.get().logs().get(METADATA.toString()));
     }
     Path directory = logDir.resolve(METADATA.toString());
     return unlessChanged(
+        view,
         directory,
         () ->
             new PartitionStart(meta, metadata, GivenConfig.NONE, topic -> false, 0)
                 .of(
+                    view,
                     directory,
-                    ReadOnlyFile.list(directory),
+                    view.list(directory),
                     PartitionDirectoryName.parse(METADATA.toString()).orElseThrow(),
                     false,
                     0,
@@ -150,16 +155,17 @@ public record PartitionStart(
    * Empty if the start goes wrong while a broker writes to the directory, since that broker will
    * start with other files. Few starts go wrong, so only those are replayed between two listings.
    */
-  static Optional<LoadedLog> unlessChanged(Path directory, Replay replay) throws IOException {
+  static Optional<LoadedLog> unlessChanged(EvidenceView view, Path directory, Replay replay)
+      throws IOException {
     try {
       LoadedLog first = replay.run();
       if (first.hazards().isEmpty()) {
         return Optional.of(first);
       }
-      Optional<PartitionDirectory> before = PartitionDirectory.list(directory);
+      Optional<PartitionDirectory> before = PartitionDirectory.list(view, directory);
       LoadedLog log = replay.run();
       return log.hazards().isEmpty()
-              || PartitionDirectory.list(directory)
+              || PartitionDirectory.list(view, directory)
                   .flatMap(after -> before.map(after::isSameListing))
                   .orElse(false)
           ? Optional.of(log)
@@ -170,6 +176,7 @@ public record PartitionStart(
   }
 
   LoadedLog of(
+      EvidenceView view,
       Path directory,
       List<DirectoryEntry> entries,
       PartitionDirectoryName name,
@@ -193,6 +200,7 @@ public record PartitionStart(
       // The metadata log is opened as after a crash each time, and no checkpoint names it.
       LogLoading log =
           new LogLoading(
+              view,
               directory,
               entries,
               new LogLoading.Given(
@@ -204,7 +212,7 @@ public record PartitionStart(
                   version),
               hazards);
       Optional<KafkaUuid> topicId =
-          BrokerTexts.topicId(directory.resolve(PartitionMetadata.FILE_NAME));
+          BrokerTexts.topicId(view, directory.resolve(PartitionMetadata.FILE_NAME));
       LoadedLog.Use use = isMetadata ? LoadedLog.Use.SERVED : use(name, topicId);
       int expired = 0;
       String assumed = null;
@@ -231,7 +239,7 @@ public record PartitionStart(
                     hazard.seen()));
         // On ZooKeeper it is left from a migration, and nothing opens it as a raft log.
         if (!metadata.isOnZooKeeper(meta)) {
-          raft = new RaftStart(directory, log, hazards).replay(nodeId(), topicId);
+          raft = new RaftStart(view, directory, log, hazards).replay(nodeId(), topicId);
         }
       } else if (use == LoadedLog.Use.SERVED) {
         Retention retention = new Retention(log, config, atMs);

@@ -40,6 +40,7 @@ import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -86,6 +87,7 @@ public final class PlannedStarts {
           Hazard.Cause.NODE_SETTINGS,
           Hazard.Cause.LOG_DIR_NOT_LOADED);
 
+  private final EvidenceView view;
   private final Plan plan;
 
   /** The replicas that the command has examined, each as its partition and node id. */
@@ -93,7 +95,8 @@ public final class PlannedStarts {
 
   private final Set<String> known;
 
-  private PlannedStarts(Plan plan, Set<String> examined, Set<String> known) {
+  private PlannedStarts(EvidenceView view, Plan plan, Set<String> examined, Set<String> known) {
+    this.view = view;
     this.plan = plan;
     this.examined = examined;
     this.known = known;
@@ -104,13 +107,15 @@ public final class PlannedStarts {
    *
    * @param known fingerprints of findings that need no step
    */
-  public static <R> Result<R> addedTo(Result<R> result, Given given, Set<String> known) {
+  public static <R> Result<R> addedTo(
+      EvidenceView view, Result<R> result, Given given, Set<String> known) {
     if (!WholeBrokerPlanner.needsRunningBrokers(result.plan())) {
       return result;
     }
     try {
       return Results.withStarts(
-          result, new PlannedStarts(result.plan(), examinedIn(result), known).simulate(given));
+          result,
+          new PlannedStarts(view, result.plan(), examinedIn(result), known).simulate(given));
     } catch (IOException e) {
       return result; // the command has reported what it cannot read
     }
@@ -155,12 +160,14 @@ public final class PlannedStarts {
   private List<PartitionFacts> simulate(Given given) throws IOException {
     List<List<Path>> started = new ArrayList<>();
     List<List<Path>> beside = new ArrayList<>();
-    for (List<Path> paths : Intake.of(given.directories()).brokers()) {
+    for (List<Path> paths : Intake.of(view, given.directories()).brokers()) {
       List<LogDirectory> logDirs = new ArrayList<>();
       for (Path path : paths) {
-        LogDirectory.list(path).filter(LogDirectory::hasMetaProperties).ifPresent(logDirs::add);
+        LogDirectory.list(view, path)
+            .filter(LogDirectory::hasMetaProperties)
+            .ifPresent(logDirs::add);
       }
-      if (logDirs.size() == paths.size() && !FetchManifest.isIn(paths.get(0))) {
+      if (logDirs.size() == paths.size() && !FetchManifest.isIn(view, paths.get(0))) {
         (isStarted(logDirs, given.atMs()) && isAffordable(logDirs) ? started : beside).add(paths);
       }
     }
@@ -169,6 +176,7 @@ public final class PlannedStarts {
     }
     StartReport report =
         new Starts(
+                view,
                 new StartRequest(
                     started,
                     beside,
@@ -199,7 +207,8 @@ public final class PlannedStarts {
   private static boolean isAffordable(List<LogDirectory> logDirs) throws IOException {
     long bytes = 0;
     for (LogDirectory logDir : logDirs) {
-      if (logDir.stoppedCleanly().orElse(true) || SlimCopies.holding(logDir.path()).isPresent()) {
+      if (logDir.stoppedCleanly().orElse(true)
+          || SlimCopies.of(logDir.view()).holding(logDir.path()).isPresent()) {
         continue;
       }
       for (PartitionDirectoryName name : logDir.partitions()) {
@@ -214,7 +223,8 @@ public final class PlannedStarts {
   /** Under the name that the plan has for it. */
   private Broker brokerOf(String name, Path logDir) throws IOException {
     Broker broker =
-        new Broker(name, LogDirectory.nodeIdOf(logDir).stream().boxed().findFirst().orElse(null));
+        new Broker(
+            name, LogDirectory.nodeIdOf(view, logDir).stream().boxed().findFirst().orElse(null));
     return plan.assessments().stream()
         .flatMap(assessment -> assessment.replicas().stream())
         .map(replica -> replica.broker())
@@ -241,7 +251,7 @@ public final class PlannedStarts {
             .map(Finding::fingerprint)
             .collect(Collectors.toSet());
     // A lost disk takes its checkpoints with it; a partial copy keeps them.
-    Set<String> checkpointed = checkpointedIn(started);
+    Set<String> checkpointed = checkpointedIn(view, started);
     int absent = 0;
     for (PartitionFacts facts : report.partitions()) {
       if (facts.topic().equals(PartitionStart.METADATA_TOPIC)
@@ -264,6 +274,7 @@ public final class PlannedStarts {
       Optional<Finding> finding =
           new StartFindings(broker.name(), Optional.ofNullable(broker.nodeId()), Assessment.LOG_DIR)
               .of(
+                  view,
                   new Hazard(
                       Hazard.Cause.PARTITIONS_NOT_GIVEN,
                       logDir,
@@ -272,10 +283,11 @@ public final class PlannedStarts {
     }
   }
 
-  private static Set<String> checkpointedIn(StartReport.StartedBroker broker) throws IOException {
+  private static Set<String> checkpointedIn(EvidenceView view, StartReport.StartedBroker broker)
+      throws IOException {
     Set<String> partitions = new HashSet<>();
     for (StartReport.StartedLogDir logDir : broker.logDirs()) {
-      Optional<LogDirectory> listing = LogDirectory.list(logDir.path());
+      Optional<LogDirectory> listing = LogDirectory.list(view, logDir.path());
       if (listing.isPresent()) {
         listing.get().offsetCheckpoint(OffsetCheckpoint.Kind.RECOVERY_POINT).value().stream()
             .flatMap(checkpoint -> checkpoint.offsets().keySet().stream())
@@ -295,7 +307,7 @@ public final class PlannedStarts {
     }
     return examined.contains(key(partition, broker.nodeId()))
         ? BEYOND_EXAMINATION.contains(hazard.cause())
-        : !IRRELEVANT.contains(hazard.cause()) && !TopicIdsLeftOut.explains(hazard);
+        : !IRRELEVANT.contains(hazard.cause()) && !TopicIdsLeftOut.explains(view, hazard);
   }
 
   private void add(
@@ -315,7 +327,9 @@ public final class PlannedStarts {
                         .withDetail(finding.detail().with(Detail.Fact.FOUND_FOR_PLAN, true)))
             .toList();
     if (!unknown.isEmpty()) {
-      found.add(PartitionFacts.ofDirectory(partition, broker, logDir, unknown, placement));
+      found.add(
+          PartitionFacts.ofDirectory(
+              SlimCopies.of(view), partition, broker, logDir, unknown, placement));
     }
   }
 }

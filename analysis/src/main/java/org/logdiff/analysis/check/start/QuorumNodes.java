@@ -10,6 +10,7 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 /** Loads the metadata log of each node that was given, for the {@link Quorum}. */
@@ -21,6 +22,7 @@ final class QuorumNodes {
    * @param notes takes the nodes that cannot be placed
    */
   static List<QuorumNode> of(
+      EvidenceView view,
       List<BrokerLogDirs> all,
       List<BrokerLogDirs> beside,
       ClusterMetadataLog metadata,
@@ -34,13 +36,13 @@ final class QuorumNodes {
     for (BrokerLogDirs node : all) {
       Path logDir = node.withMetadata().map(LogDirectory::path).orElse(node.first());
       // What was fetched says nothing of a node's own metadata log.
-      if (metadata.isOnZooKeeper(node.meta(logDir)) || FetchManifest.isIn(logDir)) {
+      if (metadata.isOnZooKeeper(node.meta(logDir)) || FetchManifest.isIn(view, logDir)) {
         continue;
       }
       Optional<RaftLog> log = Optional.of(RaftLog.EMPTY);
       if (node.withMetadata().isPresent()) {
         Optional<LoadedLog> loaded =
-            PartitionStart.metadataLog(logDir, node.meta(logDir), metadata);
+            PartitionStart.metadataLog(view, logDir, node.meta(logDir), metadata);
         log = loaded.map(LoadedLog::raft);
         if (beside.contains(node) && (log.isEmpty() || !loaded.get().hazards().isEmpty())) {
           notes.add(unfit(node.name(), loaded));

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.format.KafkaUuid;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * {@code quorum-state}, with just the patience that a node has: one line of JSON. Source: {@code
@@ -23,9 +23,11 @@ import org.logdiff.format.disk.ReadOnlyFile;
 final class QuorumStateFile {
   static final String NAME = "quorum-state";
 
+  private final EvidenceView view;
   private final Path file;
 
-  private QuorumStateFile(Path file) {
+  private QuorumStateFile(EvidenceView view, Path file) {
+    this.view = view;
     this.file = file;
   }
 
@@ -35,14 +37,14 @@ final class QuorumStateFile {
   record State(int leaderEpoch, List<Integer> voters) {}
 
   /** Of epoch 0 if the file is not there. */
-  static State read(Path file) throws IOException, LoadFailure {
-    return ReadOnlyFile.describe(file) == null
+  static State read(EvidenceView view, Path file) throws IOException, LoadFailure {
+    return view.describe(file) == null
         ? new State(0, List.of())
-        : new QuorumStateFile(file).read();
+        : new QuorumStateFile(view, file).read();
   }
 
   private State read() throws IOException, LoadFailure {
-    List<String> lines = BrokerTexts.lines(file, Hazard.Cause.QUORUM_STATE);
+    List<String> lines = BrokerTexts.lines(view, file, Hazard.Cause.QUORUM_STATE);
     require(!lines.isEmpty(), "it is empty");
     JsonNode state;
     try (JsonParser parser = new JsonFactory().createParser(lines.get(0))) {

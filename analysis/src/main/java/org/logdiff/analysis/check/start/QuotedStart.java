@@ -16,6 +16,7 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -61,6 +62,7 @@ public record QuotedStart(
       if (selection.takes(name.partition())
           || name.partition().topic().equals(PartitionStart.METADATA_TOPIC)) {
         PartitionStart.unlessChanged(
+                listing.view(),
                 listing.path().resolve(name.name()),
                 () -> logDir.load(name, logDir.wasClean(), given, atMs))
             .ifPresent(log -> logs.put(name.name(), log));
@@ -80,8 +82,8 @@ public record QuotedStart(
   }
 
   /** Empty if it is no slim copy. */
-  static Optional<QuotedStart> in(Path logDir) throws IOException {
-    Optional<SlimCopy> copy = SlimCopies.holding(logDir);
+  static Optional<QuotedStart> in(EvidenceView view, Path logDir) throws IOException {
+    Optional<SlimCopy> copy = SlimCopies.of(view).holding(logDir);
     return copy.isEmpty()
         ? Optional.empty()
         : Optional.of(copy.get().quoted(SlimCopy.START, QuotedStart.class, logDir));

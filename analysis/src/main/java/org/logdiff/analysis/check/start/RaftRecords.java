@@ -13,6 +13,7 @@ import org.logdiff.format.DamageKind;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.MetadataBody;
 import org.logdiff.format.internal.MetadataRecord;
 import org.logdiff.format.internal.MetadataRecordType;
@@ -79,11 +80,11 @@ final class RaftRecords {
    *
    * @return whether it has a footer, and no batch behind that
    */
-  boolean readSnapshot(Path file, long endOffset, Hazard.Cause cause)
+  boolean readSnapshot(EvidenceView view, Path file, long endOffset, Hazard.Cause cause)
       throws IOException, LoadFailure {
     lastType = null;
     long unreadBytes = 0;
-    try (BrokerBatches batches = new BrokerBatches(file, Long.MAX_VALUE)) {
+    try (BrokerBatches batches = new BrokerBatches(view, file, Long.MAX_VALUE)) {
       for (Batch batch = next(batches, 0, cause);
           batch != null;
           batch = next(batches, batch.end(), cause)) {
@@ -111,10 +112,10 @@ final class RaftRecords {
   }
 
   /** Of {@code bootstrap.checkpoint} no checksum is verified ({@code BatchFileReader}). */
-  static void readBootstrap(Path file) throws IOException, LoadFailure {
+  static void readBootstrap(EvidenceView view, Path file) throws IOException, LoadFailure {
     RaftRecords records = new RaftRecords();
     Hazard.Cause cause = Hazard.Cause.BOOTSTRAP_CHECKPOINT;
-    try (BrokerBatches batches = new BrokerBatches(file, Long.MAX_VALUE)) {
+    try (BrokerBatches batches = new BrokerBatches(view, file, Long.MAX_VALUE)) {
       for (Batch batch = next(batches, 0, cause);
           batch != null;
           batch = next(batches, batch.end(), cause)) {

@@ -15,7 +15,7 @@ import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * What a node does with its metadata log once the segments are loaded: it finds the snapshots,
@@ -25,6 +25,7 @@ import org.logdiff.format.disk.ReadOnlyFile;
 final class RaftStart {
   private static final String SNAPSHOT = ".checkpoint";
 
+  private final EvidenceView view;
   private final Path directory;
   private final LogLoading log;
   private final List<Hazard> hazards;
@@ -38,7 +39,8 @@ final class RaftStart {
   /**
    * @param hazards takes what is lost, also before a failure
    */
-  RaftStart(Path directory, LogLoading log, List<Hazard> hazards) {
+  RaftStart(EvidenceView view, Path directory, LogLoading log, List<Hazard> hazards) {
+    this.view = view;
     this.directory = directory;
     this.log = log;
     this.hazards = hazards;
@@ -83,7 +85,8 @@ final class RaftStart {
     }
     readLog(snapshotOffset, end);
     Map<Integer, String> voters = new TreeMap<>(records.voters());
-    QuorumStateFile.State state = QuorumStateFile.read(directory.resolve(QuorumStateFile.NAME));
+    QuorumStateFile.State state =
+        QuorumStateFile.read(view, directory.resolve(QuorumStateFile.NAME));
     for (int voter : state.voters()) {
       if (records.voters().isEmpty()) {
         voters.put(voter, "");
@@ -112,7 +115,7 @@ final class RaftStart {
   /** Those that are kept, the latest last. {@code Snapshots.parse} goes by places in the name. */
   private List<Snapshot> snapshots() throws IOException, LoadFailure {
     List<Snapshot> kept = new ArrayList<>();
-    for (DirectoryEntry entry : ReadOnlyFile.list(directory)) {
+    for (DirectoryEntry entry : view.list(directory)) {
       String name = entry.name();
       if (!name.endsWith(SNAPSHOT) && !name.endsWith(SNAPSHOT + ".part")) {
         continue;
@@ -143,7 +146,7 @@ final class RaftStart {
   private void load(Snapshot snapshot, boolean isSpare) throws IOException, LoadFailure {
     Hazard.Cause damaged =
         isSpare ? Hazard.Cause.DAMAGED_SPARE_SNAPSHOT : Hazard.Cause.DAMAGED_METADATA;
-    if (!records.readSnapshot(snapshot.file(), snapshot.endOffset(), damaged)) {
+    if (!records.readSnapshot(view, snapshot.file(), snapshot.endOffset(), damaged)) {
       hazards.add(
           new Hazard(
               isSpare ? Hazard.Cause.CUT_SPARE_SNAPSHOT : Hazard.Cause.CUT_SNAPSHOT,
@@ -155,8 +158,8 @@ final class RaftStart {
   /** Recovery adds the epochs that {@code leader-epoch-checkpoint} lacks. */
   private void readEpochsAndTimes() throws IOException, LoadFailure {
     Path checkpoint = directory.resolve(LeaderEpochCheckpoint.FILE_NAME);
-    if (ReadOnlyFile.describe(checkpoint) != null) {
-      LeaderEpochCheckpoint.read(checkpoint).value().stream()
+    if (view.describe(checkpoint) != null) {
+      LeaderEpochCheckpoint.read(view, checkpoint).value().stream()
           .flatMap(stored -> stored.entries().stream())
           .filter(entry -> entry.startOffset() < log.logEndOffset())
           .forEach(entry -> epochStarts.put(entry.epoch(), entry.startOffset()));

@@ -11,6 +11,7 @@ import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
@@ -30,8 +31,8 @@ record RecordCount(
   private static final long COUNTED_BYTES = 8 << 20;
 
   /** Empty if it has no records. */
-  static Optional<RecordCount> of(Path directory) throws IOException {
-    Optional<PartitionDirectory> listing = PartitionDirectory.list(directory);
+  static Optional<RecordCount> of(EvidenceView view, Path directory) throws IOException {
+    Optional<PartitionDirectory> listing = PartitionDirectory.list(view, directory);
     List<SegmentFiles> segments = listing.map(PartitionDirectory::segments).orElse(List.of());
     long sizeBytes = segments.stream().mapToLong(segment -> segment.log().sizeBytes()).sum();
     if (sizeBytes == 0) {
@@ -40,11 +41,12 @@ record RecordCount(
     long start = segments.get(0).baseOffset();
     long end = start;
     long records = 0;
-    boolean isExact = sizeBytes <= COUNTED_BYTES && SlimCopies.holding(directory).isEmpty();
+    boolean isExact =
+        sizeBytes <= COUNTED_BYTES && SlimCopies.of(view).holding(directory).isEmpty();
     SegmentCursor spans = SegmentCursor.ofHeaders();
     for (SegmentFiles segment :
         isExact ? segments : segments.subList(segments.size() - 1, segments.size())) {
-      try (ReadOnlyFile file = ReadOnlyFile.open(segment.log().path())) {
+      try (ReadOnlyFile file = view.open(segment.log().path())) {
         end = Math.max(end, LogEnd.of(file, segment.baseOffset(), Optional.empty()));
         spans.open(file, segment.baseOffset());
         for (SpanKind kind = spans.next(); isExact && kind != null; kind = spans.next()) {

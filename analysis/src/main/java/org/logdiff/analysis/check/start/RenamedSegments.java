@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 
 /**
@@ -19,8 +19,8 @@ final class RenamedSegments {
 
   private RenamedSegments() {}
 
-  static Optional<NotExamined> note(String broker, List<LoadedLog> logs) {
-    List<String> files = logs.stream().flatMap(RenamedSegments::filesOf).toList();
+  static Optional<NotExamined> note(EvidenceView view, String broker, List<LoadedLog> logs) {
+    List<String> files = logs.stream().flatMap(log -> filesOf(view, log)).toList();
     return files.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -31,11 +31,11 @@ final class RenamedSegments {
                 true));
   }
 
-  private static Stream<String> filesOf(LoadedLog log) {
+  private static Stream<String> filesOf(EvidenceView view, LoadedLog log) {
     Path directory = log.directory();
     return log.segments().stream()
         .map(segment -> LogFileName.of(LogFileName.Kind.LOG, segment.baseOffset()).name())
-        .flatMap(name -> StandIns.at(directory.resolve(name)).stream())
+        .flatMap(name -> view.standInAt(directory.resolve(name)).stream())
         .map(found -> directory.getFileName() + "/" + found.source().getFileName());
   }
 }

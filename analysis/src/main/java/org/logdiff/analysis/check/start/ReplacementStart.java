@@ -10,7 +10,7 @@ import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * What a broker does with a partition directory that is not in a log dir yet, both after a clean
@@ -30,11 +30,12 @@ public record ReplacementStart(
    * @throws IOException if the medium fails
    */
   public static ReplacementStart of(
-      Path directory, long logStartOffset, ReplicaConfig config, long atMs) throws IOException {
+      EvidenceView view, Path directory, long logStartOffset, ReplicaConfig config, long atMs)
+      throws IOException {
     List<Hazard> hazards = new ArrayList<>();
     try {
-      load(directory, false, logStartOffset, config, hazards);
-      LogLoading log = load(directory, true, logStartOffset, config, hazards);
+      load(view, directory, false, logStartOffset, config, hazards);
+      LogLoading log = load(view, directory, true, logStartOffset, config, hazards);
       Retention retention = new Retention(log, config, atMs);
       hazards.addAll(retention.hazards());
       int expired = retention.expired();
@@ -54,6 +55,7 @@ public record ReplacementStart(
   }
 
   private static LogLoading load(
+      EvidenceView view,
       Path directory,
       boolean wasClean,
       long logStartOffset,
@@ -61,8 +63,9 @@ public record ReplacementStart(
       List<Hazard> hazards)
       throws IOException, LoadFailure {
     return new LogLoading(
+        view,
         directory,
-        ReadOnlyFile.list(directory),
+        view.list(directory),
         new LogLoading.Given(
             wasClean,
             0,

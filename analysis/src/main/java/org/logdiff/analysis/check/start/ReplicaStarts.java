@@ -19,6 +19,7 @@ import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /**
@@ -58,6 +59,7 @@ public record ReplicaStarts(
    * @param notExamined the notes of the comparison
    */
   public Found of(
+      EvidenceView view,
       String partition,
       List<ReplicaSummary> replicas,
       List<Finding> compared,
@@ -66,7 +68,7 @@ public record ReplicaStarts(
     List<QuorumNode> nodes = new ArrayList<>();
     for (ReplicaSummary replica : replicas) {
       LogDir logDir = sourceOf(replica).logDir();
-      Optional<LoadedLog> log = load(replica);
+      Optional<LoadedLog> log = load(view, replica);
       hazards.add(
           StartFindings.ofKnownFormats(log.map(LoadedLog::hazards).orElse(List.of()), notExamined));
       log.map(LoadedLog::raft)
@@ -90,18 +92,18 @@ public record ReplicaStarts(
                             ofReplica.stream().anyMatch(other -> other.cause() == hazard.cause()));
     // Records of two histories differ, and the raft layer has no unclean election to blame.
     Quorum quorum = new Quorum(nodes);
-    List<Finding> findings = StartFindings.of(quorum).map(List::of).orElse(compared);
+    List<Finding> findings = StartFindings.of(view, quorum).map(List::of).orElse(compared);
     List<NotExamined> notes = new ArrayList<>();
     for (int r = 0; r < hazards.size(); r++) {
       ReplicaSummary replica = replicas.get(r);
       List<Hazard> own = new ArrayList<>(hazards.get(r));
       own.removeIf(isOfCopy);
-      if (own.removeIf(TopicIdsLeftOut::explains)) {
+      if (own.removeIf(hazard -> TopicIdsLeftOut.explains(view, hazard))) {
         notes.add(TopicIdsLeftOut.note(replica.name()));
       }
       findings =
           new StartFindings(replica.name(), Optional.ofNullable(replica.nodeId()), partition)
-              .addedTo(findings, own);
+              .addedTo(view, findings, own);
     }
     hazards.get(0).stream()
         .filter(isOfCopy)
@@ -123,8 +125,8 @@ public record ReplicaStarts(
         .orElseThrow();
   }
 
-  private Optional<LoadedLog> load(ReplicaSummary replica) {
-    if (FetchedReplica.isIn(replica.directory())) {
+  private Optional<LoadedLog> load(EvidenceView view, ReplicaSummary replica) {
+    if (FetchedReplica.isIn(view, replica.directory())) {
       return Optional.empty(); // its broker is running, on other files than these
     }
     try {

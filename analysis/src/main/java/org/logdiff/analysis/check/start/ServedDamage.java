@@ -9,6 +9,7 @@ import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 
@@ -30,7 +31,7 @@ import org.logdiff.format.layout.PartitionDirectory;
  */
 record ServedDamage(LoadedLog log, long servedFromOffset, boolean isOnlyReplica) {
 
-  boolean remains(Finding finding) throws IOException {
+  boolean remains(EvidenceView view, Finding finding) throws IOException {
     if (finding.severity() != Severity.ERROR || finding.kind().isOfStart()) {
       return false;
     }
@@ -41,12 +42,12 @@ record ServedDamage(LoadedLog log, long servedFromOffset, boolean isOnlyReplica)
     long offset = file.map(ServedDamage::offsetInName).orElse(-1L);
     return switch (KindTable.faultyPartOf(finding)) {
       case LOADED_FILE -> false;
-      case PRODUCER_SNAPSHOT -> offset == loadedSnapshot();
+      case PRODUCER_SNAPSHOT -> offset == loadedSnapshot(view);
       case INDEX ->
           from(offset).limit(1).anyMatch(segment -> isServed(segment) && !segment.isRecovered());
       case LEADER_EPOCHS ->
           !isOnlyReplica
-              && hasLeaderEpochs()
+              && hasLeaderEpochs(view)
               && from(offset).anyMatch(segment -> !segment.isRecovered());
       case BATCHES -> !isInExpiredSegment(finding);
       case OTHER -> true;
@@ -58,8 +59,8 @@ record ServedDamage(LoadedLog log, long servedFromOffset, boolean isOnlyReplica)
    * With only some of its epochs, a leader makes its followers truncate again and again ({@code
    * LeaderEpochFileCache.endOffsetFor}, Kafka 4.4.0).
    */
-  private boolean hasLeaderEpochs() throws IOException {
-    return BrokerTexts.latestLeaderEpoch(log.directory()) >= 0;
+  private boolean hasLeaderEpochs(EvidenceView view) throws IOException {
+    return BrokerTexts.latestLeaderEpoch(view, log.directory()) >= 0;
   }
 
   /** Row b, which also holds for the damage that the comparison finds. */
@@ -101,14 +102,14 @@ record ServedDamage(LoadedLog log, long servedFromOffset, boolean isOnlyReplica)
    * Recovery begins with the latest snapshot at or below its first segment, and deletes the later
    * ones ({@code ProducerStateManager.truncateAndReload}, Kafka 4.4.0).
    */
-  private long loadedSnapshot() throws IOException {
+  private long loadedSnapshot(EvidenceView view) throws IOException {
     long limit =
         from(0)
             .filter(LoadedLog.LoadedSegment::isRecovered)
             .findFirst()
             .map(LoadedLog.LoadedSegment::baseOffset)
             .orElse(log.logEndOffset());
-    return PartitionDirectory.list(log.directory()).stream()
+    return PartitionDirectory.list(view, log.directory()).stream()
         .flatMap(listing -> listing.producerSnapshots().stream())
         .mapToLong(file -> offsetInName(file.path()))
         .filter(offset -> offset <= limit)

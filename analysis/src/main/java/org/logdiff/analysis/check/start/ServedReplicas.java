@@ -21,6 +21,7 @@ import org.logdiff.analysis.replica.AbsentOffsets;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
 
@@ -29,6 +30,7 @@ import org.logdiff.format.layout.SegmentFiles;
  * simulated start, so that each fault is reported once.
  */
 final class ServedReplicas {
+  private final EvidenceView view;
   private final Broker broker;
   private final ComparedReplicas compared;
   private final StartFacts facts;
@@ -44,7 +46,12 @@ final class ServedReplicas {
   private final Set<String> unread = new HashSet<>();
 
   ServedReplicas(
-      Broker broker, ComparedReplicas compared, StartFacts facts, List<NotExamined> notes) {
+      EvidenceView view,
+      Broker broker,
+      ComparedReplicas compared,
+      StartFacts facts,
+      List<NotExamined> notes) {
+    this.view = view;
     this.broker = broker;
     this.compared = compared;
     this.facts = facts;
@@ -76,7 +83,7 @@ final class ServedReplicas {
         error -> error.partition().equals(partition) && isExpired.test(error.finding()));
     facts.drop(partition, isExpired);
     for (Finding finding : checked.get().findings()) {
-      if (damage.remains(finding) && !isReported(partition, finding)) {
+      if (damage.remains(view, finding) && !isReported(partition, finding)) {
         ofCheck.computeIfAbsent(partition, any -> new ArrayList<>()).add(finding);
       }
     }
@@ -132,7 +139,7 @@ final class ServedReplicas {
       damage.addAll(provenCopies.getOrDefault(partition, List.of()));
       List<Finding> own =
           ofStart.getOrDefault(partition, List.of()).stream()
-              .filter(finding -> !isExplainedBy(damage, finding))
+              .filter(finding -> !isExplainedBy(view, damage, finding))
               .map(finding -> qualified(finding, partition, damage))
               .toList();
       all.addAll(own);
@@ -150,7 +157,7 @@ final class ServedReplicas {
   }
 
   /** The account takes damage at the end of a segment for a gap, and only doubts a copy. */
-  private static boolean isExplainedBy(List<Finding> damage, Finding finding) {
+  private static boolean isExplainedBy(EvidenceView view, List<Finding> damage, Finding finding) {
     Hazard hazard = finding.detail().hazard();
     if (hazard != null && hazard.cause() == Hazard.Cause.OTHER_PARTITIONS_LOG) {
       return damage.stream()
@@ -163,12 +170,12 @@ final class ServedReplicas {
                 error ->
                     error.kind() == FindingKind.DAMAGED_BATCH
                         && segmentOf(error) <= hazard.offsets().first()
-                        && isLastBefore(error.exhibits().get(0).file(), hazard));
+                        && isLastBefore(view, error.exhibits().get(0).file(), hazard));
   }
 
-  private static boolean isLastBefore(Path segment, Hazard gap) {
+  private static boolean isLastBefore(EvidenceView view, Path segment, Hazard gap) {
     try {
-      return PartitionDirectory.list(gap.path().getParent()).stream()
+      return PartitionDirectory.list(view, gap.path().getParent()).stream()
           .flatMap(listing -> listing.segments().stream())
           .map(SegmentFiles::baseOffset)
           .noneMatch(

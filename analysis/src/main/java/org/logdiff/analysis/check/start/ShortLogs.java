@@ -15,6 +15,7 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Whether a log that ends below what was committed can make the cluster lose those records. A
@@ -30,6 +31,7 @@ import org.logdiff.format.TopicPartition;
  * </table>
  */
 final class ShortLogs {
+  private final EvidenceView view;
   private final BrokerLogDirs own;
   private final List<BrokerLogDirs> others;
   private final ClusterMetadataLog metadata;
@@ -40,10 +42,12 @@ final class ShortLogs {
   record Roles(List<Integer> replicas, List<Integer> isr, List<Integer> eligibleLeaderReplicas) {}
 
   ShortLogs(
+      EvidenceView view,
       BrokerLogDirs own,
       List<BrokerLogDirs> others,
       ClusterMetadataLog metadata,
       GivenConfig given) {
+    this.view = view;
     this.given = given;
     this.own = own;
     this.others = others;
@@ -163,7 +167,7 @@ final class ShortLogs {
             .allMatch(
                 id ->
                     others.stream()
-                        .filter(other -> !FetchManifest.isIn(other.first()))
+                        .filter(other -> !FetchManifest.isIn(view, other.first()))
                         .anyMatch(
                             other -> other.nodeId().equals(Optional.of(id)) && !other.wasClean()));
   }
@@ -194,7 +198,8 @@ final class ShortLogs {
     for (BrokerLogDirs other : others) {
       if (other
           .inUse(partition)
-          .filter(directory -> PartitionCopy.of(directory, partition).logEndOffset() >= offset)
+          .filter(
+              directory -> PartitionCopy.of(view, directory, partition).logEndOffset() >= offset)
           .isPresent()) {
         return Optional.of("the log of " + other.name() + " reaches that offset");
       }

@@ -18,13 +18,16 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Joins what the replays of starts find to what the comparison says of the same partitions. */
 final class StartFacts {
+  private final EvidenceView view;
   private final ComparedReplicas compared;
   private final GivenConfig given;
   private final List<Broker> started;
@@ -38,13 +41,16 @@ final class StartFacts {
   /** For each finding that was added, the key of its partition in one of those maps. */
   private final Map<Finding, String> keys = new IdentityHashMap<>();
 
-  StartFacts(ComparedReplicas compared, GivenConfig given, List<Broker> started) {
+  StartFacts(
+      EvidenceView view, ComparedReplicas compared, GivenConfig given, List<Broker> started) {
+    this.view = view;
     this.compared = compared;
     this.given = given;
     this.started = started;
     for (PartitionReport partition : compared.partitions()) {
       ofComparison.put(
-          partition.partition(), PartitionFacts.of(partition).withAboutToStart(started));
+          partition.partition(),
+          PartitionFacts.of(SlimCopies.of(view), partition).withAboutToStart(started));
     }
   }
 
@@ -71,7 +77,8 @@ final class StartFacts {
             .orElse(Placement.UNKNOWN);
     ofOne.put(
         key,
-        PartitionFacts.ofDirectory(partition, broker, null, findings, placement)
+        PartitionFacts.ofDirectory(
+                SlimCopies.of(view), partition, broker, null, findings, placement)
             .withAboutToStart(started));
   }
 

@@ -21,6 +21,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Makes findings of hazards, the same for all commands.
@@ -41,7 +42,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
           Hazard.Cause.LOG_START_BEYOND_END);
 
   /** What is wrong with the quorum as a whole, as a finding of the voter at fault. */
-  static Optional<Finding> of(Quorum quorum) {
+  static Optional<Finding> of(EvidenceView view, Quorum quorum) {
     return quorum
         .hazard()
         .flatMap(
@@ -50,11 +51,11 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                         quorum.culprit().name(),
                         Optional.of(quorum.culprit().id()),
                         PartitionStart.METADATA.toString())
-                    .of(hazard));
+                    .of(view, hazard));
   }
 
   /** Empty for what is not replayed. */
-  public Optional<Finding> of(Hazard hazard) {
+  public Optional<Finding> of(EvidenceView view, Hazard hazard) {
     FindingKind kind =
         switch (hazard.cause().result()) {
           case METADATA_LOST -> FindingKind.QUORUM_LOSES_METADATA;
@@ -103,7 +104,9 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                         Stream.of(
                             new Step(
                                 Confidence.DERIVED,
-                                SlimCopies.originalOf(hazard.path()) + ": " + hazard.seen(),
+                                SlimCopies.of(view).originalOf(hazard.path())
+                                    + ": "
+                                    + hazard.seen(),
                                 "docs/reference/start.md")),
                         hazard.details().stream()
                             .map(detail -> new Step(Confidence.OBSERVED, detail, null)))
@@ -118,10 +121,10 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
    * Adds them to the findings of another command. What those say of the same file gives way, since
    * they know nothing of the start: a tail that costs records is no torn tail.
    */
-  public List<Finding> addedTo(List<Finding> others, List<Hazard> hazards) {
+  public List<Finding> addedTo(EvidenceView view, List<Finding> others, List<Hazard> hazards) {
     List<Finding> all = new ArrayList<>(others);
     for (Hazard hazard : hazards) {
-      of(hazard)
+      of(view, hazard)
           .filter(finding -> !TOLD_ANYWAY.contains(hazard.cause()))
           .ifPresent(
               finding -> {

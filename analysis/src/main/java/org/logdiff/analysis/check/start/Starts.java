@@ -32,7 +32,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 /** Finds the brokers of a request, and replays the start of each. */
@@ -40,6 +40,7 @@ public final class Starts {
   private static final String INCOMPLETE =
       ": is not a complete log dir; give the directory that has meta.properties and the checkpoints";
 
+  private final EvidenceView view;
   private final StartRequest request;
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
@@ -47,7 +48,8 @@ public final class Starts {
   /** Null until the replay has begun. */
   private StartFacts facts;
 
-  public Starts(StartRequest request) {
+  public Starts(EvidenceView view, StartRequest request) {
+    this.view = view;
     this.request = request;
   }
 
@@ -89,14 +91,15 @@ public final class Starts {
     try {
       List<Path> empty = new ArrayList<>();
       List<List<Path>> asked =
-          NodeStart.joined(found(withoutEmpty(request.brokers(), empty)), request.config());
+          NodeStart.joined(
+              view, found(withoutEmpty(view, request.brokers(), empty)), request.config());
       for (List<Path> own : asked) {
-        FetchManifest.requireBrokersOwn(own.get(0), "start");
+        FetchManifest.requireBrokersOwn(view, own.get(0), "start");
       }
       List<BrokerLogDirs> all =
           named(
               SameNode.joined(
-                  Stream.concat(asked.stream(), found(request.beside()).stream()).toList()));
+                  view, Stream.concat(asked.stream(), found(request.beside()).stream()).toList()));
       List<BrokerLogDirs> brokers = all.subList(0, asked.size());
       BrokerStart.Cluster cluster = cluster(all, all.subList(asked.size(), all.size()));
       copies = cluster.quorum().copies();
@@ -104,7 +107,8 @@ public final class Starts {
       List<BrokerStart> starts = new ArrayList<>();
       for (BrokerLogDirs broker : brokers) {
         starts.add(
-            new BrokerStart(broker, hasNewDisks ? empty : List.of(), cluster, request, notes));
+            new BrokerStart(
+                view, broker, hasNewDisks ? empty : List.of(), cluster, request, notes));
       }
       boolean isComparable = isComparable(cluster);
       for (BrokerStart start : starts) {
@@ -124,6 +128,7 @@ public final class Starts {
       }
       facts =
           new StartFacts(
+              view,
               compared,
               request.config(),
               brokers.stream()
@@ -174,14 +179,14 @@ public final class Starts {
   }
 
   /** Takes the empty directories out, unless nothing else was given. */
-  private static List<List<Path>> withoutEmpty(List<List<Path>> given, List<Path> empty)
-      throws IOException {
+  private static List<List<Path>> withoutEmpty(
+      EvidenceView view, List<List<Path>> given, List<Path> empty) throws IOException {
     List<List<Path>> others = new ArrayList<>();
     for (List<Path> paths : given) {
       List<Path> kept = new ArrayList<>();
       for (Path path : paths) {
-        DirectoryEntry entry = ReadOnlyFile.describe(path);
-        boolean isEmpty = entry != null && entry.isDirectory() && ReadOnlyFile.list(path).isEmpty();
+        DirectoryEntry entry = view.describe(path);
+        boolean isEmpty = entry != null && entry.isDirectory() && view.list(path).isEmpty();
         (isEmpty ? empty : kept).add(path);
       }
       if (!kept.isEmpty()) {
@@ -208,7 +213,8 @@ public final class Starts {
             && !request.startsInKRaftMode(brokers.get(0).nodeId());
     if (!isAdmitted
         && brokers.size() == 1
-        && request.config().nodeFiles().stream().anyMatch(file -> NodeStart.lists(file, empty))) {
+        && request.config().nodeFiles().stream()
+            .anyMatch(file -> NodeStart.lists(view, file, empty))) {
       return true;
     }
     boolean isAssignmentUnknown = request.config().describedPartitions().isEmpty();
@@ -231,19 +237,21 @@ public final class Starts {
   }
 
   private List<BrokerLogDirs> named(List<List<Path>> all) throws IOException {
-    List<String> names = DirectoryNames.ofBrokers(all, request.namesNodes(), request.brokerNames());
+    List<String> names =
+        DirectoryNames.ofBrokers(view, all, request.namesNodes(), request.brokerNames());
     List<BrokerLogDirs> nodes = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       List<LogDirectory> listings = new ArrayList<>();
       for (Path path : all.get(i)) {
         listings.add(
-            LogDirectory.list(path).orElseThrow(() -> new NoSuchFileException(path.toString())));
+            LogDirectory.list(view, path)
+                .orElseThrow(() -> new NoSuchFileException(path.toString())));
       }
       BrokerLogDirs node = new BrokerLogDirs(names.get(i), listings);
       for (BrokerLogDirs earlier : nodes) {
         List<Path> copies =
             earlier.nodeId().equals(node.nodeId())
-                ? SameNode.copies(earlier.paths(), node.paths())
+                ? SameNode.copies(view, earlier.paths(), node.paths())
                 : List.of();
         if (!copies.isEmpty()) {
           throw new IOException(
@@ -258,18 +266,20 @@ public final class Starts {
 
   /** The log dirs of each broker, without brokers of which something else was given. */
   private List<List<Path>> found(List<List<Path>> given) throws IOException {
-    Intake intake = Intake.of(given);
+    Intake intake = Intake.of(view, given);
     notes.addAll(intake.notes());
     failures.addAll(intake.failures());
     List<List<Path>> brokers = new ArrayList<>();
     for (List<Path> paths : intake.brokers()) {
       int failed = failures.size();
       for (Path path : paths) {
-        DirectoryEntry entry = ReadOnlyFile.describe(path);
+        DirectoryEntry entry = view.describe(path);
         if (entry == null) {
           failures.add(path + ": does not exist");
         } else if (!entry.isDirectory()
-            || LogDirectory.list(path).filter(own -> !own.brokerFiles().isEmpty()).isEmpty()) {
+            || LogDirectory.list(view, path)
+                .filter(own -> !own.brokerFiles().isEmpty())
+                .isEmpty()) {
           failures.add(path + INCOMPLETE);
         }
       }
@@ -288,35 +298,38 @@ public final class Starts {
         request.config().isMigrating()
             || all.stream().anyMatch(node -> request.startsInKRaftMode(node.nodeId()));
     ClusterMetadataLog metadata =
-        metadataOf(all.stream().flatMap(node -> node.paths().stream()).toList(), isMigrating);
-    Quorum quorum = new Quorum(QuorumNodes.of(all, beside, metadata, request.config(), notes));
+        metadataOf(view, all.stream().flatMap(node -> node.paths().stream()).toList(), isMigrating);
+    Quorum quorum =
+        new Quorum(QuorumNodes.of(view, all, beside, metadata, request.config(), notes));
     Optional<Path> deciding =
         quorum
             .decidingLogDir()
             .filter(
                 logDir ->
-                    SlimCopies.holding(logDir).stream()
+                    SlimCopies.of(view).holding(logDir).stream()
                         .allMatch(copy -> copy.manifest().selection().takesAll()));
     if (deciding.isPresent() && all.size() > 1) {
-      metadata = metadataOf(List.of(deciding.get()), isMigrating);
+      metadata = metadataOf(view, List.of(deciding.get()), isMigrating);
     }
     notes.addAll(metadata.notes());
     notes.addAll(quorum.doubts());
     Map<BrokerLogDirs, BrokerAccount> accounts = new HashMap<>();
     List<Path> logDirs = all.stream().flatMap(node -> node.paths().stream()).toList();
-    ForeignLogs foreign = new ForeignLogs(logDirs, metadata);
+    ForeignLogs foreign = new ForeignLogs(view, logDirs, metadata);
     for (BrokerLogDirs node : all) {
       accounts.put(
           node,
-          new BrokerAccount(node.paths(), metadata, request.config()).among(logDirs, foreign));
+          new BrokerAccount(view, node.paths(), metadata, request.config())
+              .among(logDirs, foreign));
     }
     return new BrokerStart.Cluster(
         all, accounts, metadata, deciding.isPresent() && metadata.isReadToTheEnd(), quorum);
   }
 
   /** Of all topics, since a broker may have lost every trace of one. */
-  private static ClusterMetadataLog metadataOf(List<Path> logDirs, boolean isMigrating) {
-    return ClusterMetadataLog.readMatching(logDirs, topic -> true, isMigrating);
+  private static ClusterMetadataLog metadataOf(
+      EvidenceView view, List<Path> logDirs, boolean isMigrating) {
+    return ClusterMetadataLog.readMatching(view, logDirs, topic -> true, isMigrating);
   }
 
   /** Notes what the given nodes leave open. */
@@ -334,7 +347,7 @@ public final class Starts {
     }
     Quorum quorum = cluster.quorum();
     if (quorum.copies().size() == 1
-        && all.stream().anyMatch(node -> FetchManifest.isIn(node.first()))) {
+        && all.stream().anyMatch(node -> FetchManifest.isIn(view, node.first()))) {
       notes.add(
           new NotExamined(
               null,

@@ -6,7 +6,7 @@ import java.util.List;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.checkpoint.PartitionMetadata;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -20,17 +20,17 @@ public final class TopicIdsLeftOut {
 
   private TopicIdsLeftOut() {}
 
-  public static boolean explains(Hazard hazard) {
+  public static boolean explains(EvidenceView view, Hazard hazard) {
     if (hazard.cause() != Hazard.Cause.NO_TOPIC_ID) {
       return false;
     }
     Path logDir = hazard.path().toAbsolutePath().getParent().getParent();
     try {
       List<PartitionDirectoryName> names =
-          LogDirectory.list(logDir).map(LogDirectory::partitions).orElse(List.of());
+          LogDirectory.list(view, logDir).map(LogDirectory::partitions).orElse(List.of());
       for (PartitionDirectoryName name : names.stream().limit(MOST_ASKED).toList()) {
         Path file = logDir.resolve(name.name()).resolve(PartitionMetadata.FILE_NAME);
-        if (ReadOnlyFile.describe(file) != null) {
+        if (view.describe(file) != null) {
           return false;
         }
       }

@@ -19,6 +19,7 @@ import org.logdiff.analysis.witness.RecordPoint;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Directories with records that the metadata does not place on their broker. There is one hazard
@@ -27,12 +28,14 @@ import org.logdiff.format.TopicPartition;
 final class UnservedDirectories {
   private static final int TOPICS_NAMED = 4;
 
+  private final EvidenceView view;
   private final ClusterMetadataLog metadata;
   private final Map<Hazard.Cause, List<Unserved>> found = new EnumMap<>(Hazard.Cause.class);
 
   private record Unserved(TopicPartition partition, RecordCount count) {}
 
-  UnservedDirectories(ClusterMetadataLog metadata) {
+  UnservedDirectories(EvidenceView view, ClusterMetadataLog metadata) {
+    this.view = view;
     this.metadata = metadata;
   }
 
@@ -59,7 +62,8 @@ final class UnservedDirectories {
    * @return whether it becomes stray
    */
   boolean addUnlessMigrated(LoadedLog log) throws IOException {
-    boolean isStray = BrokerTexts.topicIdIfAny(log.directory()).flatMap(metadata::topic).isEmpty();
+    boolean isStray =
+        BrokerTexts.topicIdIfAny(view, log.directory()).flatMap(metadata::topic).isEmpty();
     if (isStray) {
       add(Hazard.Cause.NOT_MIGRATED, log.directory(), log.partition());
     }
@@ -73,7 +77,7 @@ final class UnservedDirectories {
    */
   boolean addLoaded(LoadedLog log, BrokerStart.Cluster cluster) throws IOException {
     String topic = log.partition().topic();
-    Optional<KafkaUuid> id = BrokerTexts.topicIdIfAny(log.directory());
+    Optional<KafkaUuid> id = BrokerTexts.topicIdIfAny(view, log.directory());
     // Another id under a name that the metadata has is told for each directory, with the id to
     // write.
     boolean isUnknown = id.flatMap(metadata::topic).isEmpty() && metadata.topic(topic).isEmpty();
@@ -143,7 +147,7 @@ final class UnservedDirectories {
 
   private void add(Hazard.Cause cause, Path directory, TopicPartition partition)
       throws IOException {
-    RecordCount.of(directory)
+    RecordCount.of(view, directory)
         .ifPresent(
             count ->
                 found

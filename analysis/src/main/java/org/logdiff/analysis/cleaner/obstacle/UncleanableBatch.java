@@ -7,7 +7,6 @@ import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 
@@ -48,7 +47,7 @@ public record UncleanableBatch(boolean isDamaged, long sizeBytes, String observa
       batches.open(segment.log(), segment.baseOffset());
       for (SpanKind kind = batches.next(); kind != null; kind = batches.next()) {
         if (kind == SpanKind.DAMAGED) {
-          return Optional.of(damaged(segment, batches));
+          return Optional.of(damaged(replica, segment, batches));
         }
         boolean isBatch = kind == SpanKind.BATCH || kind == SpanKind.OVERSIZED;
         if (isBatch && tooLarge.isEmpty() && batches.length() > largestBytes) {
@@ -59,14 +58,13 @@ public record UncleanableBatch(boolean isDamaged, long sizeBytes, String observa
     return tooLarge;
   }
 
-  private static UncleanableBatch damaged(Segment segment, SegmentCursor span) {
+  private static UncleanableBatch damaged(Replica replica, Segment segment, SegmentCursor span) {
     return new UncleanableBatch(
         true,
         span.length(),
         segment.log().path().getFileName()
             + " is damaged at position "
-            + SlimCopies.originalPosition(segment.log().path(), span.position())
-                .orElse(span.position())
+            + replica.originalPosition(segment.log().path(), span.position())
             + ": the cleaner marks a damaged partition as uncleanable");
   }
 

@@ -31,7 +31,8 @@ final class MetadataEnds {
                 .filter(logDir -> logDirs.get(logDir).equals(name))
                 .mapToLong(
                     logDir ->
-                        PartitionCopy.of(logDir.resolve(METADATA.toString()), METADATA)
+                        PartitionCopy.of(
+                                replica.view(), logDir.resolve(METADATA.toString()), METADATA)
                             .logEndOffset())
                 .filter(end -> end >= 0)
                 .max());

@@ -38,12 +38,14 @@ import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * The internal topics in the given log dirs, read once and only when somebody asks. Serves several
  * threads.
  */
 public final class Witnesses {
+  private final EvidenceView view;
   private final List<Path> logDirs;
   private final MetadataEnds metadataEnds;
   private final List<String> topics;
@@ -74,6 +76,7 @@ public final class Witnesses {
    * @param threads how many threads may read the coordinators' logs
    */
   public Witnesses(
+      EvidenceView view,
       Map<Path, String> logDirs,
       Map<Integer, String> names,
       List<String> topics,
@@ -81,15 +84,16 @@ public final class Witnesses {
       GivenConfig given,
       FetchedCluster fetched,
       int threads) {
+    this.view = view;
     this.threads = threads;
     this.fetched = fetched;
     this.cleanedTopics = cleanedTopics;
     this.given = given;
     this.names = names;
-    this.siblings = new Siblings(logDirs);
+    this.siblings = new Siblings(view, logDirs);
     this.logDirs = List.copyOf(logDirs.keySet());
-    this.copyTimes = new CopyTimes(this.logDirs);
-    this.coordinators = new Coordinators(this.logDirs, OptionalInt.empty());
+    this.copyTimes = new CopyTimes(view, this.logDirs);
+    this.coordinators = new Coordinators(view, this.logDirs, OptionalInt.empty());
     this.metadataEnds = new MetadataEnds(logDirs);
     this.topics = List.copyOf(topics);
   }
@@ -169,8 +173,8 @@ public final class Witnesses {
       List<Path> current =
           fetched.manifests().isEmpty()
               ? logDirs
-              : logDirs.stream().filter(FetchManifest::isIn).toList();
-      metadata = ClusterMetadataLog.read(current, Set.copyOf(topics), given.isMigrating());
+              : logDirs.stream().filter(logDir -> FetchManifest.isIn(view, logDir)).toList();
+      metadata = ClusterMetadataLog.read(view, current, Set.copyOf(topics), given.isMigrating());
     }
     return metadata;
   }
@@ -264,7 +268,7 @@ public final class Witnesses {
 
   private synchronized TransactionCoordinatorLog coordinator() {
     if (coordinator == null) {
-      coordinator = TransactionCoordinatorLog.readAll(logDirs, threads);
+      coordinator = TransactionCoordinatorLog.readAll(view, logDirs, threads);
     }
     return coordinator;
   }

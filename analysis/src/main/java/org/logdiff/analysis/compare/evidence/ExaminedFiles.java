@@ -16,7 +16,7 @@ import org.logdiff.analysis.report.ExaminedFile;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 
 /** The files of a replica as they were when the comparison began, and what has become of them. */
@@ -32,7 +32,7 @@ public final class ExaminedFiles {
    */
   public ExaminedFiles(Replica replica, Path logDir) throws IOException {
     this.replica = replica;
-    for (DirectoryEntry entry : ReadOnlyFile.list(replica.directory())) {
+    for (DirectoryEntry entry : replica.view().list(replica.directory())) {
       boolean isKnown = LogFileName.parse(entry.name()).kind() != LogFileName.Kind.UNRECOGNISED;
       if (isKnown && !entry.isDirectory() && !entry.isBrokenLink()) {
         entries.add(entry);
@@ -46,12 +46,12 @@ public final class ExaminedFiles {
   }
 
   private void add(Path file) {
-    described(file).filter(entry -> !entry.isDirectory()).ifPresent(entries::add);
+    described(replica.view(), file).filter(entry -> !entry.isDirectory()).ifPresent(entries::add);
   }
 
-  private static Optional<DirectoryEntry> described(Path file) {
+  private static Optional<DirectoryEntry> described(EvidenceView view, Path file) {
     try {
-      return Optional.ofNullable(ReadOnlyFile.describe(file));
+      return Optional.ofNullable(view.describe(file));
     } catch (IOException e) {
       return Optional.empty(); // whoever wants to read it has complained about it
     }
@@ -78,14 +78,14 @@ public final class ExaminedFiles {
               entry.lastModifiedMs(),
               segment == null ? null : firstOffset(segment),
               segment == null ? null : lastOffset(segment),
-              hasChanged(entry),
-              withDigest ? digest(digest, entry.path(), failures) : null));
+              hasChanged(replica.view(), entry),
+              withDigest ? digest(replica.view(), digest, entry.path(), failures) : null));
     }
     return files;
   }
 
-  private static boolean hasChanged(DirectoryEntry before) {
-    return described(before.path())
+  private static boolean hasChanged(EvidenceView view, DirectoryEntry before) {
+    return described(view, before.path())
         .filter(
             now ->
                 now.sizeBytes() == before.sizeBytes()
@@ -94,9 +94,10 @@ public final class ExaminedFiles {
         .isEmpty();
   }
 
-  private static String digest(FileDigest digest, Path file, List<String> failures) {
+  private static String digest(
+      EvidenceView view, FileDigest digest, Path file, List<String> failures) {
     try {
-      return digest.of(file);
+      return digest.of(view, file);
     } catch (IOException e) {
       failures.add("no SHA-256 of " + file + ": " + e.getMessage());
       return null;

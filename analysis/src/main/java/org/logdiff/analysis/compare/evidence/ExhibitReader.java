@@ -14,6 +14,7 @@ import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 
 /** Reads back what lies at the places that findings name. */
@@ -24,6 +25,7 @@ public final class ExhibitReader {
   /** Longer stretches, of damage, are named and not digested. */
   private static final long LONGEST_DIGESTED_BYTES = 256L << 20;
 
+  private final EvidenceView view;
   private final boolean withBytes;
   private final List<String> failures;
   private final Map<Path, String> logDirs;
@@ -34,7 +36,9 @@ public final class ExhibitReader {
    * @param withBytes whether the bytes themselves are wanted
    * @param failures takes what could not be read
    */
-  public ExhibitReader(Map<Path, String> logDirs, boolean withBytes, List<String> failures) {
+  public ExhibitReader(
+      EvidenceView view, Map<Path, String> logDirs, boolean withBytes, List<String> failures) {
+    this.view = view;
     this.logDirs = logDirs;
     this.withBytes = withBytes;
     this.failures = failures;
@@ -49,7 +53,7 @@ public final class ExhibitReader {
   public List<Exhibit> readAll(List<Exhibit> exhibits) {
     List<Exhibit> read = new ArrayList<>();
     for (Exhibit exhibit : exhibits) {
-      read.add(read(named(withOriginal(exhibit))));
+      read.add(read(named(withOriginal(view, exhibit))));
     }
     return read;
   }
@@ -82,7 +86,7 @@ public final class ExhibitReader {
       return exhibit;
     }
     try {
-      return exhibit.with(content(exhibit, withBytes));
+      return exhibit.with(content(view, exhibit, withBytes));
     } catch (IOException e) {
       failures.add("the evidence could not be read again: " + e.getMessage());
       return exhibit;
@@ -94,8 +98,9 @@ public final class ExhibitReader {
    *
    * @throws IOException if the file cannot be read or ends before
    */
-  public static ExhibitContent content(Exhibit exhibit, boolean withBytes) throws IOException {
-    try (ReadOnlyFile file = ReadOnlyFile.open(exhibit.file())) {
+  public static ExhibitContent content(EvidenceView view, Exhibit exhibit, boolean withBytes)
+      throws IOException {
+    try (ReadOnlyFile file = view.open(exhibit.file())) {
       return content(file, exhibit.position(), exhibit.length(), withBytes);
     }
   }
@@ -130,8 +135,9 @@ public final class ExhibitReader {
     return isBatch ? Optional.of(header) : Optional.empty();
   }
 
-  private static Exhibit withOriginal(Exhibit exhibit) {
-    return SlimCopies.originalPosition(exhibit.file(), exhibit.position())
+  private static Exhibit withOriginal(EvidenceView view, Exhibit exhibit) {
+    return SlimCopies.of(view)
+        .originalPosition(exhibit.file(), exhibit.position())
         .map(
             position ->
                 new Exhibit(
@@ -144,8 +150,8 @@ public final class ExhibitReader {
                         + " (slim copy; in the original: position "
                         + position
                         + ", length "
-                        + SlimCopies.originalLength(
-                            exhibit.file(), exhibit.position(), exhibit.length())
+                        + SlimCopies.of(view)
+                            .originalLength(exhibit.file(), exhibit.position(), exhibit.length())
                         + ")"))
         .orElse(exhibit);
   }

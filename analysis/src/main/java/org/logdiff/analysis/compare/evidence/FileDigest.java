@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 
 /** SHA-256 of files, or of parts of them, in hexadecimal digits. */
@@ -27,8 +28,8 @@ public final class FileDigest {
    *
    * @throws IOException if it cannot be read
    */
-  public String of(Path path) throws IOException {
-    try (ReadOnlyFile file = ReadOnlyFile.open(path)) {
+  public String of(EvidenceView view, Path path) throws IOException {
+    try (ReadOnlyFile file = view.open(path)) {
       return of(file, 0, file.sizeBytes());
     }
   }

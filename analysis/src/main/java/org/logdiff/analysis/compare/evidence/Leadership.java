@@ -18,6 +18,7 @@ import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.ConfigSetting;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Who led a partition and who was in sync, by the cluster's metadata. Everything is ordered by
@@ -27,7 +28,7 @@ public final class Leadership {
   /** No metadata tells. */
   public static final Leadership UNKNOWN =
       new Leadership(
-          ClusterMetadataLog.read(List.of(), Set.of()),
+          ClusterMetadataLog.read(new EvidenceView(), List.of(), Set.of()),
           "",
           List.of(),
           replica -> OptionalLong.empty(),

@@ -17,7 +17,6 @@ import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
 
 /** Finds the row of {@link TailFate} for a tail that the later leader lacks. */
 public final class TailJudge {
@@ -190,10 +189,12 @@ public final class TailJudge {
         || !holder.inventory().has(EvidenceKind.FILE_TIMES)) {
       return false;
     }
-    DirectoryEntry log = ReadOnlyFile.describe(last.get().segment().log().path());
+    DirectoryEntry log = holder.view().describe(last.get().segment().log().path());
     DirectoryEntry checkpoint =
-        ReadOnlyFile.describe(
-            holder.directory().resolveSibling(OffsetCheckpoint.Kind.HIGH_WATERMARK.fileName()));
+        holder
+            .view()
+            .describe(
+                holder.directory().resolveSibling(OffsetCheckpoint.Kind.HIGH_WATERMARK.fileName()));
     return log != null
         && checkpoint != null
         && checkpoint.lastModifiedMs() - log.lastModifiedMs() >= CLEARLY_LATER_MS;

@@ -25,6 +25,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.format.Damage;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Turns damaged stretches of logs into findings (docs/internals/semantics.md, 5.3 q). */
 final class DamageFindings {
@@ -93,13 +94,13 @@ final class DamageFindings {
         .readings(
             tail.filter(t -> t == TailCase.UNKNOWN)
                 .map(t -> bothReadings())
-                .orElseGet(() -> isTorn ? List.of() : ifCutShort(span)))
+                .orElseGet(() -> isTorn ? List.of() : ifCutShort(replica.view(), span)))
         .build();
   }
 
-  private static List<Reading> ifCutShort(DifferenceScan.DamagedSpan span) {
+  private static List<Reading> ifCutShort(EvidenceView view, DifferenceScan.DamagedSpan span) {
     Damage damage = span.damage();
-    return CutShort.of(span.file(), damage, damage.position(), damage.length())
+    return CutShort.of(view, span.file(), damage, damage.position(), damage.length())
         .map(
             cut ->
                 List.of(

@@ -46,6 +46,7 @@ import org.logdiff.analysis.transaction.sibling.SplitTransactions;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /** Compares the replicas of one partition: from opening its files to what is reported of it. */
@@ -53,6 +54,7 @@ public final class PartitionJob {
   /** Masks of replicas are kept in ints, two bits for each. No topic has so many replicas. */
   private static final int MOST_REPLICAS = 15;
 
+  private final EvidenceView view;
   private final Work work;
   private final TopicPartition partition;
   private final List<ReplicaSource> sources;
@@ -88,7 +90,12 @@ public final class PartitionJob {
    * @param isOutlined whether to read what can be drawn of the logs
    */
   public PartitionJob(
-      Work work, TopicPartition partition, List<ReplicaSource> sources, boolean isOutlined) {
+      EvidenceView view,
+      Work work,
+      TopicPartition partition,
+      List<ReplicaSource> sources,
+      boolean isOutlined) {
+    this.view = view;
     this.work = work;
     this.partition = partition;
     this.sources = sources;
@@ -97,7 +104,7 @@ public final class PartitionJob {
 
   /** A new job for the same partition, which ignores the operator's statement and says why. */
   PartitionJob withoutStatement(List<String> contradictions) {
-    PartitionJob job = new PartitionJob(work, partition, sources, isOutlined);
+    PartitionJob job = new PartitionJob(view, work, partition, sources, isOutlined);
     job.refutation = contradictions;
     return job;
   }
@@ -198,7 +205,7 @@ public final class PartitionJob {
                 witnesses.outlooksOf(partition),
                 cluster,
                 replica ->
-                    new ForeignLogs(work.logDirs().keySet(), witnesses.metadata())
+                    new ForeignLogs(view, work.logDirs().keySet(), witnesses.metadata())
                         .of(partition, replica)
                         .flatMap(ForeignLogs.Suspicion::original),
                 request.statement(),
@@ -225,7 +232,8 @@ public final class PartitionJob {
       ExaminedPartition examined = comparison.examined();
       compared.setCoverage(coverage);
       work.capacity().keep(compared.findings().size(), compared.differingKeys().listed().size());
-      ExhibitReader exhibits = new ExhibitReader(work.logDirs(), request.exhibitBytes(), failures);
+      ExhibitReader exhibits =
+          new ExhibitReader(view, work.logDirs(), request.exhibitBytes(), failures);
       compared.setFindings(exhibits.named(compared.findings()));
       work.sequel().examined(compared, examined, share.memory(), witnesses);
       compared.addFindings(cleanersThatStandStill(examined));
@@ -256,6 +264,7 @@ public final class PartitionJob {
         new ReplicaStarts(
                 sources, listings, work.witnesses().metadata(), work.request().config(), failures)
             .of(
+                view,
                 compared.partition(),
                 compared.replicas(),
                 compared.findings(),
@@ -394,7 +403,7 @@ public final class PartitionJob {
   private Map<ReplicaSource, PartitionDirectory> listings() throws IOException {
     Map<ReplicaSource, PartitionDirectory> listings = new LinkedHashMap<>();
     for (ReplicaSource source : sources) {
-      PartitionDirectory.list(source.directory())
+      PartitionDirectory.list(view, source.directory())
           .ifPresent(listing -> listings.put(source, listing));
     }
     return listings;

@@ -7,7 +7,7 @@ import java.util.List;
 import org.logdiff.analysis.cleaner.obstacle.SegmentTimes;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.TimeIndex;
 import org.logdiff.format.index.TimeIndexEntry;
 import org.logdiff.format.layout.LogFileName;
@@ -44,20 +44,21 @@ final class TimeIndexTimes implements SegmentTimes {
                           .extent()
                           .lastTimed()
                           .map(TimeIndexEntry::timestamp)
-                          .orElseGet(() -> lastTimestamp(replica.directory(), segment)))
+                          .orElseGet(
+                              () -> lastTimestamp(replica.view(), replica.directory(), segment)))
               .toArray();
     }
     return latestMs[r];
   }
 
-  private static long lastTimestamp(Path directory, Segment segment) {
+  private static long lastTimestamp(EvidenceView view, Path directory, Segment segment) {
     Path log = file(directory, LogFileName.Kind.LOG, segment);
     try {
       // Beside a .log.swap, a time index without its own log is a leftover.
-      if (!log.equals(segment.log().path()) && ReadOnlyFile.describe(log) == null) {
+      if (!log.equals(segment.log().path()) && view.describe(log) == null) {
         return NO_TIMESTAMP;
       }
-      return TimeIndex.lastEntry(file(directory, LogFileName.Kind.TIME_INDEX, segment))
+      return TimeIndex.lastEntry(view, file(directory, LogFileName.Kind.TIME_INDEX, segment))
           .map(TimeIndexEntry::timestamp)
           .orElse(NO_TIMESTAMP);
     } catch (IOException e) {

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.compare.scan;
 
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.walk.Alignment;
 import org.logdiff.analysis.replica.walk.QuietScan;
 import org.logdiff.analysis.replica.walk.ReplicaCursor;
@@ -47,7 +46,7 @@ public final class BeyondStableScan extends QuietScan {
       if ((mask & 1 << r) != 0 && batch.lastOffset() >= lastStableOffsets[r]) {
         records[r] += batch.isControl() ? 0 : batch.recordsCount();
         batches[r]++;
-        bytes[r] += SlimCopies.originalLength(batch);
+        bytes[r] += first.replica().originalLength(batch);
       }
     }
   }

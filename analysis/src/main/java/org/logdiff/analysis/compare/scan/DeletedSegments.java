@@ -146,7 +146,7 @@ public final class DeletedSegments {
   private void forEachBatch(BatchListener listener) {
     for (Replica replica : replicas) {
       for (Path file : replica.deletedLogs()) {
-        try (ReadOnlyFile log = ReadOnlyFile.open(file)) {
+        try (ReadOnlyFile log = replica.view().open(file)) {
           SegmentCursor spans = new SegmentCursor();
           spans.openUnnamed(log);
           while (spans.next() != null) {

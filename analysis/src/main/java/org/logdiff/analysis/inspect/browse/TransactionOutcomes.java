@@ -17,6 +17,7 @@ import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -52,6 +53,7 @@ public final class TransactionOutcomes {
   /** An outcome that holds for a producer's batches from one offset up to another. */
   private record Answer(long fromOffset, long toOffset, Outcome outcome) {}
 
+  private final EvidenceView view;
   private final BooleanSupplier wantsMore;
   private final int mostMarkers;
   private final SegmentCursor cursor = SegmentCursor.ofHeaders();
@@ -74,11 +76,12 @@ public final class TransactionOutcomes {
   /**
    * @param wantsMore says no when the user has interrupted
    */
-  public TransactionOutcomes(BooleanSupplier wantsMore) {
-    this(wantsMore, MOST_MARKERS);
+  public TransactionOutcomes(EvidenceView view, BooleanSupplier wantsMore) {
+    this(view, wantsMore, MOST_MARKERS);
   }
 
-  TransactionOutcomes(BooleanSupplier wantsMore, int mostMarkers) {
+  TransactionOutcomes(EvidenceView view, BooleanSupplier wantsMore, int mostMarkers) {
+    this.view = view;
     this.wantsMore = wantsMore;
     this.mostMarkers = mostMarkers;
   }
@@ -111,7 +114,7 @@ public final class TransactionOutcomes {
     Path absolute = log.toAbsolutePath().normalize();
     if (!segments.contains(absolute)) {
       List<Path> listed =
-          PartitionDirectory.list(absolute.getParent())
+          PartitionDirectory.list(view, absolute.getParent())
               .filter(directory -> directory.name().isPresent())
               .stream()
               .flatMap(directory -> directory.segments().stream())
@@ -165,7 +168,7 @@ public final class TransactionOutcomes {
   /** Reads up to a place or to a marker of a producer, and returns where it has stopped. */
   private Place read(Place start, Place end, long producerId) throws IOException {
     for (int s = start.segment(); s < segments.size() && s <= end.segment(); s++) {
-      try (ReadOnlyFile log = ReadOnlyFile.open(segments.get(s))) {
+      try (ReadOnlyFile log = view.open(segments.get(s))) {
         long base =
             LogFileName.parse(log.path().getFileName().toString()).offset().orElse(Long.MIN_VALUE);
         long first = s == start.segment() ? start.position() : 0;

@@ -30,7 +30,6 @@ import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Target;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Words;
@@ -237,8 +236,10 @@ record ClusterWords(Subject subject) {
                                     .formatted(
                                         target.partition(),
                                         end.file().getFileName(),
-                                        SlimCopies.originalBytes(
-                                            end.file(), end.position() + end.length()))))
+                                        subject
+                                            .copies()
+                                            .originalBytes(
+                                                end.file(), end.position() + end.length()))))
             .distinct()
             .toList();
     return new AdviceBuilder(

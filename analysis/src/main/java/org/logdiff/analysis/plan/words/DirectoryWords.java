@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.plan.Directories;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -43,7 +42,7 @@ record DirectoryWords(Subject subject) {
                   + shownLogDir(directory)
                   + ", move this one away.",
               BrokerFiles.moveAway(List.of(directory.getFileName().toString())))
-          .in(SlimCopies.originalOf(directory).getParent());
+          .in(subject.copies().originalOf(directory).getParent());
     }
     undecided.forEach(
         copies ->
@@ -134,10 +133,10 @@ record DirectoryWords(Subject subject) {
   }
 
   /** Each with the name of its log dir, as in {@code d1/foo-0}. */
-  private static List<String> shown(List<Path> directories) {
+  private List<String> shown(List<Path> directories) {
     List<String> brief =
         directories.stream()
-            .map(SlimCopies::originalOf)
+            .map(subject.copies()::originalOf)
             .map(
                 path ->
                     path.subpath(Math.max(0, path.getNameCount() - 2), path.getNameCount())
@@ -145,10 +144,10 @@ record DirectoryWords(Subject subject) {
             .toList();
     return brief.stream().distinct().count() == brief.size()
         ? brief
-        : directories.stream().map(path -> SlimCopies.originalOf(path).toString()).toList();
+        : directories.stream().map(path -> subject.copies().originalOf(path).toString()).toList();
   }
 
-  private static String shownLogDir(Path directory) {
-    return String.valueOf(SlimCopies.originalOf(directory).getParent());
+  private String shownLogDir(Path directory) {
+    return String.valueOf(subject.copies().originalOf(directory).getParent());
   }
 }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.plan.FileAction;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Words;
 
 /** The words for what is done to the files of a stopped broker. */
@@ -279,9 +278,9 @@ record FileWords(Subject subject) {
                     .formatted(
                         Words.and(
                             restore.to().stream()
-                                .map(path -> Shell.path(SlimCopies.originalOf(path)))
+                                .map(path -> Shell.path(subject.copies().originalOf(path)))
                                 .toList()),
-                        Shell.path(SlimCopies.originalOf(restore.from()))));
+                        Shell.path(subject.copies().originalOf(restore.from()))));
       }
       if (!restore.identities().isEmpty()) {
         advice.say("In meta.properties, set " + Words.and(restore.identities()) + ".");

@@ -5,7 +5,6 @@ import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OBSERVER;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Words;
 
 /** The words for what is done to a node's identity, settings and permissions. */
@@ -100,7 +99,7 @@ record NodeWords(Subject subject) {
     return Words.and(
         subject
             .hazards()
-            .map(each -> Shell.path(SlimCopies.originalOf(each.path())))
+            .map(each -> Shell.path(subject.copies().originalOf(each.path())))
             .distinct()
             .toList());
   }

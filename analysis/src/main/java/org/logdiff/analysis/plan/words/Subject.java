@@ -21,6 +21,7 @@ import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
@@ -45,6 +46,11 @@ record Subject(Action action, List<Action> alike) {
 
   List<Target> targets(Provision provision) {
     return alike.stream().flatMap(each -> each.targets(provision).stream()).toList();
+  }
+
+  /** Advice names the files of a broker, and not those of its slim copy. */
+  SlimCopies copies() {
+    return action.targets().get(0).assessment().facts().copies();
   }
 
   boolean has(Provision provision) {

@@ -8,7 +8,6 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
 
 /** Collects the places in the evidence that show what a finding says. */
 public final class Exhibits {
@@ -50,7 +49,7 @@ public final class Exhibits {
   /** A whole small file. */
   public Exhibits snapshot(Replica replica, Replica.SnapshotAt snapshot, String shows)
       throws IOException {
-    DirectoryEntry entry = ReadOnlyFile.describe(snapshot.file());
+    DirectoryEntry entry = replica.view().describe(snapshot.file());
     long length = entry == null ? 0 : entry.sizeBytes();
     exhibits.add(new Exhibit(replica.name(), snapshot.file(), 0, length, snapshot.offset(), shows));
     return this;

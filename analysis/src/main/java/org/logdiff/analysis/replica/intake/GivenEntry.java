@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * What became of something that was given: a path, or an entry of a log dir.
@@ -35,8 +35,8 @@ public record GivenEntry(Path path, Use use, String why, boolean mayHideFault) {
   }
 
   /** What unpacking has to say of an archive; empty if it is none, or there is nothing to say. */
-  static Optional<GivenEntry> ofArchive(Path path, Path shown) {
-    return StandIns.at(shown)
+  static Optional<GivenEntry> ofArchive(EvidenceView view, Path path, Path shown) {
+    return view.standInAt(shown)
         .filter(archive -> !archive.trouble().isEmpty() || !archive.remarks().isEmpty())
         .map(
             archive ->

@@ -3,8 +3,7 @@ package org.logdiff.analysis.replica.intake;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
-import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * A path as somebody gives it, who may mean what a report has named: a file in an archive, or one
@@ -14,32 +13,32 @@ final class GivenPath {
   private GivenPath() {}
 
   /** The path under which it is found now; as it is if there is nothing. */
-  static Path shown(Path path) throws IOException {
+  static Path shown(EvidenceView view, Path path) throws IOException {
     Path absolute = path.toAbsolutePath().normalize();
     Path parent = absolute.getParent();
     if (parent == null) {
       return path;
     }
-    DirectoryEntry itself = ReadOnlyFile.describe(path);
+    DirectoryEntry itself = view.describe(path);
     if (itself != null) {
-      if (!itself.isDirectory() && ReadOnlyFile.describe(parent) != null) {
-        ReadOnlyFile.list(parent); // a compressed segment is shown under its own name from now on
-        return StandIns.of(absolute)
+      if (!itself.isDirectory() && view.describe(parent) != null) {
+        view.list(parent); // a compressed segment is shown under its own name from now on
+        return view.standInFor(absolute)
             .map(found -> path.resolveSibling(found.shown().getFileName()))
             .orElse(path);
       }
       return path;
     }
     Path existing = parent;
-    while (existing != null && ReadOnlyFile.describe(existing) == null) {
+    while (existing != null && view.describe(existing) == null) {
       existing = existing.getParent();
     }
     if (existing != null) {
-      DirectoryEntry around = ReadOnlyFile.describe(existing);
+      DirectoryEntry around = view.describe(existing);
       if (around.isDirectory()) {
-        ReadOnlyFile.list(existing);
+        view.list(existing);
       } else {
-        StandIns.unpack(existing, existing);
+        view.unpack(existing, existing);
       }
     }
     return path;

@@ -22,7 +22,7 @@ import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.StandIns;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -36,13 +36,17 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * ({@link StandIns}).
  */
 public final class Intake {
+  private final EvidenceView view;
   private final List<List<Path>> brokers = new ArrayList<>();
   private final Map<Path, GivenEntry> entries = new LinkedHashMap<>();
   private final List<String> failures = new ArrayList<>();
   private final Set<NotExamined> ofManifests = new LinkedHashSet<>();
-  private final PlaceFinder finder = new PlaceFinder();
+  private final PlaceFinder finder;
 
-  private Intake() {}
+  private Intake(EvidenceView view) {
+    this.view = view;
+    finder = new PlaceFinder(view);
+  }
 
   /**
    * Takes what is given.
@@ -50,8 +54,8 @@ public final class Intake {
    * @param given one element for each argument: paths of one broker, or one path with anything in
    *     it
    */
-  public static Intake of(List<List<Path>> given) {
-    Intake intake = new Intake();
+  public static Intake of(EvidenceView view, List<List<Path>> given) {
+    Intake intake = new Intake(view);
     List<Place> places = new ArrayList<>();
     List<List<Path>> found = new ArrayList<>();
     for (List<Path> argument : given) {
@@ -60,7 +64,7 @@ public final class Intake {
         places.addAll(broker);
       }
     }
-    intake.brokers.addAll(SameNode.joined(found));
+    intake.brokers.addAll(SameNode.joined(view, found));
     intake.nameDirectories(places);
     return intake;
   }
@@ -104,14 +108,15 @@ public final class Intake {
     boolean isAsGiven = places.stream().map(Place::path).toList().equals(argument);
     return isAsGiven || places.isEmpty()
         ? (places.isEmpty() ? List.of() : List.of(places))
-        : new BrokerGroups(argument, isOnlyOne).of(places);
+        : new BrokerGroups(view, argument, isOnlyOne).of(places);
   }
 
   /** A slim copy is taken only as it was collected. */
   private boolean admits(Place place) {
     try {
-      FetchManifest.in(place.path()).ifPresent(this::note);
-      SlimCopies.admit(place.path())
+      FetchManifest.in(view, place.path()).ifPresent(this::note);
+      SlimCopies.of(view)
+          .admit(place.path())
           .ifPresent(
               copy -> {
                 ofManifests.add(
@@ -148,15 +153,14 @@ public final class Intake {
   private List<Place> placesIn(Path path) {
     Place unknown = new Place(path, Place.Kind.UNKNOWN);
     try {
-      Path shown = GivenPath.shown(path);
-      DirectoryEntry entry = ReadOnlyFile.describe(shown);
+      Path shown = GivenPath.shown(view, path);
+      DirectoryEntry entry = view.describe(shown);
       if (entry == null) {
         put(GivenEntry.notUsed(path, "", true));
         return List.of(unknown);
       }
       if (!entry.isDirectory()
-          && (StandIns.unpack(shown, shown).isEmpty()
-              || !ReadOnlyFile.describe(shown).isDirectory())) {
+          && (view.unpack(shown, shown).isEmpty() || !view.describe(shown).isDirectory())) {
         put(GivenEntry.used(path));
         return List.of(new Place(shown, Place.Kind.UNKNOWN));
       }
@@ -172,7 +176,7 @@ public final class Intake {
         put(GivenEntry.notUsed(path, "", true));
         return List.of(unknown);
       }
-      put(entryOf(path, shown, found));
+      put(entryOf(view, path, shown, found));
       return found;
     } catch (AccessDeniedException e) {
       put(GivenEntry.notUsed(path, "", true));
@@ -184,10 +188,11 @@ public final class Intake {
     }
   }
 
-  private static GivenEntry entryOf(Path path, Path shown, List<Place> found) {
+  private static GivenEntry entryOf(EvidenceView view, Path path, Path shown, List<Place> found) {
     String what =
         found.size() == 1
-                && (found.get(0).path().equals(path) || SlimCopies.isOne(found.get(0).path()))
+                && (found.get(0).path().equals(path)
+                    || SlimCopies.of(view).isOne(found.get(0).path()))
             ? ""
             : "contains "
                 + found.stream()
@@ -196,7 +201,7 @@ public final class Intake {
                     .collect(Collectors.joining(", "))
                 + (found.size() > 12 ? " and more" : "")
                 + (found.size() == 1 ? ", which was used" : ", which were each used");
-    Optional<GivenEntry> archive = GivenEntry.ofArchive(path, shown);
+    Optional<GivenEntry> archive = GivenEntry.ofArchive(view, path, shown);
     if (what.isEmpty()) {
       return archive.orElse(GivenEntry.used(path));
     }
@@ -208,7 +213,7 @@ public final class Intake {
 
   /** Gives the directories that people have renamed the names that a broker gives. */
   private void nameDirectories(List<Place> places) {
-    Renamed renamed = new Renamed();
+    Renamed renamed = new Renamed(view);
     Map<Path, LogDirectory> listings = new HashMap<>();
     Map<Path, List<Renamed.Held>> heldIn = new LinkedHashMap<>();
     for (int i = 0; i < brokers.size(); i++) {
@@ -220,7 +225,7 @@ public final class Intake {
                 .findFirst()
                 .orElse(Place.Kind.UNKNOWN);
         if (kind == Place.Kind.LOG_DIR) {
-          Optional<LogDirectory> listing = list(path);
+          Optional<LogDirectory> listing = list(view, path);
           if (listing.isPresent()) {
             listings.put(path, listing.get());
             heldIn.put(path, held(i, listing.get(), renamed));
@@ -239,9 +244,9 @@ public final class Intake {
         });
   }
 
-  private static Optional<LogDirectory> list(Path path) {
+  private static Optional<LogDirectory> list(EvidenceView view, Path path) {
     try {
-      return LogDirectory.list(path);
+      return LogDirectory.list(view, path);
     } catch (IOException e) {
       return Optional.empty(); // who reads it says so
     }
@@ -266,7 +271,7 @@ public final class Intake {
       return false;
     }
     try {
-      return PlaceFinder.holdsLogs(ReadOnlyFile.list(entry.path()));
+      return PlaceFinder.holdsLogs(view.list(entry.path()));
     } catch (IOException e) {
       return false; // see unrecognised
     }
@@ -286,12 +291,12 @@ public final class Intake {
         Optional<Renamed.Identity> identity = renamed.identify(each);
         put(
             identity.isPresent()
-                ? renamed(each, identity.get(), taken)
+                ? renamed(view, each, identity.get(), taken)
                 : each.proper().isPresent() ? GivenEntry.used(entry.path()) : nameless(each));
       } else if (listing.unrecognised().contains(entry)
           && !entry.name().equals(SlimCopy.DIRECTORY)
           && !entry.name().equals(FetchManifest.FILE_NAME)) {
-        put(LogDirLeftover.of(entry, taken));
+        put(LogDirLeftover.of(view, entry, taken));
       } else {
         put(GivenEntry.used(entry.path()));
       }
@@ -299,7 +304,7 @@ public final class Intake {
   }
 
   private static GivenEntry renamed(
-      Renamed.Held held, Renamed.Identity identity, Set<TopicPartition> taken) {
+      EvidenceView view, Renamed.Held held, Renamed.Identity identity, Set<TopicPartition> taken) {
     TopicPartition partition = identity.partition();
     if (!taken.add(partition)) {
       return GivenEntry.notUsed(
@@ -307,14 +312,14 @@ public final class Intake {
           "another copy of "
               + partition
               + " ("
-              + PartitionCopy.of(held.path(), partition).extent()
+              + PartitionCopy.of(view, held.path(), partition).extent()
               + "); the one next to it was used ("
-              + PartitionCopy.of(held.path().resolveSibling(partition.toString()), partition)
+              + PartitionCopy.of(view, held.path().resolveSibling(partition.toString()), partition)
                   .extent()
               + ")",
           false);
     }
-    StandIns.show(held.path(), held.path().resolveSibling(partition.toString()));
+    view.show(held.path(), held.path().resolveSibling(partition.toString()));
     return GivenEntry.usedAs(held.path(), "read as " + partition + ": " + identity.why());
   }
 
@@ -340,7 +345,7 @@ public final class Intake {
     TopicPartition partition = identity.get().partition();
     // In a place of its own: beside it may be the same partition of another broker.
     Path shown = held.path().resolve(partition.toString());
-    StandIns.show(held.path(), shown);
+    view.show(held.path(), shown);
     put(GivenEntry.usedAs(held.path(), "read as " + partition + ": " + identity.get().why()));
     brokers.replaceAll(
         paths -> paths.stream().map(path -> path.equals(held.path()) ? shown : path).toList());

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 
 /** What is said of an entry that no broker puts into its log dir. */
@@ -20,7 +20,7 @@ final class LogDirLeftover {
   /**
    * @param held the partitions that the log dir has in use
    */
-  static GivenEntry of(DirectoryEntry entry, Set<TopicPartition> held) {
+  static GivenEntry of(EvidenceView view, DirectoryEntry entry, Set<TopicPartition> held) {
     Optional<TopicPartition> partition = PartitionNames.proper(entry.name());
     if (entry.isBrokenLink()) {
       return GivenEntry.notUsed(entry.path(), "a broken symbolic link", true);
@@ -36,10 +36,10 @@ final class LogDirLeftover {
     }
     try {
       List<String> inside = new ArrayList<>();
-      for (DirectoryEntry child : ReadOnlyFile.list(entry.path())) {
+      for (DirectoryEntry child : view.list(entry.path())) {
         if (child.isDirectory()
             && PartitionNames.proper(child.name()).filter(held::contains).isEmpty()
-            && PlaceFinder.holdsLogs(ReadOnlyFile.list(child.path()))) {
+            && PlaceFinder.holdsLogs(view.list(child.path()))) {
           inside.add(child.name());
         }
       }

@@ -14,8 +14,7 @@ import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
-import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 
 /**
@@ -35,8 +34,13 @@ public final class PlaceFinder {
           "(?i).*\\.(tar(\\.(?!sha|md5|asc|sig)[a-z0-9]+)?|tgz|tbz|tbz2|tzst|txz|zip)"
               + "(\\.(gz|zst|bz2|xz|lz4))*");
 
+  private final EvidenceView view;
   private final List<GivenEntry> unread = new ArrayList<>();
   private int looked;
+
+  public PlaceFinder(EvidenceView view) {
+    this.view = view;
+  }
 
   /** What could not be looked into. */
   List<GivenEntry> unread() {
@@ -50,7 +54,7 @@ public final class PlaceFinder {
 
   /** All that a broker has in or below a directory; the directory itself if it is a broker's. */
   List<Place> in(Path directory) throws IOException {
-    return in(directory, ReadOnlyFile.list(directory), 0);
+    return in(directory, view.list(directory), 0);
   }
 
   private List<Place> in(Path directory, List<DirectoryEntry> entries, int depth) {
@@ -88,7 +92,9 @@ public final class PlaceFinder {
         (isHere ? partitions : further).add(found);
       }
     }
-    if (further.isEmpty() && (isAnyEmpty || !partitions.isEmpty()) && isOfOneBroker(partitions)) {
+    if (further.isEmpty()
+        && (isAnyEmpty || !partitions.isEmpty())
+        && isOfOneBroker(view, partitions)) {
       return List.of(new Place(directory, Place.Kind.LOG_DIR));
     }
     partitions.addAll(further);
@@ -135,7 +141,7 @@ public final class PlaceFinder {
     }
     try {
       if (entry.isBrokenLink()
-          || (!entry.isDirectory() && StandIns.unpack(entry.path(), entry.path()).isEmpty())) {
+          || (!entry.isDirectory() && view.unpack(entry.path(), entry.path()).isEmpty())) {
         unread.add(
             GivenEntry.notUsed(
                 entry.path(),
@@ -145,8 +151,8 @@ public final class PlaceFinder {
                 true));
         return Optional.empty();
       }
-      GivenEntry.ofArchive(entry.path(), entry.path()).ifPresent(unread::add);
-      return Optional.of(ReadOnlyFile.list(entry.path()));
+      GivenEntry.ofArchive(view, entry.path(), entry.path()).ifPresent(unread::add);
+      return Optional.of(view.list(entry.path()));
     } catch (AccessDeniedException e) {
       if (!entry.name().equals(LogDirLeftover.LOST_AND_FOUND)) {
         unread.add(GivenEntry.notUsed(entry.path(), "permission denied", true));
@@ -182,10 +188,10 @@ public final class PlaceFinder {
    * Whether the partition directories in one folder are of one broker, which has each partition
    * once. Copies of several brokers have names like {@code foo-0-1} and {@code foo-0-2}.
    */
-  private static boolean isOfOneBroker(List<Place> partitions) {
+  private static boolean isOfOneBroker(EvidenceView view, List<Place> partitions) {
     Map<TopicPartition, List<SameLog>> byName = new HashMap<>();
     for (Place partition : partitions) {
-      SameLog log = new SameLog(partition.path());
+      SameLog log = new SameLog(view, partition.path());
       for (TopicPartition name : PartitionNames.in(partition.path().getFileName().toString())) {
         List<SameLog> others = byName.computeIfAbsent(name, n -> new ArrayList<>());
         if (others.stream().anyMatch(log::sharesBatches)) {

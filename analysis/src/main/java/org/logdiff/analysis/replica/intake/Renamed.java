@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Finds out which partitions the directories hold whose names people have changed. What is inside
@@ -15,6 +16,7 @@ import org.logdiff.format.TopicPartition;
  * no other broker has anything to hold against it, a name says it alone.
  */
 final class Renamed {
+  private final EvidenceView view;
   private final List<Held> all = new ArrayList<>();
   private final Map<TopicPartition, List<Held>> byName = new HashMap<>();
 
@@ -38,12 +40,20 @@ final class Renamed {
    */
   record Identity(TopicPartition partition, String why) {}
 
+  Renamed(EvidenceView view) {
+    this.view = view;
+  }
+
   /** Takes a partition directory, whatever its name. */
   Held add(int broker, Path path) {
     String name = path.getFileName().toString();
     Held held =
         new Held(
-            broker, path, PartitionNames.proper(name), PartitionNames.in(name), new SameLog(path));
+            broker,
+            path,
+            PartitionNames.proper(name),
+            PartitionNames.in(name),
+            new SameLog(view, path));
     all.add(held);
     held.names().forEach(each -> byName.computeIfAbsent(each, n -> new ArrayList<>()).add(held));
     return held;

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
@@ -20,6 +21,7 @@ import org.logdiff.format.layout.SegmentFiles;
 final class SameLog {
   private static final int BATCHES = 1000;
 
+  private final EvidenceView view;
   private final Path directory;
   private Optional<String> topicId;
   private Set<String> batches;
@@ -27,13 +29,14 @@ final class SameLog {
   /**
    * @param directory is read only when something is asked
    */
-  SameLog(Path directory) {
+  SameLog(EvidenceView view, Path directory) {
+    this.view = view;
     this.directory = directory;
   }
 
   private Optional<PartitionDirectory> listed() {
     try {
-      return PartitionDirectory.list(directory);
+      return PartitionDirectory.list(view, directory);
     } catch (IOException e) {
       return Optional.empty(); // is told when it is opened
     }
@@ -62,7 +65,7 @@ final class SameLog {
     if (batches == null) {
       batches = Set.of();
       try {
-        batches = batches(listed().map(PartitionDirectory::segments).orElse(List.of()));
+        batches = batches(view, listed().map(PartitionDirectory::segments).orElse(List.of()));
       } catch (IOException e) {
         return batches; // is told when it is opened
       }
@@ -70,10 +73,11 @@ final class SameLog {
     return batches;
   }
 
-  private static Set<String> batches(List<SegmentFiles> segments) throws IOException {
+  private static Set<String> batches(EvidenceView view, List<SegmentFiles> segments)
+      throws IOException {
     Set<String> batches = new HashSet<>();
     for (int i = segments.size() - 1; i >= 0 && batches.isEmpty(); i--) {
-      Optional<ReadOnlyFile> opened = segments.get(i).log().open();
+      Optional<ReadOnlyFile> opened = segments.get(i).log().open(view);
       if (opened.isPresent()) {
         try (ReadOnlyFile log = opened.get()) {
           SegmentCursor cursor = SegmentCursor.ofHeaders();

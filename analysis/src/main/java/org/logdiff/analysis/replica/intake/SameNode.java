@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -45,13 +46,13 @@ public final class SameNode {
    *
    * @param brokers the directories of each argument
    */
-  public static List<List<Path>> joined(List<List<Path>> brokers) {
+  public static List<List<Path>> joined(EvidenceView view, List<List<Path>> brokers) {
     List<List<Path>> joined = new ArrayList<>();
     Map<String, List<Path>> byNode = new HashMap<>();
     for (List<Path> paths : brokers) {
-      Optional<String> node = brokers.size() == 1 ? Optional.empty() : nodeOf(paths);
+      Optional<String> node = brokers.size() == 1 ? Optional.empty() : nodeOf(view, paths);
       List<Path> earlier = node.map(byNode::get).orElse(null);
-      if (earlier != null && !areCopies(earlier, paths)) {
+      if (earlier != null && !areCopies(view, earlier, paths)) {
         earlier.addAll(paths);
       } else {
         List<Path> own = new ArrayList<>(paths);
@@ -63,16 +64,16 @@ public final class SameNode {
   }
 
   /** Whether a log dir of the first list is the same as one of the second, or a copy of it. */
-  private static boolean areCopies(List<Path> some, List<Path> others) {
-    return !copies(some, others).isEmpty();
+  private static boolean areCopies(EvidenceView view, List<Path> some, List<Path> others) {
+    return !copies(view, some, others).isEmpty();
   }
 
   /** The first such pair; an empty list if there is none. */
-  public static List<Path> copies(List<Path> some, List<Path> others) {
+  public static List<Path> copies(EvidenceView view, List<Path> some, List<Path> others) {
     Map<Path, Identity> known = new LinkedHashMap<>();
-    some.forEach(path -> identityOf(path).ifPresent(identity -> known.put(path, identity)));
+    some.forEach(path -> identityOf(view, path).ifPresent(identity -> known.put(path, identity)));
     for (Path path : others) {
-      Identity other = identityOf(path).orElse(null);
+      Identity other = identityOf(view, path).orElse(null);
       for (Map.Entry<Path, Identity> own : known.entrySet()) {
         if (other != null
             && own.getValue().node.equals(other.node)
@@ -85,25 +86,28 @@ public final class SameNode {
   }
 
   /** Whether the two that look like copies have no partition in common. */
-  public static boolean shareOnlyAnId(List<Path> some, List<Path> others) {
+  public static boolean shareOnlyAnId(EvidenceView view, List<Path> some, List<Path> others) {
     List<Set<String>> pair =
-        copies(some, others).stream()
-            .flatMap(path -> identityOf(path).stream())
+        copies(view, some, others).stream()
+            .flatMap(path -> identityOf(view, path).stream())
             .map(Identity::partitions)
             .toList();
     return pair.size() == 2 && Collections.disjoint(pair.get(0), pair.get(1));
   }
 
   /** The cluster id and node id; empty unless all are log dirs that name the same ones. */
-  static Optional<String> nodeOf(List<Path> logDirs) {
+  static Optional<String> nodeOf(EvidenceView view, List<Path> logDirs) {
     List<Optional<String>> nodes =
-        logDirs.stream().map(path -> identityOf(path).map(Identity::node)).distinct().toList();
+        logDirs.stream()
+            .map(path -> identityOf(view, path).map(Identity::node))
+            .distinct()
+            .toList();
     return nodes.size() == 1 ? nodes.get(0) : Optional.empty();
   }
 
-  private static Optional<Identity> identityOf(Path logDir) {
+  private static Optional<Identity> identityOf(EvidenceView view, Path logDir) {
     try {
-      Optional<LogDirectory> listing = LogDirectory.list(logDir);
+      Optional<LogDirectory> listing = LogDirectory.list(view, logDir);
       Optional<MetaProperties> meta =
           listing.isEmpty() ? Optional.empty() : listing.get().metaProperties().value();
       return meta.filter(own -> own.nodeId().isPresent())

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -37,8 +37,12 @@ public final class BrokerNames {
    * @param shown the directories in short
    */
   private record Named(String stored, List<Path> logDirs, String shown) {
-    static Named of(String stored, List<Path> directories) {
-      List<Path> logDirs = directories.stream().map(BrokerNames::logDir).distinct().toList();
+    static Named of(EvidenceView view, String stored, List<Path> directories) {
+      List<Path> logDirs =
+          directories.stream()
+              .map(directory -> BrokerNames.logDir(view, directory))
+              .distinct()
+              .toList();
       boolean isNamedAfterLogDirs =
           logDirs.equals(directories) && (logDirs.size() == 1 || !stored.startsWith("node-"));
       return new Named(
@@ -93,27 +97,31 @@ public final class BrokerNames {
   }
 
   /** The name of one broker that is opened by itself. */
-  public String ofOne(List<Path> directories, String stored) {
-    return of(List.of(directories), List.of(stored)).get(0);
+  public String ofOne(EvidenceView view, List<Path> directories, String stored) {
+    return of(view, List.of(directories), List.of(stored)).get(0);
   }
 
   /**
    * The name of each broker. A broker keeps its stored name if its node id is not known, or if
    * other directories have the same id, as a copy or a broker of another cluster has.
    */
-  List<String> of(List<List<Path>> brokers, List<String> stored) {
+  List<String> of(EvidenceView view, List<List<Path>> brokers, List<String> stored) {
     if (this == STORED) {
       return stored;
     }
-    List<OptionalInt> ids = brokers.stream().map(own -> NodeNames.nodeId(own.get(0))).toList();
+    List<OptionalInt> ids =
+        brokers.stream().map(own -> NodeNames.nodeId(view, own.get(0))).toList();
     List<String> result = new ArrayList<>(stored);
     for (int i = 0; i < brokers.size(); i++) {
       if (ids.get(i).isPresent() && Collections.frequency(ids, ids.get(i)) == 1) {
         List<Path> own = brokers.get(i).stream().map(DirectoryNames::absolute).toList();
         int id = ids.get(i).getAsInt();
         String name =
-            (own.stream().allMatch(BrokerNames::hasOnlyMetadata) ? "node " : "broker ") + id;
-        Named named = Named.of(hidesDirectories ? "node-" + id : stored.get(i), own);
+            (own.stream().allMatch(directory -> hasOnlyMetadata(view, directory))
+                    ? "node "
+                    : "broker ")
+                + id;
+        Named named = Named.of(view, hidesDirectories ? "node-" + id : stored.get(i), own);
         Named first = byName.computeIfAbsent(name, none -> named);
         if (!Collections.disjoint(first.logDirs(), named.logDirs())) {
           result.set(i, name);
@@ -124,20 +132,20 @@ public final class BrokerNames {
   }
 
   /** The directory itself, or the parent of a partition directory. */
-  private static Path logDir(Path directory) {
+  private static Path logDir(EvidenceView view, Path directory) {
     boolean isPartition =
         directory.getParent() != null
             && PartitionDirectoryName.parse(directory.getFileName().toString()).isPresent()
-            && !BrokerReader.isLogDir(directory);
+            && !BrokerReader.isLogDir(view, directory);
     return isPartition ? directory.getParent() : directory;
   }
 
   /** Such a directory may be that of a controller, which is not a broker. */
-  private static boolean hasOnlyMetadata(Path directory) {
+  private static boolean hasOnlyMetadata(EvidenceView view, Path directory) {
     try {
-      Path logDir = logDir(directory);
-      return ReadOnlyFile.describe(logDir.resolve("recovery-point-offset-checkpoint")) == null
-          && LogDirectory.list(logDir).stream()
+      Path logDir = logDir(view, directory);
+      return view.describe(logDir.resolve("recovery-point-offset-checkpoint")) == null
+          && LogDirectory.list(view, logDir).stream()
               .flatMap(listing -> listing.partitions().stream())
               .map(each -> each.partition().topic())
               .toList()

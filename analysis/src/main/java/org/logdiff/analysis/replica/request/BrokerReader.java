@@ -15,17 +15,19 @@ import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** Finds out what a given directory is: a log dir, a partition directory, or something else. */
 final class BrokerReader {
+  private final EvidenceView view;
   private final List<NotExamined> notes;
   private final List<String> failures;
 
-  BrokerReader(List<NotExamined> notes, List<String> failures) {
+  BrokerReader(EvidenceView view, List<NotExamined> notes, List<String> failures) {
+    this.view = view;
     this.notes = notes;
     this.failures = failures;
   }
@@ -81,7 +83,7 @@ final class BrokerReader {
   private void read(
       String name, Path path, List<Broker.OwnLogDir> logDirs, List<Broker.OwnPartition> partitions)
       throws IOException {
-    DirectoryEntry entry = ReadOnlyFile.describe(path);
+    DirectoryEntry entry = view.describe(path);
     if (entry == null) {
       failures.add(path + ": does not exist");
       return;
@@ -93,20 +95,20 @@ final class BrokerReader {
               + "; give the broker's log dir (log.dirs), or a partition directory in it");
       return;
     }
-    List<DirectoryEntry> entries = ReadOnlyFile.list(path);
+    List<DirectoryEntry> entries = view.list(path);
     if (entries.isEmpty()) {
       failures.add(path + ": is empty");
       return;
     }
     boolean hasLogs =
         entries.stream().anyMatch(e -> LogFileName.parse(e.name()).kind() == LogFileName.Kind.LOG);
-    LogDirectory listing = LogDirectory.list(path).orElseThrow(() -> vanished(path));
+    LogDirectory listing = LogDirectory.list(view, path).orElseThrow(() -> vanished(path));
     if (listing.hasMetaProperties() || (!hasLogs && !listing.partitions().isEmpty())) {
       logDirs.add(new Broker.OwnLogDir(logDir(name, listing), listing));
     } else if (hasLogs) {
       addPartition(name, path, partitions);
     } else {
-      failures.add(path + ": is not a broker's log dir" + whatItLooksLike(entries));
+      failures.add(path + ": is not a broker's log dir" + whatItLooksLike(view, entries));
     }
   }
 
@@ -134,17 +136,18 @@ final class BrokerReader {
       return;
     }
     Path parent = absolute.getParent();
-    Optional<LogDirectory> listing = parent == null ? Optional.empty() : LogDirectory.list(parent);
+    Optional<LogDirectory> listing =
+        parent == null ? Optional.empty() : LogDirectory.list(view, parent);
     boolean isLogDir = listing.isPresent() && listing.get().hasMetaProperties();
     partitions.add(
         new Broker.OwnPartition(
-            isLogDir ? logDir(name, listing.get()) : LogDir.unknown(absolute), path));
+            isLogDir ? logDir(name, listing.get()) : LogDir.unknown(view, absolute), path));
   }
 
-  private static String whatItLooksLike(List<DirectoryEntry> entries) {
+  private static String whatItLooksLike(EvidenceView view, List<DirectoryEntry> entries) {
     List<String> inside =
         entries.stream()
-            .filter(entry -> entry.isDirectory() && isLogDir(entry.path()))
+            .filter(entry -> entry.isDirectory() && isLogDir(view, entry.path()))
             .map(DirectoryEntry::name)
             .toList();
     return inside.isEmpty()
@@ -152,9 +155,9 @@ final class BrokerReader {
         : "; these directories in it look like log dirs: " + String.join(", ", inside);
   }
 
-  static boolean isLogDir(Path directory) {
+  static boolean isLogDir(EvidenceView view, Path directory) {
     try {
-      return ReadOnlyFile.describe(directory.resolve(MetaProperties.FILE_NAME)) != null;
+      return view.describe(directory.resolve(MetaProperties.FILE_NAME)) != null;
     } catch (IOException e) {
       return false; // what may not be looked at is not offered
     }

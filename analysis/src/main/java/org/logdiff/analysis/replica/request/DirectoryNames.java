@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Names for directories: the shortest tails by which they differ. */
 public final class DirectoryNames {
@@ -19,19 +20,20 @@ public final class DirectoryNames {
    *     host's
    */
   public static List<String> ofBrokers(
-      List<List<Path>> brokers, boolean namesNodes, BrokerNames names) {
+      EvidenceView view, List<List<Path>> brokers, boolean namesNodes, BrokerNames names) {
     return names.of(
+        view,
         brokers,
         namesNodes
-            ? NodeNames.of(brokers.stream().map(own -> own.get(0)).toList())
-            : afterDirectories(brokers));
+            ? NodeNames.of(view, brokers.stream().map(own -> own.get(0)).toList())
+            : afterDirectories(view, brokers));
   }
 
   /**
    * One name per broker. One with several log dirs is called by the folder that holds them and no
    * other broker's, else by its node id.
    */
-  private static List<String> afterDirectories(List<List<Path>> brokers) {
+  private static List<String> afterDirectories(EvidenceView view, List<List<Path>> brokers) {
     List<Optional<Path>> folders = brokers.stream().map(own -> ownFolder(own, brokers)).toList();
     List<String> names =
         new ArrayList<>(
@@ -41,7 +43,7 @@ public final class DirectoryNames {
                     .toList()));
     for (int i = 0; i < names.size(); i++) {
       if (folders.get(i).isEmpty()) {
-        names.set(i, NodeNames.of(brokers.get(i).get(0)).orElse(names.get(i)));
+        names.set(i, NodeNames.of(view, brokers.get(i).get(0)).orElse(names.get(i)));
       }
     }
     List<String> shorter =
@@ -49,7 +51,8 @@ public final class DirectoryNames {
             .map(name -> name.replaceFirst("\\.tar\\.zst(/.*)?$", ""))
             .distinct()
             .toList();
-    boolean areSlim = brokers.stream().allMatch(own -> SlimCopies.holding(own.get(0)).isPresent());
+    boolean areSlim =
+        brokers.stream().allMatch(own -> SlimCopies.of(view).holding(own.get(0)).isPresent());
     return areSlim && shorter.size() == names.size() ? shorter : names;
   }
 

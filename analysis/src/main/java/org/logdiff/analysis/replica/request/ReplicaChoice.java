@@ -12,7 +12,7 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
@@ -38,12 +38,13 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
    * @param failures takes why nothing can be chosen
    */
   public static Optional<ReplicaChoice> of(
+      EvidenceView view,
       List<Path> directories,
       Optional<String> partition,
       BrokerNames names,
       List<NotExamined> notes,
       List<String> failures) {
-    Intake intake = Intake.of(List.of(directories));
+    Intake intake = Intake.of(view, List.of(directories));
     notes.addAll(intake.notes());
     failures.addAll(intake.failures());
     if (intake.brokers().size() != 1) {
@@ -58,7 +59,8 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
     }
     List<Path> found = intake.brokers().get(0);
     Optional<Broker> broker =
-        new BrokerReader(notes, failures).read(names.ofOne(found, nameOf(found.get(0))), found);
+        new BrokerReader(view, notes, failures)
+            .read(names.ofOne(view, found, nameOf(view, found.get(0))), found);
     if (broker.isEmpty()) {
       return Optional.empty();
     }
@@ -76,24 +78,25 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
    * Whether the directories hold more than the one replica that could be meant. What is wrong with
    * them is left to {@link #of}.
    */
-  public static boolean isAmbiguous(List<Path> directories, boolean isPartitionNamed) {
-    List<List<Path>> brokers = Intake.of(List.of(directories)).brokers();
+  public static boolean isAmbiguous(
+      EvidenceView view, List<Path> directories, boolean isPartitionNamed) {
+    List<List<Path>> brokers = Intake.of(view, List.of(directories)).brokers();
     if (brokers.size() != 1 || isPartitionNamed) {
       return brokers.size() > 1;
     }
-    return new BrokerReader(new ArrayList<>(), new ArrayList<>())
-        .read(nameOf(brokers.get(0).get(0)), brokers.get(0))
+    return new BrokerReader(view, new ArrayList<>(), new ArrayList<>())
+        .read(nameOf(view, brokers.get(0).get(0)), brokers.get(0))
         .filter(broker -> !held(broker).isEmpty() && candidates(broker, held(broker)).size() != 1)
         .isPresent();
   }
 
   /** A partition directory has the name of what it lies in. */
-  private static String nameOf(Path directory) {
+  private static String nameOf(EvidenceView view, Path directory) {
     Path absolute = directory.toAbsolutePath().normalize();
     boolean isPartition =
         absolute.getFileName() != null
             && PartitionDirectoryName.parse(absolute.getFileName().toString()).isPresent()
-            && !BrokerReader.isLogDir(absolute);
+            && !BrokerReader.isLogDir(view, absolute);
     Path named = isPartition && absolute.getParent() != null ? absolute.getParent() : absolute;
     return named.getFileName() == null ? named.toString() : named.getFileName().toString();
   }
@@ -130,14 +133,14 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
       return;
     }
     List<ReplicaSource> found = held.computeIfAbsent(name.partition(), p -> new ArrayList<>());
-    if (found.stream().noneMatch(source -> isSame(source.directory(), directory))) {
+    if (found.stream().noneMatch(source -> isSame(logDir.view(), source.directory(), directory))) {
       found.add(new ReplicaSource(broker.name(), logDir, directory, name.partition()));
     }
   }
 
-  private static boolean isSame(Path a, Path b) {
+  private static boolean isSame(EvidenceView view, Path a, Path b) {
     try {
-      return ReadOnlyFile.isSame(a, b);
+      return view.isSame(a, b);
     } catch (IOException e) {
       return false; // what cannot be read is reported when it is opened
     }

@@ -31,7 +31,7 @@ import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** Finds out which replicas of which partitions a request means, and what is wrong with it. */
@@ -41,6 +41,7 @@ public final class RequestResolver {
       Comparator.comparing(Broker::nodeId, Comparator.comparing(id -> id.orElse(Integer.MAX_VALUE)))
           .thenComparing(Broker::name);
 
+  private final EvidenceView view;
   private final PartitionSelection selection;
   private final Scope scope;
   private final boolean namesNodes;
@@ -62,34 +63,37 @@ public final class RequestResolver {
   private boolean areAllRead;
 
   /** Of all partitions. */
-  public RequestResolver(List<List<Path>> given, BrokerNames brokerNames) {
-    this(given, PartitionSelection.ALL, false, brokerNames, false);
+  public RequestResolver(EvidenceView view, List<List<Path>> given, BrokerNames brokerNames) {
+    this(view, given, PartitionSelection.ALL, false, brokerNames, false);
   }
 
   /** The parameters are those of a {@code ComparisonRequest}. */
   public RequestResolver(
+      EvidenceView view,
       List<List<Path>> given,
       PartitionSelection selection,
       boolean namesNodes,
       BrokerNames brokerNames,
       boolean ignoresIds) {
-    this(given, selection, namesNodes, brokerNames, ignoresIds, Scope.WHOLE);
+    this(view, given, selection, namesNodes, brokerNames, ignoresIds, Scope.WHOLE);
   }
 
   /** The same for some partitions of a run. */
   public RequestResolver(
+      EvidenceView view,
       List<List<Path>> given,
       PartitionSelection selection,
       boolean namesNodes,
       BrokerNames brokerNames,
       boolean ignoresIds,
       Scope scope) {
+    this.view = view;
     this.scope = scope;
     this.selection = selection;
     this.namesNodes = namesNodes;
     this.brokerNames = brokerNames;
     this.ignoresIds = ignoresIds;
-    Intake intake = Intake.of(given);
+    Intake intake = Intake.of(view, given);
     directories = intake.brokers();
     areNamedOneByOne = directories.size() <= given.size();
     notes.addAll(intake.notes());
@@ -203,15 +207,19 @@ public final class RequestResolver {
 
   private boolean areOfSeveralForms() {
     Optional<String> mismatch =
-        SlimCopies.mismatch(
-            directories.stream().flatMap(List::stream).filter(RequestResolver::exists).toList());
+        SlimCopies.of(view)
+            .mismatch(
+                directories.stream()
+                    .flatMap(List::stream)
+                    .filter(path -> exists(view, path))
+                    .toList());
     mismatch.ifPresent(failures::add);
     return mismatch.isPresent();
   }
 
-  private static boolean exists(Path path) {
+  private static boolean exists(EvidenceView view, Path path) {
     try {
-      return ReadOnlyFile.describe(path) != null;
+      return view.describe(path) != null;
     } catch (IOException e) {
       return false; // reading it says why
     }
@@ -223,9 +231,9 @@ public final class RequestResolver {
     for (int i = 0; i < all.size(); i++) {
       for (int j = i + 1; j < all.size(); j++) {
         try {
-          if (ReadOnlyFile.describe(all.get(i)) != null
-              && ReadOnlyFile.describe(all.get(j)) != null
-              && ReadOnlyFile.isSame(all.get(i), all.get(j))) {
+          if (view.describe(all.get(i)) != null
+              && view.describe(all.get(j)) != null
+              && view.isSame(all.get(i), all.get(j))) {
             failures.add(
                 all.get(j)
                     + ": given twice"
@@ -242,8 +250,8 @@ public final class RequestResolver {
   }
 
   private List<Broker> readBrokers() {
-    List<String> names = DirectoryNames.ofBrokers(directories, namesNodes, brokerNames);
-    BrokerReader reader = new BrokerReader(notes, failures);
+    List<String> names = DirectoryNames.ofBrokers(view, directories, namesNodes, brokerNames);
+    BrokerReader reader = new BrokerReader(view, notes, failures);
     List<Broker> brokers = new ArrayList<>();
     for (int i = 0; i < directories.size(); i++) {
       reader.read(names.get(i), directories.get(i)).ifPresent(brokers::add);
@@ -368,7 +376,7 @@ public final class RequestResolver {
     }
     List<PartitionCopy> copies =
         found.stream()
-            .map(source -> PartitionCopy.of(source.directory(), source.partition()))
+            .map(source -> PartitionCopy.of(view, source.directory(), source.partition()))
             .toList();
     failures.add(
         first.name()
@@ -403,22 +411,22 @@ public final class RequestResolver {
                     case CURRENT -> "";
                   }
                   + " ("
-                  + PartitionCopy.of(directory, name.partition()).extent()
+                  + PartitionCopy.of(view, directory, name.partition()).extent()
                   + "); the broker only uses a directory named "
                   + name.partition(),
               false));
       return;
     }
     List<ReplicaSource> found = own.computeIfAbsent(name.partition(), p -> new ArrayList<>());
-    if (found.stream().noneMatch(source -> isSame(source.directory(), directory))) {
+    if (found.stream().noneMatch(source -> isSame(view, source.directory(), directory))) {
       found.add(new ReplicaSource(broker.name(), logDir, directory, name.partition()));
     }
   }
 
   /** A partition directory that was given by itself may lie in a log dir that was given too. */
-  private static boolean isSame(Path a, Path b) {
+  private static boolean isSame(EvidenceView view, Path a, Path b) {
     try {
-      return ReadOnlyFile.isSame(a, b);
+      return view.isSame(a, b);
     } catch (IOException e) {
       return false;
     }
@@ -500,7 +508,9 @@ public final class RequestResolver {
     Predicate<TopicPartition> isWanted = wanted();
     List<Path> partial =
         logDirs.keySet().stream()
-            .filter(logDir -> SlimCopies.holding(logDir).filter(SlimCopy::isPartial).isPresent())
+            .filter(
+                logDir ->
+                    SlimCopies.of(view).holding(logDir).filter(SlimCopy::isPartial).isPresent())
             .toList();
     leftOut
         .keySet()
@@ -514,7 +524,11 @@ public final class RequestResolver {
           Optional<Path> without =
               partial.stream()
                   .filter(
-                      logDir -> SlimCopies.holding(logDir).orElseThrow().isOnlyWitness(partition))
+                      logDir ->
+                          SlimCopies.of(view)
+                              .holding(logDir)
+                              .orElseThrow()
+                              .isOnlyWitness(partition))
                   .findFirst();
           if (without.isPresent()) {
             notes.add(

@@ -9,16 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.logdiff.format.batch.SegmentCursor;
-import org.logdiff.format.disk.ReadOnlyFile;
-import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
-import org.logdiff.format.view.EvidenceView;
 
 /**
- * The slim copies that the current run has verified ({@link EvidenceView}). A {@code LogDir} and a
- * {@code Replica} know their own slim copy; this class is for code that has only a path. Asked
- * about a path outside the slim copies, each method answers with what is there.
+ * The slim copies that have been verified in one {@link EvidenceView}. A {@code LogDir} and a
+ * {@code Replica} know their own slim copy; this class is for code that has only a path. For a path
+ * outside the slim copies, each method returns the path, size or position that it was given.
  */
 public final class SlimCopies {
   /** A file in a partition directory, that directory, the log dir. */
@@ -26,10 +23,20 @@ public final class SlimCopies {
 
   private final Map<Path, SlimCopy> byRoot = new ConcurrentHashMap<>();
 
-  private SlimCopies() {}
+  private final EvidenceView view;
 
-  private static Map<Path, SlimCopy> ofRun() {
-    return EvidenceView.current().attachment(SlimCopies.class, SlimCopies::new).byRoot;
+  private SlimCopies(EvidenceView view) {
+    this.view = view;
+  }
+
+  /** The slim copies that have been verified in a view. */
+  public static SlimCopies of(EvidenceView view) {
+    return view.attachment(SlimCopies.class, () -> new SlimCopies(view));
+  }
+
+  /** For a report whose evidence is not at hand. */
+  public static SlimCopies none() {
+    return of(new EvidenceView());
   }
 
   /**
@@ -37,14 +44,13 @@ public final class SlimCopies {
    *
    * @throws IOException if it is not as it was collected
    */
-  public static Optional<SlimCopy> admit(Path path) throws IOException {
-    Map<Path, SlimCopy> byRoot = ofRun();
+  public Optional<SlimCopy> admit(Path path) throws IOException {
     Path at = path.toAbsolutePath().normalize();
     for (int level = 0; level < LEVELS && at != null; level++, at = at.getParent()) {
       if (isOne(at)) {
         // What was unpacked lies where nobody else can change it.
-        if (StandIns.real(at).equals(at) || !byRoot.containsKey(at)) {
-          byRoot.put(at, SlimCopy.verified(at));
+        if (view.real(at).equals(at) || !byRoot.containsKey(at)) {
+          byRoot.put(at, SlimCopy.verified(view, at));
         }
         return Optional.of(byRoot.get(at));
       }
@@ -54,17 +60,16 @@ public final class SlimCopies {
   }
 
   /** Whether a log dir is one, whole or not. */
-  public static boolean isOne(Path directory) {
+  public boolean isOne(Path directory) {
     try {
-      return ReadOnlyFile.describe(directory.resolve(SlimCopy.DIRECTORY)) != null;
+      return view.describe(directory.resolve(SlimCopy.DIRECTORY)) != null;
     } catch (IOException e) {
       return false; // a file, or who reads it says why
     }
   }
 
   /** The one that a path is or lies in. */
-  public static Optional<SlimCopy> holding(Path path) {
-    Map<Path, SlimCopy> byRoot = ofRun();
+  public Optional<SlimCopy> holding(Path path) {
     for (Path at = byRoot.isEmpty() ? null : path.toAbsolutePath().normalize();
         at != null;
         at = at.getParent()) {
@@ -76,16 +81,16 @@ public final class SlimCopies {
     return Optional.empty();
   }
 
-  public static boolean isRedacted(Path path) {
+  public boolean isRedacted(Path path) {
     return holding(path).filter(SlimCopy::isRedacted).isPresent();
   }
 
   /** The path for advice: nobody must take a slim copy for what is to be saved. */
-  public static Path originalOf(Path path) {
+  public Path originalOf(Path path) {
     return holding(path).map(copy -> copy.originalOf(path)).orElse(path);
   }
 
-  public static long originalBytes(Path file, long sizeBytes) {
+  public long originalBytes(Path file, long sizeBytes) {
     return holding(file)
         .flatMap(copy -> copy.entryOf(file))
         .map(SlimManifest.Entry::originalBytes)
@@ -93,17 +98,17 @@ public final class SlimCopies {
   }
 
   /** Empty if it is no segment of a slim copy, or its positions are not known. */
-  public static Optional<Long> originalPosition(Path log, long position) {
+  public Optional<Long> originalPosition(Path log, long position) {
     return holding(log).flatMap(copy -> copy.originalPosition(log, position));
   }
 
   /** The bytes that a stretch of a log has in the original. */
-  public static long originalLength(Path log, long position, long length) {
+  public long originalLength(Path log, long position, long length) {
     return holding(log).map(copy -> copy.originalLength(log, position, length)).orElse(length);
   }
 
   /** Why some directories cannot be compared: each record of one would differ from the other's. */
-  public static Optional<String> mismatch(List<Path> directories) {
+  public Optional<String> mismatch(List<Path> directories) {
     Map<String, List<String>> byForm = new LinkedHashMap<>();
     for (Path directory : directories) {
       String form =
@@ -132,19 +137,12 @@ public final class SlimCopies {
   /**
    * @throws IOException if a partition directory was taken out of its slim copy
    */
-  public static void requireWhole(PartitionDirectory directory) throws IOException {
+  public void requireWhole(PartitionDirectory directory) throws IOException {
     if (directory.unrecognised().stream().anyMatch(entry -> entry.name().equals(SlimCopy.GUARD))
         && holding(directory.path()).isEmpty()) {
       throw new IOException(
           directory.path()
               + ": a part of a slim copy, without its manifest; give the whole archive");
     }
-  }
-
-  /** The bytes that the batch of a cursor has in the original. */
-  public static long originalLength(SegmentCursor batch) {
-    return ofRun().isEmpty()
-        ? batch.length()
-        : originalLength(batch.file().path(), batch.position(), batch.length());
   }
 }

@@ -17,6 +17,7 @@ import java.util.StringJoiner;
 import java.util.TreeSet;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogFileName;
 
@@ -43,11 +44,13 @@ public final class SlimCopy {
       "values are hashes. It is not a backup, and no broker starts on it";
   private static final int LONGEST_FILE_BYTES = 1 << 30;
 
+  private final EvidenceView view;
   private final Path root;
   private final SlimManifest manifest;
   private final Map<String, SoftReference<Object>> loaded = new HashMap<>();
 
-  private SlimCopy(Path root, SlimManifest manifest) {
+  private SlimCopy(EvidenceView view, Path root, SlimManifest manifest) {
+    this.view = view;
     this.root = root;
     this.manifest = manifest;
   }
@@ -56,26 +59,23 @@ public final class SlimCopy {
    * @param root absolute
    * @throws IOException if it is not as it was collected; the message says why and what to do
    */
-  static SlimCopy verified(Path root) throws IOException {
-    if (ReadOnlyFile.describe(root.resolve(MANIFEST_HASH)) == null) {
+  static SlimCopy verified(EvidenceView view, Path root) throws IOException {
+    if (view.describe(root.resolve(MANIFEST_HASH)) == null) {
       throw refusal("is cut short: its manifest is missing");
     }
     byte[] block = new byte[1 << 17];
-    if (!new String(
-            ReadOnlyFile.readAll(root.resolve(MANIFEST_HASH), 1024), StandardCharsets.US_ASCII)
-        .equals(hashOf(root.resolve(MANIFEST), block))) {
+    if (!new String(view.readAll(root.resolve(MANIFEST_HASH), 1024), StandardCharsets.US_ASCII)
+        .equals(hashOf(view, root.resolve(MANIFEST), block))) {
       throw refusal("is truncated or was changed: its manifest is damaged");
     }
     SlimManifest manifest =
         SlimJson.read(
-            ReadOnlyFile.readAll(root.resolve(MANIFEST), LONGEST_FILE_BYTES),
-            SlimManifest.class,
-            null);
+            view.readAll(root.resolve(MANIFEST), LONGEST_FILE_BYTES), SlimManifest.class, null);
     if (manifest.version() != SlimManifest.VERSION) {
       throw new IOException(
           "this slim copy has version " + manifest.version() + "; read it with a later logdiff");
     }
-    SlimCopy copy = new SlimCopy(root, manifest);
+    SlimCopy copy = new SlimCopy(view, root, manifest);
     Set<String> missing = new TreeSet<>(manifest.files().keySet());
     copy.verify(root, missing, block);
     if (!missing.isEmpty()) {
@@ -88,12 +88,12 @@ public final class SlimCopy {
   }
 
   private void verify(Path directory, Set<String> missing, byte[] block) throws IOException {
-    for (DirectoryEntry entry : ReadOnlyFile.list(directory)) {
+    for (DirectoryEntry entry : view.list(directory)) {
       String name = nameOf(entry.path());
       if (entry.isDirectory()) {
         verify(entry.path(), missing, block);
       } else if (missing.remove(name)
-          ? !manifest.files().get(name).xxh3().equals(hashOf(entry.path(), block))
+          ? !manifest.files().get(name).xxh3().equals(hashOf(view, entry.path(), block))
           : LogFileName.parse(entry.name()).kind() != LogFileName.Kind.UNRECOGNISED) {
         throw refusal(
             "is not as it was collected: "
@@ -108,9 +108,9 @@ public final class SlimCopy {
         "this slim copy " + what + "; copy the archive again, or run logdiff collect again");
   }
 
-  private static String hashOf(Path path, byte[] block) throws IOException {
+  private static String hashOf(EvidenceView view, Path path, byte[] block) throws IOException {
     HashStream64 hash = Hashing.xxh3_64().hashStream();
-    try (ReadOnlyFile file = ReadOnlyFile.open(path)) {
+    try (ReadOnlyFile file = view.open(path)) {
       for (long at = 0; at < file.sizeBytes(); at += block.length) {
         hash.putBytes(block, 0, file.read(block, 0, block.length, at));
       }
@@ -204,7 +204,7 @@ public final class SlimCopy {
       throws IOException {
     Object value = loaded.containsKey(key) ? loaded.get(key).get() : null;
     if (value == null) {
-      value = decoder.decode(ReadOnlyFile.readAll(root.resolve(name), LONGEST_FILE_BYTES));
+      value = decoder.decode(view.readAll(root.resolve(name), LONGEST_FILE_BYTES));
       loaded.put(key, new SoftReference<>(value));
     }
     return type.cast(value);

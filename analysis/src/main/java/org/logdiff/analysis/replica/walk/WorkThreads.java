@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -12,7 +13,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.logdiff.format.view.EvidenceView;
 
 /** The one place where threads are started: several do the same kind of work until it is done. */
 public final class WorkThreads {
@@ -32,14 +32,13 @@ public final class WorkThreads {
     ExecutorService executor = Executors.newFixedThreadPool(workers.size(), WorkThreads::thread);
     try {
       List<Future<?>> futures = new ArrayList<>();
-      EvidenceView view = EvidenceView.current();
       for (Worker worker : workers) {
-        EvidenceView.Work<Void, IOException> task =
+        Callable<Void> task =
             () -> {
               worker.work();
               return null;
             };
-        futures.add(executor.submit(() -> view.enter(task)));
+        futures.add(executor.submit(task));
       }
       for (Future<?> future : futures) {
         await(future);

@@ -17,6 +17,7 @@ import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Decides whether the copies of {@code __transaction_state} are recent enough to speak of some data
@@ -26,6 +27,7 @@ public final class Coordinators {
   /** The default of transaction.state.log.num.partitions. */
   private static final int USUAL_PARTITIONS = 50;
 
+  private final EvidenceView view;
   private final List<Path> logDirs;
   private final OptionalInt partitionCount;
   private Map<Integer, PartitionHistory> partitions;
@@ -33,7 +35,8 @@ public final class Coordinators {
   /**
    * @param partitionCount of {@code __transaction_state}, if a running cluster has said so
    */
-  public Coordinators(List<Path> logDirs, OptionalInt partitionCount) {
+  public Coordinators(EvidenceView view, List<Path> logDirs, OptionalInt partitionCount) {
+    this.view = view;
     this.logDirs = List.copyOf(logDirs);
     this.partitionCount = partitionCount;
   }
@@ -128,7 +131,7 @@ public final class Coordinators {
   private synchronized Map<Integer, PartitionHistory> partitions() {
     if (partitions == null) {
       partitions =
-          ClusterMetadataLog.read(logDirs, Set.of(TransactionCoordinatorLog.TOPIC))
+          ClusterMetadataLog.read(view, logDirs, Set.of(TransactionCoordinatorLog.TOPIC))
               .topic(TransactionCoordinatorLog.TOPIC)
               .map(topic -> Map.copyOf(topic.partitions()))
               .orElse(Map.of());

@@ -13,6 +13,7 @@ import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
@@ -23,10 +24,12 @@ import org.logdiff.format.layout.SegmentFiles;
  * copy may have been taken much later. Serves several threads.
  */
 public final class CopyTimes {
+  private final EvidenceView view;
   private final List<Path> logDirs;
   private final Map<Integer, Long> byNode = new ConcurrentHashMap<>();
 
-  public CopyTimes(List<Path> logDirs) {
+  public CopyTimes(EvidenceView view, List<Path> logDirs) {
+    this.view = view;
     this.logDirs = List.copyOf(logDirs);
   }
 
@@ -56,10 +59,10 @@ public final class CopyTimes {
     long endMs = -1;
     for (Path logDir : logDirs) {
       try {
-        if (LogDirectory.nodeIdOf(logDir).orElse(-1) == nodeId) {
+        if (LogDirectory.nodeIdOf(view, logDir).orElse(-1) == nodeId) {
           Optional<PartitionDirectory> log =
-              PartitionDirectory.list(logDir.resolve("__cluster_metadata-0"));
-          endMs = log.isEmpty() ? endMs : Math.max(endMs, lastBatchMs(log.get().segments()));
+              PartitionDirectory.list(view, logDir.resolve("__cluster_metadata-0"));
+          endMs = log.isEmpty() ? endMs : Math.max(endMs, lastBatchMs(view, log.get().segments()));
         }
       } catch (IOException e) {
         return -1; // whoever reads the metadata log says why
@@ -68,11 +71,12 @@ public final class CopyTimes {
     return endMs;
   }
 
-  private static long lastBatchMs(List<SegmentFiles> segments) throws IOException {
+  private static long lastBatchMs(EvidenceView view, List<SegmentFiles> segments)
+      throws IOException {
     long lastMs = -1;
     SegmentCursor batch = SegmentCursor.ofHeaders();
     for (int s = segments.size() - 1; s >= 0 && lastMs < 0; s--) {
-      Optional<ReadOnlyFile> log = segments.get(s).log().open();
+      Optional<ReadOnlyFile> log = segments.get(s).log().open(view);
       if (log.isPresent()) {
         try (ReadOnlyFile file = log.get()) {
           batch.open(file, segments.get(s).baseOffset());

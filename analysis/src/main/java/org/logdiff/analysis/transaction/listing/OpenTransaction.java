@@ -3,7 +3,6 @@ package org.logdiff.analysis.transaction.listing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.transaction.BatchSight;
 import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.format.batch.SegmentCursor;
@@ -63,8 +62,9 @@ final class OpenTransaction {
    * Adds a data batch.
    *
    * @param visible its records at or above the log start
+   * @param batchBytes its size on the broker, also in a slim copy
    */
-  void add(SegmentCursor batch, BatchSight sight, long visible) {
+  void add(SegmentCursor batch, BatchSight sight, long visible, long batchBytes) {
     if (batch.producerEpoch() > lastEpoch && epochRaisedAt == NONE) {
       epochRaisedAt = batch.baseOffset();
     }
@@ -77,7 +77,7 @@ final class OpenTransaction {
     batches++;
     emptyBatches += batch.recordsCount() == 0 ? 1 : 0;
     records += visible;
-    bytes += SlimCopies.originalLength(batch);
+    bytes += batchBytes;
     dropped += sight == BatchSight.DROPPED ? visible : 0;
     seen = seen.plus(seen(sight, visible));
   }

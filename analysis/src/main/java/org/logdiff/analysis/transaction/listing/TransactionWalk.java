@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.BatchSight;
 import org.logdiff.analysis.transaction.InheritedTransactions;
@@ -173,11 +172,11 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
     if (batch.baseOffset() >= view.lastStableOffset()) {
       waitingRecords += visible;
       waitingBatches++;
-      waitingBytes += SlimCopies.originalLength(batch);
+      waitingBytes += replica.originalLength(batch);
     }
     if (batch.isTransactional() && batch.producerId() >= 0) {
       open.computeIfAbsent(batch.producerId(), id -> new OpenTransaction(batch))
-          .add(batch, sight, visible);
+          .add(batch, sight, visible, replica.originalLength(batch));
     } else {
       outside = outside.plus(OpenTransaction.seen(sight, visible));
     }

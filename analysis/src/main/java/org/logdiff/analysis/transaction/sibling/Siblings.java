@@ -14,6 +14,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /**
@@ -42,8 +43,8 @@ public final class Siblings {
   /**
    * @param logDirs the brokers' names by log dir
    */
-  public Siblings(Map<Path, String> logDirs) {
-    traces = new Traces(logDirs);
+  public Siblings(EvidenceView view, Map<Path, String> logDirs) {
+    traces = new Traces(view, logDirs);
   }
 
   /**
@@ -134,8 +135,9 @@ public final class Siblings {
   }
 
   /** Of log dirs that go by their own names. */
-  public static Siblings in(List<Path> logDirs, BrokerNames names) {
+  public static Siblings in(EvidenceView view, List<Path> logDirs, BrokerNames names) {
     return new Siblings(
+        view,
         logDirs.stream()
             .distinct()
             .collect(

@@ -12,11 +12,13 @@ import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.SegmentFiles;
 
 /** Finds the traces of one producer in the segments of one replica. */
 final class TraceWalk {
+  private final EvidenceView view;
   private final TopicPartition partition;
   private final String broker;
   private final long producerId;
@@ -26,7 +28,13 @@ final class TraceWalk {
   private boolean isAdjacent;
   private boolean isWhole = true;
 
-  TraceWalk(TopicPartition partition, String broker, long producerId, Consumer<Trace> sink) {
+  TraceWalk(
+      EvidenceView view,
+      TopicPartition partition,
+      String broker,
+      long producerId,
+      Consumer<Trace> sink) {
+    this.view = view;
     this.partition = partition;
     this.broker = broker;
     this.producerId = producerId;
@@ -43,7 +51,7 @@ final class TraceWalk {
   }
 
   void read(SegmentFiles segment, SegmentCursor cursor) throws IOException {
-    Optional<ReadOnlyFile> log = segment.log().open();
+    Optional<ReadOnlyFile> log = segment.log().open(view);
     if (log.isEmpty()) {
       isWhole = false;
       return;

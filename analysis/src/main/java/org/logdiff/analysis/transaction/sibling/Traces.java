@@ -19,6 +19,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFile;
@@ -35,6 +36,7 @@ final class Traces {
   private static final Set<String> WITHOUT_TRANSACTIONS =
       Set.of("__cluster_metadata", "__transaction_state", "__share_group_state");
 
+  private final EvidenceView view;
   private final Map<Path, String> logDirs;
   private final Set<NotExamined> notes = new LinkedHashSet<>();
   private List<Log> logs;
@@ -67,7 +69,8 @@ final class Traces {
   /**
    * @param logDirs the brokers' names by log dir
    */
-  Traces(Map<Path, String> logDirs) {
+  Traces(EvidenceView view, Map<Path, String> logDirs) {
+    this.view = view;
     this.logDirs = logDirs;
   }
 
@@ -82,12 +85,12 @@ final class Traces {
   void find(long producerId, Window window, Set<TopicPartition> named, Consumer<Trace> sink) {
     SegmentCursor cursor = new SegmentCursor();
     for (Log log : logs()) {
-      TraceWalk walk = new TraceWalk(log.partition, log.broker, producerId, sink);
+      TraceWalk walk = new TraceWalk(view, log.partition, log.broker, producerId, sink);
       try {
         for (int i = 0; i < log.segments.size(); i++) {
           if (walk.awaitsMarker()
               || named.contains(log.partition)
-              || mayHold(log, i, producerId, window)) {
+              || mayHold(view, log, i, producerId, window)) {
             walk.read(log.segments.get(i), cursor);
           }
         }
@@ -110,7 +113,7 @@ final class Traces {
       try (ReadOnlyFile log =
           segment.log().sizeBytes() > Siblings.ALWAYS_READ_BYTES
               ? null
-              : segment.log().open().orElse(null)) {
+              : segment.log().open(directory.view()).orElse(null)) {
         if (log != null) {
           cursor.open(log, segment.baseOffset());
           while (cursor.next() != null) {
@@ -124,7 +127,8 @@ final class Traces {
     return false;
   }
 
-  private static boolean mayHold(Log log, int segment, long producerId, Window window) {
+  private static boolean mayHold(
+      EvidenceView view, Log log, int segment, long producerId, Window window) {
     SegmentFiles files = log.segments.get(segment);
     long endOffset =
         segment + 1 < log.segments.size()
@@ -142,7 +146,7 @@ final class Traces {
     return before.isPresent()
         || after.isPresent()
         || entry(log.snapshots.lowerEntry(endOffset), producerId).isPresent()
-        || SlimCopies.originalBytes(files.log().path(), files.log().sizeBytes())
+        || SlimCopies.of(view).originalBytes(files.log().path(), files.log().sizeBytes())
             <= Siblings.ALWAYS_READ_BYTES;
   }
 
@@ -157,7 +161,7 @@ final class Traces {
       logDirs.forEach(
           (path, broker) -> {
             try {
-              LogDirectory.list(path)
+              LogDirectory.list(view, path)
                   .ifPresent(
                       logDir -> logDir.partitions().forEach(name -> add(logDir, name, broker)));
             } catch (IOException e) {
@@ -190,7 +194,7 @@ final class Traces {
       PartitionDirectory directory) throws IOException {
     NavigableMap<Long, Map<Long, ProducerEntry>> snapshots = new TreeMap<>();
     for (LogFile file : directory.producerSnapshots()) {
-      PartitionDirectory.readProducerSnapshot(file)
+      PartitionDirectory.readProducerSnapshot(directory.view(), file)
           .value()
           .ifPresent(
               snapshot ->

@@ -27,6 +27,7 @@ import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Asks the coordinator's log, and then the other partitions, about open transactions. */
 public final class Outlooks {
@@ -46,15 +47,16 @@ public final class Outlooks {
    * @param statePartitions how many partitions the topic has, if a running cluster has said so
    */
   public Outlooks(
+      EvidenceView view,
       List<Path> logDirs,
       LongPredicate open,
       OptionalInt statePartitions,
       RunningBrokers running,
       BrokerNames names) {
     this.running = running;
-    coordinator = TransactionCoordinatorLog.read(logDirs, open, digest);
-    coordinators = new Coordinators(logDirs, statePartitions);
-    siblings = Siblings.in(logDirs, names);
+    coordinator = TransactionCoordinatorLog.read(view, logDirs, open, digest);
+    coordinators = new Coordinators(view, logDirs, statePartitions);
+    siblings = Siblings.in(view, logDirs, names);
   }
 
   public CoordinatorDigest digest() {

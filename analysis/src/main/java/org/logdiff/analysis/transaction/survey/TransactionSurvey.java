@@ -32,6 +32,7 @@ import org.logdiff.analysis.transaction.health.Tally;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Reads each selected replica once, and then the coordinators' logs. In that order, the
@@ -46,6 +47,7 @@ public final class TransactionSurvey {
       Comparator.comparing(SurveyReport.OfProducer::figures, Figures.MOST_HOLDING_FIRST)
           .thenComparing(each -> each.producerIds().get(0));
 
+  private final EvidenceView view;
   private final SurveyRequest request;
   private final List<Job> jobs = new ArrayList<>();
   private final Set<Long> open = new HashSet<>();
@@ -86,13 +88,14 @@ public final class TransactionSurvey {
   /**
    * For a survey in steps: {@link #read} for each part of the replicas, and then {@link #report}.
    */
-  public TransactionSurvey(SurveyRequest request) {
+  public TransactionSurvey(EvidenceView view, SurveyRequest request) {
+    this.view = view;
     this.request = request;
   }
 
   /** Bad input is in the report's failures, never an exception. */
-  public static SurveyReport run(SurveyRequest request, Progress progress) {
-    TransactionSurvey survey = new TransactionSurvey(request);
+  public static SurveyReport run(EvidenceView view, SurveyRequest request, Progress progress) {
+    TransactionSurvey survey = new TransactionSurvey(view, request);
     survey.read(request.directories(), progress);
     return survey.report(OtherBrokers.NONE);
   }
@@ -100,12 +103,13 @@ public final class TransactionSurvey {
   /** Reads the selected replicas in some directories, which may be deleted afterwards. */
   public void read(List<List<Path>> directories, Progress progress) {
     resolver =
-        new RequestResolver(directories, request.selection(), false, request.brokerNames(), false);
+        new RequestResolver(
+            view, directories, request.selection(), false, request.brokerNames(), false);
     List<Job> part = jobs();
     Set<String> topics = new HashSet<>();
     part.forEach(job -> topics.add(job.partition.topic()));
-    metadata = ClusterMetadataLog.read(List.copyOf(resolver.logDirs().keySet()), topics);
-    copyTimes = new CopyTimes(List.copyOf(resolver.logDirs().keySet()));
+    metadata = ClusterMetadataLog.read(view, List.copyOf(resolver.logDirs().keySet()), topics);
+    copyTimes = new CopyTimes(view, List.copyOf(resolver.logDirs().keySet()));
 
     WorkThreads.workOff(
         part, request.threads(), job -> read(job, placement(job.partition, metadata), progress));
@@ -142,6 +146,7 @@ public final class TransactionSurvey {
     jobs.sort(Comparator.comparing(job -> job.partition));
     return report(
         new Outlooks(
+            view,
             needsCoordinators()
                 ? Stream.concat(resolver.logDirs().keySet().stream(), others.logDirs().stream())
                     .distinct()
@@ -247,6 +252,7 @@ public final class TransactionSurvey {
   private SurveyReport report(Outlooks outlooks) {
     List<BlockedPartition> blocked =
         WaitingGroups.addedTo(
+            view,
             jobs.stream()
                 .flatMap(job -> job.read.blocked(outlooks).stream())
                 .filter(

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.analysis.witness.GroupPosition;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Finds the consumer groups whose committed offsets do not lie beyond a last stable offset. */
 final class WaitingGroups {
@@ -20,11 +21,14 @@ final class WaitingGroups {
    * @param notes takes what cannot be read
    */
   static List<BlockedPartition> addedTo(
-      List<BlockedPartition> blocked, Map<Path, String> logDirs, List<NotExamined> notes) {
+      EvidenceView view,
+      List<BlockedPartition> blocked,
+      Map<Path, String> logDirs,
+      List<NotExamined> notes) {
     if (blocked.isEmpty()) {
       return blocked;
     }
-    GroupLogs logs = new GroupLogs(logDirs, notes);
+    GroupLogs logs = new GroupLogs(view, logDirs, notes);
     if (logs.isEmpty()) {
       return blocked;
     }

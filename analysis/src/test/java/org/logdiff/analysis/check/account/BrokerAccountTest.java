@@ -31,6 +31,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.InternalLog;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -76,7 +77,10 @@ class BrokerAccountTest {
         List<Path> own = List.of(broker);
         BrokerAccount account =
             new BrokerAccount(
-                own, ClusterMetadataLog.readMatching(own, topic -> true, false), GivenConfig.NONE);
+                EvidenceView.shared(),
+                own,
+                ClusterMetadataLog.readMatching(own, topic -> true, false),
+                GivenConfig.NONE);
         for (TopicPartition partition : account.partitions()) {
           assertEquals(List.of(), unaccounted(account.of(partition)), broker::toString);
         }
@@ -137,7 +141,11 @@ class BrokerAccountTest {
   }
 
   private Reason reasonOfDeleted(GivenConfig given) throws IOException {
-    return new BrokerAccount(List.of(logDir), ClusterMetadataLog.read(List.of(), Set.of()), given)
+    return new BrokerAccount(
+            EvidenceView.shared(),
+            List.of(logDir),
+            ClusterMetadataLog.read(List.of(), Set.of()),
+            given)
         .of(FOO)
         .entries()
         .get(0)
@@ -185,10 +193,12 @@ class BrokerAccountTest {
     remove(16);
     BrokerAccount lone =
         new BrokerAccount(
+            EvidenceView.shared(),
             List.of(),
             ClusterMetadataLog.readMatching(List.of(), any -> true, false),
             GivenConfig.NONE);
-    ReplicaSource source = new ReplicaSource("", LogDir.unknown(directory), directory, FOO);
+    ReplicaSource source =
+        new ReplicaSource("", LogDir.unknown(EvidenceView.shared(), directory), directory, FOO);
     try (Replica replica =
         ReplicaOpener.openLean(source, new ArrayList<>(), new ArrayList<>()).orElseThrow()) {
       assertEquals(
@@ -271,6 +281,7 @@ class BrokerAccountTest {
     remove(0);
     BrokerAccount other =
         new BrokerAccount(
+            EvidenceView.shared(),
             List.of(logDir.resolveSibling("kafka2")),
             ClusterMetadataLog.read(List.of(), Set.of()),
             GivenConfig.NONE);
@@ -296,6 +307,7 @@ class BrokerAccountTest {
     Path controller = Files.createTempDirectory(folder, "controller");
     metadata.writeTo(controller, "__cluster_metadata-0");
     return new BrokerAccount(
+        EvidenceView.shared(),
         List.of(logDir),
         ClusterMetadataLog.readMatching(List.of(controller), topic -> true, false),
         GivenConfig.NONE);

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.check.start.FilePermissions.FileAccess;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 
 class FilePermissionsTest {
@@ -47,6 +48,7 @@ class FilePermissionsTest {
     List<NotExamined> notes = new ArrayList<>();
     boolean isError =
         !new FilePermissions(
+                EvidenceView.shared(),
                 own,
                 path ->
                     access(path.getFileName().toString().matches(names) ? special : usual, path))

@@ -21,6 +21,7 @@ import org.logdiff.analysis.cleaner.BrokerVersion;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 
 /**
@@ -42,6 +43,7 @@ class NodeStartOracleTest {
         Node node = new Node(seed, work.path());
         StartReport report =
             new Starts(
+                    EvidenceView.shared(),
                     new StartRequest(
                         node.directories.stream().map(List::of).toList(),
                         List.of(),

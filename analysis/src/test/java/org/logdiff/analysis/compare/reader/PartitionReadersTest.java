@@ -33,6 +33,7 @@ import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupPosition;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -202,7 +203,8 @@ class PartitionReadersTest {
   }
 
   private static PartitionReport result(Commits commits) {
-    commits.readers.finish(new ExhibitReader(Map.of(), false, new ArrayList<>()));
+    commits.readers.finish(
+        new ExhibitReader(EvidenceView.shared(), Map.of(), false, new ArrayList<>()));
     return commits.draft.toReport();
   }
 

@@ -34,6 +34,7 @@ import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.inspect.WholeBatch;
 import org.logdiff.analysis.inspect.browse.LogTotals.Count;
 import org.logdiff.analysis.inspect.browse.TransactionOutcomes.Outcome;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
@@ -52,9 +53,14 @@ class BrowsingTest {
       met.addAll(truth.values());
       List<Item.Batch> shown = shown(partition);
       for (int order = 0; order < 3 && !truth.isEmpty(); order++) {
-        assertEquals(truth, ours(shown, new TransactionOutcomes(() -> true)), partition.toString());
         assertEquals(
-            truth, ours(shown, new TransactionOutcomes(() -> true, 2)), partition.toString());
+            truth,
+            ours(shown, new TransactionOutcomes(EvidenceView.shared(), () -> true)),
+            partition.toString());
+        assertEquals(
+            truth,
+            ours(shown, new TransactionOutcomes(EvidenceView.shared(), () -> true, 2)),
+            partition.toString());
         if (order == 0) {
           Collections.reverse(shown);
         } else {
@@ -76,21 +82,24 @@ class BrowsingTest {
     Path lone = Files.copy(segment, scratch.resolve("lone.log"));
     assertEquals(
         Map.of(6L, Outcome.UNKNOWN, 7L, Outcome.UNKNOWN, 9L, Outcome.COMMITTED),
-        ours(shown(lone), new TransactionOutcomes(() -> true)));
-    assertEquals(Outcome.OPEN, ours(shown(segment), new TransactionOutcomes(() -> true)).get(6L));
+        ours(shown(lone), new TransactionOutcomes(EvidenceView.shared(), () -> true)));
+    assertEquals(
+        Outcome.OPEN,
+        ours(shown(segment), new TransactionOutcomes(EvidenceView.shared(), () -> true)).get(6L));
 
     byte[] bytes = Files.readAllBytes(segment);
     Files.write(segment, Arrays.copyOf(bytes, bytes.length - 5));
     assertEquals(
         Map.of(6L, Outcome.UNKNOWN, 7L, Outcome.UNKNOWN, 9L, Outcome.UNKNOWN),
-        ours(shown(segment), new TransactionOutcomes(() -> true)));
+        ours(shown(segment), new TransactionOutcomes(EvidenceView.shared(), () -> true)));
   }
 
   @Test
   void theSummaryCountsWhatKafkaReads() throws IOException {
     for (Path partition : partitions()) {
       List<RecordBatch> batches = batches(partition);
-      LogSummaries summaries = new LogSummaries(new TransactionOutcomes(() -> true));
+      LogSummaries summaries =
+          new LogSummaries(new TransactionOutcomes(EvidenceView.shared(), () -> true));
       inspect(partition, summaries::take, summaries::take);
       LogTotals totals = summaries.all().get(0).totals();
       List<Record> records = new ArrayList<>();

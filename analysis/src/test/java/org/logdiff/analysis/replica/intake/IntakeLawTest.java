@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.replica.intake.GivenEntry.Use;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.Samples;
 
@@ -65,7 +66,7 @@ class IntakeLawTest {
         fill(argument, random, 3, broker);
         given.add(List.of(argument));
       }
-      holds(Intake.of(given), given, "seed " + seed);
+      holds(Intake.of(EvidenceView.shared(), given), given, "seed " + seed);
     }
   }
 

@@ -22,6 +22,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -399,6 +400,7 @@ class RequestResolverTest {
 
   private static RequestResolver resolverOf(ComparisonRequest request) {
     return new RequestResolver(
+        EvidenceView.shared(),
         request.directories(),
         new PartitionSelection(request.partitions(), request.topicGlobs()),
         false,

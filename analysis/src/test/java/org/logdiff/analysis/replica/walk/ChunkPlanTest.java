@@ -16,6 +16,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.Samples;
 import org.logdiff.samples.generate.GenerateReplicas;
@@ -67,7 +68,7 @@ class ChunkPlanTest {
     return ReplicaOpener.open(
             new ReplicaSource(
                 "kafka1",
-                LogDir.unknown(partition.getParent()),
+                LogDir.unknown(EvidenceView.shared(), partition.getParent()),
                 partition,
                 new TopicPartition("foo", 0)),
             new ArrayList<>(),

@@ -21,6 +21,7 @@ import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.TransactionIndex;
 
 /** A log that no broker needs to have written: batches as they are put down, in one segment. */
@@ -166,7 +167,7 @@ final class HandWrittenLog {
     ReplicaSource source =
         new ReplicaSource(
             "kafka1",
-            LogDir.unknown(directory),
+            LogDir.unknown(EvidenceView.shared(), directory),
             partition,
             TopicPartition.parse("foo-0").orElseThrow());
     List<String> failures = new ArrayList<>();

@@ -27,6 +27,7 @@ import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.ReplicaChoice;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 
 /** What is listed of written and of random histories, against a model that knows them. */
@@ -120,7 +121,12 @@ class ReplicaTransactionsTest {
       List<String> failures = new ArrayList<>();
       ReplicaChoice choice =
           ReplicaChoice.of(
-                  List.of(logDir), Optional.of("foo-0"), BrokerNames.STORED, notes, failures)
+                  EvidenceView.shared(),
+                  List.of(logDir),
+                  Optional.of("foo-0"),
+                  BrokerNames.STORED,
+                  notes,
+                  failures)
               .orElseThrow();
       try (Replica opened = ReplicaOpener.open(choice.source(), notes, failures).orElseThrow()) {
         ReplicaTransactions found =

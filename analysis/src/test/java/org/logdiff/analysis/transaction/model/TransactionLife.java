@@ -41,6 +41,7 @@ import org.logdiff.analysis.transaction.survey.OtherBrokers;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
 import org.logdiff.analysis.transaction.survey.SurveyRequest;
 import org.logdiff.analysis.transaction.survey.TransactionSurvey;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * One random history, and its judge. logdiff gets copies that were taken while the cluster lived
@@ -154,7 +155,8 @@ public final class TransactionLife {
     cluster.live(random.nextInt(6));
     if (!advised.isEmpty()) {
       // The abort's precondition: the running cluster is asked again, and has the same answer.
-      advised.retainAll(aborts(OpenTransactionResults.of(askCluster(0)).plan()));
+      advised.retainAll(
+          aborts(OpenTransactionResults.of(EvidenceView.shared(), askCluster(0)).plan()));
       advised.forEach(this::carryOut);
     }
     askCluster(3);
@@ -237,7 +239,10 @@ public final class TransactionLife {
       return new HashSet<>();
     }
     SurveyReport report =
-        TransactionSurvey.run(request(directories, OptionalInt.empty()), Progress.NONE::advanced);
+        TransactionSurvey.run(
+            EvidenceView.shared(),
+            request(directories, OptionalInt.empty()),
+            Progress.NONE::advanced);
     Set<Abort> advised = judge(report, seen, false);
     List<Plan> others = new ArrayList<>();
     others.add(
@@ -300,7 +305,8 @@ public final class TransactionLife {
       directories.add(List.of(files.describe(node, online)));
     }
     OptionalInt statePartitions = OptionalInt.of(cluster.states.size());
-    TransactionSurvey survey = new TransactionSurvey(request(directories, statePartitions));
+    TransactionSurvey survey =
+        new TransactionSurvey(EvidenceView.shared(), request(directories, statePartitions));
     survey.read(directories, Progress.NONE::advanced);
     cluster.live(random.nextInt(events + 1));
     cluster.story.add("    fetch of the coordinators");
@@ -324,7 +330,7 @@ public final class TransactionLife {
   }
 
   private Set<Abort> judge(SurveyReport report, Map<String, Seen> seen, boolean isOfCluster) {
-    Plan plan = OpenTransactionResults.of(report).plan();
+    Plan plan = OpenTransactionResults.of(EvidenceView.shared(), report).plan();
     Set<String> listed = new HashSet<>();
     for (BlockedPartition blocked : report.blocked()) {
       Seen replica = seen.get(blocked.partition() + "@" + blocked.heldOn().get(0).nodeId());
@@ -463,7 +469,7 @@ public final class TransactionLife {
   }
 
   private void followPlanOf(SurveyReport report) {
-    Plan plan = OpenTransactionResults.of(report).plan();
+    Plan plan = OpenTransactionResults.of(EvidenceView.shared(), report).plan();
     for (BlockedPartition blocked : report.blocked()) {
       ModelLog log = cluster.log(blocked.partition());
       for (Outlook outlook : blocked.open()) {

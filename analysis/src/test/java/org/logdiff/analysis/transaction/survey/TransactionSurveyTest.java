@@ -41,6 +41,7 @@ import org.logdiff.analysis.transaction.health.Figures;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
+import org.logdiff.format.disk.EvidenceView;
 
 /** The rows of docs/reference/transactions.md, with the plan that each leads to. */
 class TransactionSurveyTest {
@@ -68,6 +69,7 @@ class TransactionSurveyTest {
       throws IOException {
     SurveyReport report =
         TransactionSurvey.run(
+            EvidenceView.shared(),
             new SurveyRequest(
                 write(brokers),
                 PartitionSelection.ALL,
@@ -109,7 +111,7 @@ class TransactionSurveyTest {
       throws IOException {
     SurveyReport report = survey(brokers);
     assertEquals(reason, report.blocked().get(0).worst().reason());
-    assertEquals(steps, steps(OpenTransactionResults.of(report).plan()));
+    assertEquals(steps, steps(OpenTransactionResults.of(EvidenceView.shared(), report).plan()));
     return report.blocked().get(0).worst();
   }
 
@@ -382,7 +384,7 @@ class TransactionSurveyTest {
     BlockedPartition blocked = report.blocked().get(0);
     assertEquals(0, blocked.lastStableOffset());
     assertEquals(OTHER, blocked.worst().data().producerId());
-    assertEquals(ASK, steps(OpenTransactionResults.of(report).plan()));
+    assertEquals(ASK, steps(OpenTransactionResults.of(EvidenceView.shared(), report).plan()));
   }
 
   private List<AbortCause.Kind> causes(WrittenBroker broker) throws IOException {

@@ -65,7 +65,8 @@ final class ExhibitItem {
   /** The record that the exhibit is about, or the first one after its offset. */
   private void record(Exhibit exhibit) throws IOException {
     long offset = Objects.requireNonNullElse(exhibit.offset(), 0L);
-    Record record = ExhibitRecords.first(exhibit, each -> each.offset() >= offset).orElse(null);
+    Record record =
+        ExhibitRecords.firstStored(exhibit, each -> each.offset() >= offset).orElse(null);
     String topic = RecordFilter.topicOf(exhibit.file());
     if (record == null || InternalTopic.of(topic).isPresent()) {
       return;

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.cli.output.text.Phrases;
@@ -80,7 +79,8 @@ final class Tombstones {
   static boolean hasHashedKeys(Assessment partition) {
     return partition.replicas().stream()
         .map(AssessedReplica::directory)
-        .anyMatch(directory -> directory != null && SlimCopies.isRedacted(directory));
+        .anyMatch(
+            directory -> directory != null && partition.facts().copies().isRedacted(directory));
   }
 
   /**

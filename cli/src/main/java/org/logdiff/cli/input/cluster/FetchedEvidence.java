@@ -28,6 +28,7 @@ import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.MemoryBudget;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadingPace;
 import org.logdiff.live.ClusterFetch;
 import org.logdiff.live.ClusterStream;
@@ -80,33 +81,40 @@ public final class FetchedEvidence implements AutoCloseable {
 
   /** All replicas of a selection, but for those in the directories of stopped brokers. */
   public static FetchPlan plan(
-      ClusterOptions options, PartitionSelection selection, List<List<Path>> beside) {
-    return plan(options, selection, partition -> true, new GivenReplicas(beside));
+      EvidenceView view,
+      ClusterOptions options,
+      PartitionSelection selection,
+      List<List<Path>> beside) {
+    return plan(view, options, selection, partition -> true, new GivenReplicas(view, beside));
   }
 
   /** The same without the topics that a scope excludes. */
-  public static FetchPlan plan(ClusterOptions options, Scope scope, List<List<Path>> beside) {
-    return plan(options, scope.selection(), scope::takes, new GivenReplicas(beside));
+  public static FetchPlan plan(
+      EvidenceView view, ClusterOptions options, Scope scope, List<List<Path>> beside) {
+    return plan(view, options, scope.selection(), scope::takes, new GivenReplicas(view, beside));
   }
 
   /** The same without the coordinators' topics as evidence. */
-  public static FetchPlan planRecords(PartitionSelection selection, List<List<Path>> beside) {
-    GivenReplicas given = new GivenReplicas(beside);
+  public static FetchPlan planRecords(
+      EvidenceView view, PartitionSelection selection, List<List<Path>> beside) {
+    GivenReplicas given = new GivenReplicas(view, beside);
     return new FetchPlan(
         selection,
         partition -> true,
         (partition, node, leader) -> !given.has(node, partition),
         false,
-        pace());
+        pace(view));
   }
 
   /** The other replicas of the compacted partitions that stopped brokers have. */
-  public static FetchPlan planBeside(ClusterOptions options, List<List<Path>> stopped) {
-    GivenReplicas given = new GivenReplicas(stopped);
-    return plan(options, PartitionSelection.ALL, given::hasAny, given);
+  public static FetchPlan planBeside(
+      EvidenceView view, ClusterOptions options, List<List<Path>> stopped) {
+    GivenReplicas given = new GivenReplicas(view, stopped);
+    return plan(view, options, PartitionSelection.ALL, given::hasAny, given);
   }
 
   private static FetchPlan plan(
+      EvidenceView view,
       ClusterOptions options,
       PartitionSelection selection,
       Predicate<TopicPartition> isWanted,
@@ -116,7 +124,7 @@ public final class FetchedEvidence implements AutoCloseable {
         isWanted,
         (partition, node, leader) -> !given.has(node, partition),
         options.wantsCoordinators(),
-        pace());
+        pace(view));
   }
 
   /**
@@ -125,7 +133,10 @@ public final class FetchedEvidence implements AutoCloseable {
    * @param broker empty for the leader
    */
   public static FetchPlan planOne(
-      PartitionSelection selection, OptionalInt broker, boolean withCoordinators) {
+      EvidenceView view,
+      PartitionSelection selection,
+      OptionalInt broker,
+      boolean withCoordinators) {
     return new FetchPlan(
         selection,
         partition -> true,
@@ -133,12 +144,12 @@ public final class FetchedEvidence implements AutoCloseable {
             ? FetchPlan.Replicas.LEADER
             : (partition, node, leader) -> node == broker.getAsInt(),
         withCoordinators,
-        pace());
+        pace(view));
   }
 
   /** What {@code --io-nice} asks for. */
-  private static FetchPlan.Pace pace() {
-    ReadingPace pace = ReadingPace.current();
+  private static FetchPlan.Pace pace(EvidenceView view) {
+    ReadingPace pace = view.pace();
     return pace == null ? bytes -> {} : pace::spent;
   }
 
@@ -173,7 +184,7 @@ public final class FetchedEvidence implements AutoCloseable {
     } catch (IOException e) {
       throw new IOException("cannot fetch into " + folder + ": " + OutputFile.reason(e), e);
     }
-    Optional.ofNullable(ReadingPace.current()).ifPresent(pace -> pace.exempt(root));
+    Optional.ofNullable(console.view().pace()).ifPresent(pace -> pace.exempt(root));
     FetchedEvidence evidence = new FetchedEvidence(console, command, root);
     try {
       evidence.connect(options, plan, ScratchSpace.of(root, scratch));
@@ -202,6 +213,7 @@ public final class FetchedEvidence implements AutoCloseable {
             System::nanoTime);
     fetch =
         ClusterFetch.of(
+            console.view(),
             options.brokers(command),
             options.controllers(command),
             options.wantsEstimate() ? plan.withSampledSizes() : plan,
@@ -238,7 +250,7 @@ public final class FetchedEvidence implements AutoCloseable {
 
   /** Lists the partitions for a fetch that keeps only a few of them at a time. */
   public ClusterStream stream(FetchSchedule schedule) throws IOException {
-    return new ClusterStream(fetch, schedule);
+    return new ClusterStream(console.view(), fetch, schedule);
   }
 
   /**
@@ -251,7 +263,9 @@ public final class FetchedEvidence implements AutoCloseable {
       ClusterStream stream, ComparisonRequest request, Predicate<PartitionReport> isKept)
       throws IOException {
     return showing(
-        () -> new StreamedComparison<>(stream, Comparison.inParts(request, reporter)).run(isKept));
+        () ->
+            new StreamedComparison<>(stream, Comparison.inParts(console.view(), request, reporter))
+                .run(isKept));
   }
 
   /**
@@ -264,7 +278,8 @@ public final class FetchedEvidence implements AutoCloseable {
       throws IOException {
     return showing(
         () ->
-            new StreamedComparison<>(stream, RiskAssessment.inParts(request, clock, reporter))
+            new StreamedComparison<>(
+                    stream, RiskAssessment.inParts(console.view(), request, clock, reporter))
                 .run(report -> false));
   }
 

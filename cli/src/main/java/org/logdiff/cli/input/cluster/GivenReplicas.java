@@ -9,14 +9,15 @@ import java.util.Set;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Which replicas lie in the directories that were given beside a running cluster. */
 final class GivenReplicas {
   private final Map<TopicPartition, Set<Integer>> nodes = new HashMap<>();
 
   /** What is wrong with the directories is reported by the command that reads them. */
-  GivenReplicas(List<List<Path>> directories) {
-    new RequestResolver(directories, BrokerNames.STORED)
+  GivenReplicas(EvidenceView view, List<List<Path>> directories) {
+    new RequestResolver(view, directories, BrokerNames.STORED)
         .held()
         .forEach(
             (partition, sources) -> {

@@ -10,6 +10,7 @@ import org.logdiff.analysis.inspect.InspectionListener;
 import org.logdiff.analysis.inspect.InspectionRequest;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.Selection;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.ClusterFetch;
 import org.logdiff.live.OffsetWindow;
 
@@ -21,10 +22,12 @@ public final class InspectedOffsets {
   /** With this factor, the windows that were too small cost a seventh of the last one. */
   private static final int GROWTH = 8;
 
+  private final EvidenceView view;
   private final Selection selection;
   private final Detail detail;
 
-  public InspectedOffsets(Selection selection, Detail detail) {
+  public InspectedOffsets(EvidenceView view, Selection selection, Detail detail) {
+    this.view = view;
     this.selection = selection;
     this.detail = detail;
   }
@@ -51,6 +54,7 @@ public final class InspectedOffsets {
   private boolean hasEnough(Path replica) {
     Counter counter = new Counter();
     Inspection.run(
+        view,
         new InspectionRequest(
             List.of(replica.toString()),
             new Selection(

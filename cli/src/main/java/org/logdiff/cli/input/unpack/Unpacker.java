@@ -14,7 +14,7 @@ import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.replica.intake.PlaceFinder;
 import org.logdiff.cli.file.OutputFile;
-import org.logdiff.format.disk.Mounts;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.disk.StandIns;
 
@@ -49,8 +49,12 @@ public final class Unpacker implements StandIns.Unpacking {
 
   @Override
   public Optional<StandIns.Unpacked> unpack(Path source) throws IOException {
-    String name = String.valueOf(source.getFileName());
-    return Mounts.holds(source) ? unpackFetched(source, name) : unpack(source, name);
+    return unpack(source, String.valueOf(source.getFileName()));
+  }
+
+  @Override
+  public Optional<StandIns.Unpacked> unpack(EvidenceView view, Path source) throws IOException {
+    return view.isMounted(source) ? unpackFetched(view, source) : unpack(source);
   }
 
   @Override
@@ -58,17 +62,18 @@ public final class Unpacker implements StandIns.Unpacking {
     place.release(unpacked);
   }
 
-  private Optional<StandIns.Unpacked> unpackFetched(Path source, String name) throws IOException {
+  private Optional<StandIns.Unpacked> unpackFetched(EvidenceView view, Path source)
+      throws IOException {
     Path fetched = place.directory().resolve("archive");
     try {
-      try (ReadOnlyFile from = ReadOnlyFile.open(source);
+      try (ReadOnlyFile from = view.open(source);
           TemporaryPlace.Sparse to = place.create(fetched)) {
         byte[] piece = new byte[2 << 20];
         for (long at = 0; at < from.sizeBytes(); at += piece.length) {
           to.add(piece, from.read(piece, 0, piece.length, at));
         }
       }
-      return unpack(fetched, name);
+      return unpack(fetched, String.valueOf(source.getFileName()));
     } finally {
       release(fetched);
     }

@@ -26,6 +26,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * The keys on whose value the replicas differ where none of them is known to be correct, with what
@@ -46,7 +47,11 @@ public final class DisputedKeys {
    * @return how many keys were written
    */
   public static long write(
-      Result<ComparisonReport> result, BrokerNames names, Appendable out, Collection<String> gaps)
+      EvidenceView view,
+      Result<ComparisonReport> result,
+      BrokerNames names,
+      Appendable out,
+      Collection<String> gaps)
       throws IOException {
     ComparisonReport report = result.report();
     Set<String> undecided =
@@ -63,17 +68,22 @@ public final class DisputedKeys {
     long count = 0;
     for (PartitionReport partition : report.partitions()) {
       if (undecided.contains(partition.partition())) {
-        count += write(partition, names, out, gaps);
+        count += write(view, partition, names, out, gaps);
       }
     }
     return count;
   }
 
   private static long write(
-      PartitionReport partition, BrokerNames names, Appendable out, Collection<String> gaps)
+      EvidenceView view,
+      PartitionReport partition,
+      BrokerNames names,
+      Appendable out,
+      Collection<String> gaps)
       throws IOException {
     List<ReplicaSummary> replicas = partition.replicas();
-    if (replicas.stream().anyMatch(each -> SlimCopies.holding(each.directory()).isPresent())) {
+    if (replicas.stream()
+        .anyMatch(each -> SlimCopies.of(view).holding(each.directory()).isPresent())) {
       gaps.add(partition.partition() + " is left out: slim copies hold no values; give full ones");
       return 0;
     }
@@ -82,7 +92,7 @@ public final class DisputedKeys {
       return 0;
     }
     List<Map<Bytes, KeyHistory.Version>> latest = new ArrayList<>();
-    replicas.forEach(replica -> latest.add(latest(replica, keys, gaps)));
+    replicas.forEach(replica -> latest.add(latest(view, replica, keys, gaps)));
     long count = 0;
     for (Bytes key : keys) {
       List<Optional<KeyHistory.Version>> versions =
@@ -99,9 +109,10 @@ public final class DisputedKeys {
 
   /** Of each key, the last record that this replica takes neither for aborted nor for open. */
   private static Map<Bytes, KeyHistory.Version> latest(
-      ReplicaSummary replica, Set<Bytes> keys, Collection<String> gaps) {
+      EvidenceView view, ReplicaSummary replica, Set<Bytes> keys, Collection<String> gaps) {
     Map<Bytes, KeyHistory.Version> latest = new HashMap<>();
     ReplicaRecords.read(
+        view,
         replica.directory(),
         ReplicaRecords.of(
             replica.logStartOffset() == null ? Long.MIN_VALUE : replica.logStartOffset(),

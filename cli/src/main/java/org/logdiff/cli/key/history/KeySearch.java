@@ -32,6 +32,7 @@ import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
 /**
@@ -53,12 +54,13 @@ public record KeySearch(
    * @param limit how many of a key's latest records are kept for each replica
    */
   public static KeySearch run(
+      EvidenceView view,
       List<List<Path>> brokers,
       PartitionSelection selection,
       KeyFilter key,
       int limit,
       BrokerNames names) {
-    HeldReplicas held = HeldReplicas.of(brokers, names);
+    HeldReplicas held = HeldReplicas.of(view, brokers, names);
     List<String> failures = new ArrayList<>(held.failures());
     Stream.concat(
             selection.partitions().stream()
@@ -68,18 +70,19 @@ public record KeySearch(
         .filter(
             one -> held.replicas().stream().noneMatch(replica -> one.takes(replica.partition())))
         .forEach(one -> failures.add(one + ": not found in any of the directories"));
-    return of(held, selection::takes, key, limit, failures);
+    return of(view, held, selection::takes, key, limit, failures);
   }
 
   /** The same for some partitions, which need not be there. */
   public static KeySearch runOn(
+      EvidenceView view,
       List<List<Path>> brokers,
       Predicate<TopicPartition> isWanted,
       KeyFilter key,
       int limit,
       BrokerNames names) {
-    HeldReplicas held = HeldReplicas.of(brokers, names);
-    return of(held, isWanted, key, limit, held.failures());
+    HeldReplicas held = HeldReplicas.of(view, brokers, names);
+    return of(view, held, isWanted, key, limit, held.failures());
   }
 
   /** The searches of several parts as one, in the order of the partitions. */
@@ -96,6 +99,7 @@ public record KeySearch(
   }
 
   private static KeySearch of(
+      EvidenceView view,
       HeldReplicas held,
       Predicate<TopicPartition> isWanted,
       KeyFilter key,
@@ -112,7 +116,7 @@ public record KeySearch(
     Set<String> gaps = new LinkedHashSet<>();
     List<KeyHistory> histories = new ArrayList<>();
     partitions.forEach(
-        (name, replicas) -> histories.addAll(histories(name, replicas, key, limit, gaps)));
+        (name, replicas) -> histories.addAll(histories(view, name, replicas, key, limit, gaps)));
     return new KeySearch(
         histories,
         partitions.values().stream().mapToInt(List::size).sum(),
@@ -121,7 +125,12 @@ public record KeySearch(
   }
 
   private static List<KeyHistory> histories(
-      String partition, List<HeldReplica> replicas, KeyFilter filter, int limit, Set<String> gaps) {
+      EvidenceView view,
+      String partition,
+      List<HeldReplica> replicas,
+      KeyFilter filter,
+      int limit,
+      Set<String> gaps) {
     Selection selection =
         ReplicaRecords.of(
             Long.MIN_VALUE, Long.MAX_VALUE, Optional.of(filter), OptionalLong.empty());
@@ -129,7 +138,7 @@ public record KeySearch(
     List<Map<Bytes, Versions>> found = new ArrayList<>();
     List<LogExtent> extents = new ArrayList<>();
     for (HeldReplica replica : replicas) {
-      LogExtent extent = extent(replica, gaps);
+      LogExtent extent = extent(view, replica, gaps);
       Map<Bytes, Versions> own = new HashMap<>();
       Consumer<Item.LogRecord> keep =
           record -> {
@@ -145,10 +154,10 @@ public record KeySearch(
                   partition + ": more than " + MOST_KEYS + " keys match; only the first are shown");
             }
           };
-      ReplicaRecords.read(replica.directory(), selection, false, keep, gaps);
+      ReplicaRecords.read(view, replica.directory(), selection, false, keep, gaps);
       if (own.values().stream().anyMatch(versions -> versions.isTransactional)) {
         own.clear();
-        ReplicaRecords.read(replica.directory(), selection, true, keep, gaps);
+        ReplicaRecords.read(view, replica.directory(), selection, true, keep, gaps);
       }
       found.add(own);
       extents.add(extent);
@@ -171,19 +180,21 @@ public record KeySearch(
     return histories;
   }
 
-  private static LogExtent extent(HeldReplica replica, Set<String> gaps) {
-    SlimCopies.holding(replica.directory())
+  private static LogExtent extent(EvidenceView view, HeldReplica replica, Set<String> gaps) {
+    SlimCopies.of(view)
+        .holding(replica.directory())
         .ifPresent(copy -> gaps.add(replica.broker() + ": " + copy.remark()));
     try {
-      OptionalLong logStart = storedLogStart(replica);
-      LogExtent extent = LogExtent.of(replica.directory(), logStart).orElse(new LogExtent(0, 0));
+      OptionalLong logStart = storedLogStart(view, replica);
+      LogExtent extent =
+          LogExtent.of(view, replica.directory(), logStart).orElse(new LogExtent(0, 0));
       if (extent.isLocal(logStart)) {
         gaps.add(
             "%s on %s: offsets below %d are in tiered storage, or their segments were not copied"
                 .formatted(replica.partition(), replica.broker(), extent.startOffset()));
       }
       for (long base :
-          PartitionDirectory.list(replica.directory())
+          PartitionDirectory.list(view, replica.directory())
               .map(SegmentOpener::orphanedBaseOffsets)
               .orElse(List.of())) {
         gaps.add(
@@ -198,8 +209,9 @@ public record KeySearch(
   }
 
   /** A fetched replica has it in its manifest, and not in a checkpoint. */
-  private static OptionalLong storedLogStart(HeldReplica replica) throws IOException {
-    Optional<PartitionDirectory> directory = PartitionDirectory.list(replica.directory());
+  private static OptionalLong storedLogStart(EvidenceView view, HeldReplica replica)
+      throws IOException {
+    Optional<PartitionDirectory> directory = PartitionDirectory.list(view, replica.directory());
     Optional<FetchedReplica> fetched =
         directory.isEmpty() ? Optional.empty() : FetchedReplica.in(directory.get());
     return fetched

@@ -13,6 +13,7 @@ import org.logdiff.analysis.inspect.InspectionRequest;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.Selection;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Hands on the records of one replica that a selection asks for, and notes what may hide some. */
 final class ReplicaRecords implements InspectionListener {
@@ -29,12 +30,14 @@ final class ReplicaRecords implements InspectionListener {
    * @param gaps is told of what could not be read
    */
   static void read(
+      EvidenceView view,
       Path directory,
       Selection selection,
       boolean explains,
       Consumer<Item.LogRecord> records,
       Collection<String> gaps) {
     Inspection.run(
+        view,
         new InspectionRequest(
             List.of(directory.toString()),
             selection,

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
@@ -17,7 +18,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  */
 record EvidenceSurvey(List<Path> schemaReplicas, boolean hasHashedValues, boolean hasHashedKeys) {
   /** Looks into log dirs, folders and archives, and next to partition directories and segments. */
-  static EvidenceSurvey of(List<List<Path>> evidence) {
+  static EvidenceSurvey of(EvidenceView view, List<List<Path>> evidence) {
     Set<Path> schemas = new LinkedHashSet<>();
     boolean isSlim = false;
     boolean isRedacted = false;
@@ -28,10 +29,11 @@ record EvidenceSurvey(List<Path> schemaReplicas, boolean hasHashedValues, boolea
             .flatMap(EvidenceSurvey::places)
             .distinct()
             .toList()) {
-      for (HeldReplicas.HeldReplica replica : HeldReplicas.of(List.of(List.of(path))).replicas()) {
-        if (SlimCopies.holding(replica.directory()).isPresent()) {
+      for (HeldReplicas.HeldReplica replica :
+          HeldReplicas.of(view, List.of(List.of(path))).replicas()) {
+        if (SlimCopies.of(view).holding(replica.directory()).isPresent()) {
           isSlim = true;
-          isRedacted |= SlimCopies.isRedacted(replica.directory());
+          isRedacted |= SlimCopies.of(view).isRedacted(replica.directory());
         } else if (replica.partition().topic().equals(SchemaTopic.NAME)) {
           schemas.add(replica.directory());
         }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.cli.file.InputFile;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /** The schemas and descriptor sets that {@code --schemas} names. */
 final class GivenSchemas {
@@ -35,11 +36,13 @@ final class GivenSchemas {
 
   private static final int MOST_FILES = 100_000;
 
+  private final EvidenceView view;
   private final SchemaCatalog catalog = new SchemaCatalog();
   private final List<byte[]> descriptorSets = new ArrayList<>();
   private final Consumer<String> warnings;
 
-  GivenSchemas(Consumer<String> warnings) {
+  GivenSchemas(EvidenceView view, Consumer<String> warnings) {
+    this.view = view;
     this.warnings = warnings;
   }
 
@@ -63,9 +66,10 @@ final class GivenSchemas {
       file(path);
       return;
     }
-    List<Path> partitions = DESCRIPTORS.matcher(name).matches() ? List.of() : partitions(path);
+    List<Path> partitions =
+        DESCRIPTORS.matcher(name).matches() ? List.of() : partitions(view, path);
     if (!partitions.isEmpty()) {
-      SchemaTopic.read(partitions, catalog, warnings);
+      SchemaTopic.read(view, partitions, catalog, warnings);
       if (catalog.isEmpty()) {
         throw new IOException("no record in it is a schema");
       }
@@ -77,7 +81,7 @@ final class GivenSchemas {
   }
 
   /** A partition that is given by itself may have any name, as {@code kafkastore.topic} allows. */
-  private static List<Path> partitions(Path path) throws IOException {
+  private static List<Path> partitions(EvidenceView view, Path path) throws IOException {
     if (Files.isDirectory(path)) {
       try (Stream<Path> files = Files.list(path)) {
         if (files.anyMatch(file -> SEGMENT.matcher(name(file)).matches())) {
@@ -89,7 +93,7 @@ final class GivenSchemas {
     } else if (name(path).endsWith(".log")) {
       return List.of(path);
     }
-    List<HeldReplicas.HeldReplica> held = HeldReplicas.of(List.of(List.of(path))).replicas();
+    List<HeldReplicas.HeldReplica> held = HeldReplicas.of(view, List.of(List.of(path))).replicas();
     boolean isOnePartition =
         held.stream().map(HeldReplicas.HeldReplica::partition).distinct().count() == 1;
     List<Path> found =

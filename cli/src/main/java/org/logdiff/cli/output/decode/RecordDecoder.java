@@ -6,13 +6,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.search.RecordFilter;
+import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.RecordHeader;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.message.InternalTopic;
 
 /**
@@ -64,11 +68,12 @@ public final class RecordDecoder {
    * @throws IllegalArgumentException with a message for the user
    */
   public static RecordDecoder of(
+      EvidenceView view,
       Supplier<List<List<Path>>> evidence,
       List<Path> given,
       MessageTypes types,
       Consumer<String> warnings) {
-    GivenSchemas read = new GivenSchemas(warnings);
+    GivenSchemas read = new GivenSchemas(view, warnings);
     for (Path path : given) {
       try {
         read.add(path);
@@ -76,7 +81,7 @@ public final class RecordDecoder {
         throw new IllegalArgumentException("--schemas " + path + ": " + OutputFile.reason(e), e);
       }
     }
-    SchemaDecoder schemas = new SchemaDecoder(read, evidence, warnings);
+    SchemaDecoder schemas = new SchemaDecoder(view, read, evidence, warnings);
     for (Part part : Part.values()) {
       types.of(part).ifPresent(name -> schemas.protobuf().require(name));
     }
@@ -86,6 +91,14 @@ public final class RecordDecoder {
   /** The replicas of {@code _schemas} in the evidence. */
   public List<Path> schemaReplicas() {
     return schemas == null ? List.of() : schemas.survey().schemaReplicas();
+  }
+
+  /**
+   * A record from a finding's evidence, whose headers may have the schema id. Empty if nothing is
+   * decoded.
+   */
+  public Optional<Record> recordIn(Exhibit exhibit, Predicate<Record> isWanted) {
+    return schemas == null ? Optional.empty() : schemas.recordIn(exhibit, isWanted);
   }
 
   public Decoded key(Item.LogRecord item) {

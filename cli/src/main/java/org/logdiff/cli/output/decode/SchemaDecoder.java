@@ -10,21 +10,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.logdiff.format.view.EvidenceView;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.format.batch.Record;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Chooses the schema of a key or value that has a schema id. The evidence is read when the first id
  * is looked up, and Avro's and Protobuf's classes are loaded for the first record that needs them.
  */
 final class SchemaDecoder {
+  private final EvidenceView view;
   private final GivenSchemas given;
   private final Supplier<List<List<Path>>> evidence;
   private final Consumer<String> warnings;
   private final AtomicBoolean hasAdvised = new AtomicBoolean();
-
-  /** A record may be decoded by a thread that has not entered the run's view. */
-  private final EvidenceView view = EvidenceView.current();
 
   private EvidenceSurvey survey;
   private SchemaCatalog inEvidence;
@@ -32,7 +33,11 @@ final class SchemaDecoder {
   private ProtobufDecoder protobuf;
 
   SchemaDecoder(
-      GivenSchemas given, Supplier<List<List<Path>>> evidence, Consumer<String> warnings) {
+      EvidenceView view,
+      GivenSchemas given,
+      Supplier<List<List<Path>>> evidence,
+      Consumer<String> warnings) {
+    this.view = view;
     this.given = given;
     this.evidence = evidence;
     this.warnings = warnings;
@@ -173,9 +178,13 @@ final class SchemaDecoder {
     }
   }
 
+  Optional<Record> recordIn(Exhibit exhibit, Predicate<Record> isWanted) {
+    return ExhibitRecords.first(view, exhibit, isWanted);
+  }
+
   synchronized EvidenceSurvey survey() {
     if (survey == null) {
-      survey = view.enter(() -> EvidenceSurvey.of(evidence.get()));
+      survey = EvidenceSurvey.of(view, evidence.get());
     }
     return survey;
   }
@@ -183,9 +192,7 @@ final class SchemaDecoder {
   /** Reads every replica, because one may be behind or damaged. */
   private synchronized SchemaCatalog inEvidence() {
     if (inEvidence == null) {
-      inEvidence =
-          view.enter(
-              () -> SchemaTopic.read(survey().schemaReplicas(), new SchemaCatalog(), warnings));
+      inEvidence = SchemaTopic.read(view, survey().schemaReplicas(), new SchemaCatalog(), warnings);
       warnIfFull(inEvidence);
     }
     return inEvidence;

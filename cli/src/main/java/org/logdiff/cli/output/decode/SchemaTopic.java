@@ -16,6 +16,7 @@ import org.logdiff.analysis.inspect.InspectionRequest;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Reads the topic in which a Schema Registry stores its schemas. */
 final class SchemaTopic implements InspectionListener {
@@ -32,9 +33,11 @@ final class SchemaTopic implements InspectionListener {
   }
 
   /** Adds the schemas of partition directories or segments, and reports what it cannot read. */
-  static SchemaCatalog read(List<Path> places, SchemaCatalog catalog, Consumer<String> warnings) {
+  static SchemaCatalog read(
+      EvidenceView view, List<Path> places, SchemaCatalog catalog, Consumer<String> warnings) {
     SchemaTopic topic = new SchemaTopic(catalog);
     Inspection.run(
+        view,
         new InspectionRequest(
             places.stream().map(Path::toString).toList(),
             Selection.ALL,

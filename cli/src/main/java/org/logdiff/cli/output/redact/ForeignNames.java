@@ -9,7 +9,7 @@ import org.logdiff.analysis.replica.intake.GivenEntry;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.format.disk.DirectoryEntry;
-import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 
@@ -26,14 +26,14 @@ final class ForeignNames {
   /**
    * @param given have names of their own in a redacted report
    */
-  static Set<String> of(Intake intake, List<Path> given) {
+  static Set<String> of(EvidenceView view, Intake intake, List<Path> given) {
     Set<String> names = new TreeSet<>();
     for (GivenEntry entry : intake.entries()) {
       try {
         if (entry.use() != GivenEntry.Use.USED && !given.contains(entry.path())) {
           names.add(String.valueOf(entry.path().getFileName()));
         }
-        for (DirectoryEntry inside : toldOfInside(entry)) {
+        for (DirectoryEntry inside : toldOfInside(view, entry)) {
           names.add(inside.name());
         }
       } catch (IOException e) {
@@ -48,16 +48,17 @@ final class ForeignNames {
     return names;
   }
 
-  private static List<DirectoryEntry> toldOfInside(GivenEntry entry) throws IOException {
+  private static List<DirectoryEntry> toldOfInside(EvidenceView view, GivenEntry entry)
+      throws IOException {
     Path path = entry.path();
-    DirectoryEntry itself = ReadOnlyFile.describe(path);
+    DirectoryEntry itself = view.describe(path);
     if (itself == null || !itself.isDirectory()) {
       return List.of();
     }
     if (entry.use() == GivenEntry.Use.NOT_USED) {
-      return ReadOnlyFile.list(path).stream().filter(DirectoryEntry::isDirectory).toList();
+      return view.list(path).stream().filter(DirectoryEntry::isDirectory).toList();
     }
-    return PartitionDirectory.list(path)
+    return PartitionDirectory.list(view, path)
         .filter(directory -> !directory.segments().isEmpty())
         .map(PartitionDirectory::unrecognised)
         .orElse(List.of());

@@ -27,6 +27,7 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.message.InternalTopic;
@@ -51,6 +52,7 @@ public final class HiddenNames {
 
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._-]+");
 
+  private final EvidenceView view;
   private final Salt salt;
   private final BrokerNames brokerNames;
   private final Map<Pattern, String> directories = new LinkedHashMap<>();
@@ -60,7 +62,8 @@ public final class HiddenNames {
   private final boolean hidesTopics;
   private Pattern foreign;
 
-  private HiddenNames(Salt salt, boolean hidesTopics, BrokerNames brokerNames) {
+  private HiddenNames(EvidenceView view, Salt salt, boolean hidesTopics, BrokerNames brokerNames) {
+    this.view = view;
     this.brokerNames = brokerNames;
     this.salt = salt;
     this.hidesTopics = hidesTopics;
@@ -72,15 +75,16 @@ public final class HiddenNames {
    * @param hidesTopics whether the names of topics are among them; those of Kafka's own never are
    */
   public static HiddenNames of(
+      EvidenceView view,
       List<List<Path>> directories,
       PartitionSelection selection,
       Salt salt,
       boolean hidesTopics,
       BrokerNames brokerNames) {
-    HiddenNames names = new HiddenNames(salt, hidesTopics, brokerNames);
+    HiddenNames names = new HiddenNames(view, salt, hidesTopics, brokerNames);
     Set<Path> all = new LinkedHashSet<>();
     directories.forEach(all::addAll);
-    Intake intake = Intake.of(directories);
+    Intake intake = Intake.of(view, directories);
     intake.brokers().forEach(all::addAll);
     List<Path> given = List.copyOf(all);
     Map<String, String> paths =
@@ -93,19 +97,21 @@ public final class HiddenNames {
           List.of(
               given.get(i),
               given.get(i).toAbsolutePath().normalize(),
-              SlimCopies.originalOf(given.get(i)))) {
-        paths.putIfAbsent(logDir(path).toString(), "directory-" + (i + 1));
+              SlimCopies.of(view).originalOf(given.get(i)))) {
+        paths.putIfAbsent(logDir(view, path).toString(), "directory-" + (i + 1));
       }
     }
     paths.forEach((path, name) -> names.hideDirectory(path, name));
     if (hidesTopics) {
-      given.forEach(path -> names.hideTopicsIn(logDir(path.toAbsolutePath().normalize())));
+      given.forEach(path -> names.hideTopicsIn(logDir(view, path.toAbsolutePath().normalize())));
       given.forEach(names::hideTopicsOfFetch);
       names.hide(selection);
       given.forEach(
           path ->
-              SlimCopies.holding(path).ifPresent(copy -> names.hide(copy.manifest().selection())));
-      names.hideForeign(ForeignNames.of(intake, given));
+              SlimCopies.of(view)
+                  .holding(path)
+                  .ifPresent(copy -> names.hide(copy.manifest().selection())));
+      names.hideForeign(ForeignNames.of(view, intake, given));
     }
     return names;
   }
@@ -117,7 +123,7 @@ public final class HiddenNames {
    * @param further names that the report has for brokers, as for that of a partition directory
    */
   public HiddenNames withBrokers(List<List<Path>> directories, Stream<String> further) {
-    RequestResolver resolver = new RequestResolver(directories, brokerNames);
+    RequestResolver resolver = new RequestResolver(view, directories, brokerNames);
     Map<String, String> names = new TreeMap<>(Comparator.reverseOrder()); // the longer one first
     resolver.held();
     // A partition directory that is given by itself stands for its broker, but is hidden as a
@@ -129,7 +135,8 @@ public final class HiddenNames {
                     name ->
                         directories.stream()
                             .flatMap(List::stream)
-                            .noneMatch(path -> path.endsWith(name) && !logDir(path).equals(path))))
+                            .noneMatch(
+                                path -> path.endsWith(name) && !logDir(view, path).equals(path))))
         .forEach(name -> names.put(name, "broker-" + salt.digest(name).substring(0, NAME_DIGITS)));
     resolver.namesByNodeId().forEach((id, name) -> names.put(name, "node-" + id));
     names.keySet().removeIf(brokerNames::isByNodeId);
@@ -158,19 +165,19 @@ public final class HiddenNames {
   }
 
   /** A partition directory's parent. */
-  private static Path logDir(Path path) {
+  private static Path logDir(EvidenceView view, Path path) {
     boolean isPartition =
         path.getFileName() != null
             && path.getParent() != null
             && PartitionDirectoryName.parse(path.getFileName().toString()).isPresent()
-            && !isOfBroker(path);
+            && !isOfBroker(view, path);
     return isPartition ? path.getParent() : path;
   }
 
   /** Pods are often called kafka-0, and their log dirs after them. */
-  private static boolean isOfBroker(Path path) {
+  private static boolean isOfBroker(EvidenceView view, Path path) {
     try {
-      return LogDirectory.list(path).filter(LogDirectory::hasMetaProperties).isPresent();
+      return LogDirectory.list(view, path).filter(LogDirectory::hasMetaProperties).isPresent();
     } catch (IOException e) {
       return false;
     }
@@ -195,7 +202,7 @@ public final class HiddenNames {
   /** A fetch also names topics of which it has got no directory. */
   private void hideTopicsOfFetch(Path logDir) {
     try {
-      for (FetchManifest manifest : FetchManifest.in(logDir).stream().toList()) {
+      for (FetchManifest manifest : FetchManifest.in(view, logDir).stream().toList()) {
         manifest.topicsInNotes().forEach(this::hideTopic);
         manifest.partitions().keySet().stream()
             .flatMap(name -> TopicPartition.parse(name).stream())
@@ -208,7 +215,7 @@ public final class HiddenNames {
 
   private void hideTopicsIn(Path logDir) {
     try {
-      LogDirectory.list(logDir).stream()
+      LogDirectory.list(view, logDir).stream()
           .flatMap(listed -> listed.partitions().stream())
           .forEach(directory -> hideTopic(directory.partition().topic()));
     } catch (IOException e) {
@@ -320,9 +327,11 @@ public final class HiddenNames {
   }
 
   /** Puts the topics of some directories back into a text. */
-  public static UnaryOperator<String> revealing(List<Path> directories, Salt salt) {
-    HiddenNames names = new HiddenNames(salt, true, BrokerNames.STORED);
-    directories.forEach(path -> names.hideTopicsIn(logDir(path.toAbsolutePath().normalize())));
+  public static UnaryOperator<String> revealing(
+      EvidenceView view, List<Path> directories, Salt salt) {
+    HiddenNames names = new HiddenNames(view, salt, true, BrokerNames.STORED);
+    directories.forEach(
+        path -> names.hideTopicsIn(logDir(view, path.toAbsolutePath().normalize())));
     Map<String, String> plain = new HashMap<>();
     names.topics.forEach((topic, hidden) -> plain.put(hidden, topic));
     Pattern hidden = Pattern.compile("topic-[0-9a-f]{" + NAME_DIGITS + "}");

@@ -248,7 +248,8 @@ public final class Redaction {
             comparison.coverage().renamed(this::of),
             comparison.settings(),
             of(comparison.premises())),
-        facts.command());
+        facts.command(),
+        facts.copies());
   }
 
   private Premises of(Premises premises) {

@@ -9,7 +9,6 @@ import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.decode.Decoded;
-import org.logdiff.cli.output.decode.ExhibitRecords;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.WellFormedText;
@@ -45,10 +44,10 @@ public final class KeyLine {
 
   private String of(KeyEvidence evidence, List<Exhibit> exhibits) {
     Bytes key = evidence.bytes();
-    if (disclosure.shows(key) && disclosure.decoder() != RecordDecoder.NONE) {
+    if (disclosure.shows(key)) {
       for (Exhibit exhibit : exhibits) {
         Optional<Record> record =
-            ExhibitRecords.first(exhibit, each -> each.key().equals(Optional.of(key)));
+            disclosure.decoder().recordIn(exhibit, each -> each.key().equals(Optional.of(key)));
         if (record.isPresent()) {
           return of(evidence, RecordFilter.topicOf(exhibit.file()), record.get().headers());
         }

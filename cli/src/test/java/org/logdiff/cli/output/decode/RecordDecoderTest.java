@@ -33,6 +33,7 @@ import org.logdiff.cli.output.decode.RecordDecoder.MessageTypes;
 import org.logdiff.cli.output.decode.RecordDecoder.Part;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 
 class RecordDecoderTest {
@@ -46,7 +47,12 @@ class RecordDecoderTest {
   }
 
   private RecordDecoder decoder(MessageTypes types, Path... given) {
-    return RecordDecoder.of(() -> List.of(List.of(logDir)), List.of(given), types, warnings::add);
+    return RecordDecoder.of(
+        EvidenceView.shared(),
+        () -> List.of(List.of(logDir)),
+        List.of(given),
+        types,
+        warnings::add);
   }
 
   private RecordDecoder decoderOf(JsonNode... schemas) throws IOException {

@@ -1,0 +1,271 @@
+package org.logdiff.format.disk;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.logdiff.format.Internal;
+
+/**
+ * The file system as one run sees it: the archives that the run has unpacked, the files that it
+ * reads under other names, its mounts and its reading pace. All code that reads evidence is given a
+ * view, so no run sees the files of another run, even if both are given the same paths. Several
+ * threads may use one view. See decision 100.
+ */
+@Internal
+public final class EvidenceView implements AutoCloseable {
+  private static final EvidenceView SHARED = new EvidenceView();
+
+  /** Set only within the released {@link StandIns#without}, whose work is given no view. */
+  private static final ThreadLocal<EvidenceView> SHARED_WITHOUT = new ThreadLocal<>();
+
+  private final StandInTable standIns;
+  private final Map<Path, Mounts.Store> mounts;
+  private final Map<Class<?>, Object> attachments;
+
+  /** Absolute paths that listings leave out. */
+  private final Set<Path> leftOut;
+
+  /** Null if files are read at full speed. */
+  private volatile ReadingPace pace;
+
+  /** A view that unpacks nothing. */
+  public EvidenceView() {
+    this(source -> Optional.empty());
+  }
+
+  public EvidenceView(StandIns.Unpacking unpacking) {
+    this(unpacking, Set.of());
+  }
+
+  private EvidenceView(StandIns.Unpacking unpacking, Set<Path> leftOut) {
+    standIns = new StandInTable(unpacking);
+    mounts = new ConcurrentHashMap<>();
+    attachments = new ConcurrentHashMap<>();
+    this.leftOut = leftOut;
+  }
+
+  private EvidenceView(EvidenceView whole, Set<Path> leftOut) {
+    standIns = whole.standIns;
+    mounts = whole.mounts;
+    attachments = whole.attachments;
+    pace = whole.pace;
+    this.leftOut = leftOut;
+  }
+
+  /**
+   * The view of the released methods that take only a path. The program never uses this view
+   * ({@code NoSharedViewTest}).
+   */
+  public static EvidenceView shared() {
+    return Objects.requireNonNullElse(SHARED_WITHOUT.get(), SHARED);
+  }
+
+  static <T> T withSharedLeavingOut(Collection<Path> paths, Supplier<T> work) {
+    EvidenceView outer = SHARED_WITHOUT.get();
+    SHARED_WITHOUT.set(SHARED.without(paths));
+    try {
+      return work.get();
+    } finally {
+      SHARED_WITHOUT.set(outer);
+    }
+  }
+
+  /**
+   * A view with the same unpacker, mounts and pace, which has seen no evidence yet. Close the new
+   * view when its run ends.
+   */
+  public EvidenceView newRun() {
+    EvidenceView view = new EvidenceView(standIns.unpacking(), leftOut);
+    view.mounts.putAll(mounts);
+    view.pace = pace;
+    return view;
+  }
+
+  /** This view as if some files and directories had been moved away: listings leave them out. */
+  public EvidenceView without(Collection<Path> paths) {
+    return new EvidenceView(
+        this, paths.stream().map(StandInTable::absolute).collect(Collectors.toSet()));
+  }
+
+  /** Removes the files that were unpacked for this view. */
+  @Override
+  public void close() {
+    standIns.releaseAll();
+  }
+
+  /** As {@link ReadOnlyFile#open}. */
+  public ReadOnlyFile open(Path path) throws IOException {
+    return open(path, pace());
+  }
+
+  /**
+   * @param wanted null for full speed
+   */
+  ReadOnlyFile open(Path path, ReadingPace wanted) throws IOException {
+    standIns.requireReadable(path);
+    Path real = real(path);
+    Mounts.Store store = storeOf(real);
+    return store != null
+        ? ReadOnlyFile.inStore(path, real, store)
+        : ReadOnlyFile.onDisk(path, real, wanted != null && wanted.appliesTo(path) ? wanted : null);
+  }
+
+  /** As {@link ReadOnlyFile#readAll}. */
+  public byte[] readAll(Path path, int limitBytes) throws IOException {
+    try (ReadOnlyFile file = open(path)) {
+      if (file.sizeBytes() > limitBytes) {
+        throw new IOException(
+            path + ": " + file.sizeBytes() + " bytes, more than the limit of " + limitBytes);
+      }
+      byte[] bytes = new byte[(int) file.sizeBytes()];
+      file.readFully(bytes, 0, bytes.length, 0);
+      return bytes;
+    }
+  }
+
+  /** As {@link ReadOnlyFile#list}. */
+  public List<DirectoryEntry> list(Path directory) throws IOException {
+    List<DirectoryEntry> named = standIns.named(this, directory, listAsItLies(directory));
+    return leftOut.isEmpty()
+        ? List.copyOf(named)
+        : named.stream()
+            .filter(entry -> !leftOut.contains(StandInTable.absolute(entry.path())))
+            .toList();
+  }
+
+  /** As {@link ReadOnlyFile#listAsItLies}. */
+  public List<DirectoryEntry> listAsItLies(Path directory) throws IOException {
+    Path real = real(directory);
+    Mounts.Store store = storeOf(real);
+    List<DirectoryEntry> entries =
+        store == null
+            ? ReadOnlyFile.listOnDisk(directory, real)
+            : store.list(real).stream()
+                .map(entry -> entry.at(directory.resolve(entry.name())))
+                .toList();
+    // Each name is made once, and not for every comparison.
+    return entries.stream()
+        .map(entry -> Map.entry(entry.name(), entry))
+        .sorted(Map.Entry.comparingByKey())
+        .map(Map.Entry::getValue)
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  /** As {@link ReadOnlyFile#describe}. */
+  public DirectoryEntry describe(Path path) throws IOException {
+    Path real = real(path);
+    Mounts.Store store = storeOf(real);
+    if (store == null) {
+      return ReadOnlyFile.describeOnDisk(path, real);
+    }
+    DirectoryEntry entry = store.describe(real);
+    return entry == null ? null : entry.at(path);
+  }
+
+  /** As {@link ReadOnlyFile#ownerAndMode}. */
+  public Map<String, Object> ownerAndMode(Path path) throws IOException {
+    return isMounted(path) || !real(path).equals(path)
+        ? Map.of()
+        : ReadOnlyFile.ownerAndModeOnDisk(path);
+  }
+
+  /** Whether two paths lead to the same file or directory. */
+  public boolean isSame(Path a, Path b) throws IOException {
+    return isMounted(a) || isMounted(b) ? a.equals(b) : ReadOnlyFile.isSameOnDisk(real(a), real(b));
+  }
+
+  /** The path with all links resolved. */
+  public Path realPath(Path path) throws IOException {
+    return isMounted(path) ? path : ReadOnlyFile.realPathOnDisk(real(path));
+  }
+
+  /** The file or directory that is read for a path. */
+  public Path real(Path path) {
+    return standIns.real(path);
+  }
+
+  /** Shows a file or directory under another name, in the same directory or its own place. */
+  public StandIns.StandIn show(Path source, Path shown) {
+    return standIns.show(source, shown);
+  }
+
+  /**
+   * Shows an archive as the directory that was packed, or a compressed file as its content.
+   *
+   * @return empty if the file is neither an archive nor compressed
+   * @throws IOException if the file cannot be unpacked
+   */
+  public Optional<StandIns.StandIn> unpack(Path source, Path shown) throws IOException {
+    return standIns.unpack(this, source, shown);
+  }
+
+  /** The stand-in that is shown at a path; empty if the path is read as it is. */
+  public Optional<StandIns.StandIn> standInAt(Path shown) {
+    return standIns.at(shown);
+  }
+
+  /** The stand-in that is shown in place of a given file; empty if the file is shown as it is. */
+  public Optional<StandIns.StandIn> standInFor(Path source) {
+    return standIns.of(source);
+  }
+
+  /** Why a compressed file could not be unpacked; empty if it was, or is not compressed. */
+  public Optional<String> unpackingRefusal(Path source) {
+    return standIns.refusal(source);
+  }
+
+  StandInTable standIns() {
+    return standIns;
+  }
+
+  /**
+   * Shows another file system, such as an object store, below a path.
+   *
+   * @param root absolute
+   */
+  public void mount(Path root, Mounts.Store store) {
+    mounts.put(root, store);
+  }
+
+  public boolean isMounted(Path path) {
+    return storeOf(path) != null;
+  }
+
+  /** Null for a path of the local file system. */
+  private Mounts.Store storeOf(Path path) {
+    for (Map.Entry<Path, Mounts.Store> mount : mounts.entrySet()) {
+      if (path.startsWith(mount.getKey())) {
+        return mount.getValue();
+      }
+    }
+    return null;
+  }
+
+  /** Limits the files that are opened from now on, until the pace is closed or replaced. */
+  public ReadingPace beginPace(long bytesPerSecond) {
+    ReadingPace begun = new ReadingPace(bytesPerSecond);
+    pace = begun;
+    return begun;
+  }
+
+  /** The pace of the files that are opened now; null if they are read at full speed. */
+  public ReadingPace pace() {
+    ReadingPace latest = pace;
+    return latest == null || latest.isClosed() ? null : latest;
+  }
+
+  /** The one object of a type in which a later module keeps its knowledge of this view's files. */
+  public <T> T attachment(Class<T> type, Supplier<T> first) {
+    Object known = attachments.get(type);
+    return type.cast(known != null ? known : attachments.computeIfAbsent(type, any -> first.get()));
+  }
+}
