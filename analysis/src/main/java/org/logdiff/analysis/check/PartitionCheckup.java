@@ -15,7 +15,6 @@ import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
-import org.logdiff.analysis.replica.AbsentOffsets;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -168,10 +167,11 @@ final class PartitionCheckup {
               context.partition(), context.topicId(), context.replica(), missing));
       notes.add(
           new NotExamined(
-              context.name(),
-              "offsets " + missing.offsets().first() + " to " + missing.offsets().last(),
-              "their segment seems to be missing",
-              true));
+                  context.name(),
+                  "offsets " + missing.offsets().first() + " to " + missing.offsets().last(),
+                  "their segment seems to be missing",
+                  true)
+              .withCause(NotExamined.Cause.ABSENT_OFFSETS));
     }
   }
 
@@ -181,7 +181,7 @@ final class PartitionCheckup {
    * there.
    */
   private void addAbsentOffsets(Replica replica, ReplicaFindings findings) throws IOException {
-    if (notes.stream().anyMatch(AbsentOffsets::isNote)
+    if (notes.stream().anyMatch(note -> note.has(NotExamined.Cause.ABSENT_OFFSETS))
         || findings.listed().stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
       return;
     }

@@ -80,7 +80,14 @@ public record QuotedCheck(
         ReplicaSummaries.renamed(there.replica(), name, there.replica().directory()),
         named(there.findings(), name).stream().filter(target::isAsked).toList(),
         there.findingsNotListed(),
-        there.notExamined());
+        there.notExamined().stream().map(QuotedCheck::withCause).toList());
+  }
+
+  /** Slim copies that logdiff 0.2.0 or earlier has made store no cause, and have these words. */
+  private static NotExamined withCause(NotExamined note) {
+    return note.leavesVerdictOpen() && note.what().matches("offsets \\d+ to \\d+|\\d{20}\\.log")
+        ? note.withCause(NotExamined.Cause.ABSENT_OFFSETS)
+        : note;
   }
 
   private static List<Finding> named(List<Finding> findings, String name) {

@@ -53,6 +53,7 @@ record EarlierOffsets(
             + LeaderEpochCheckpoint.FILE_NAME
             + " says that the log begins at "
             + firstOffset;
+    boolean isUnexplained = remote == Availability.ABSENT && isLogStartStored && !isDeleting;
     return new NotExamined(
         replica,
         "offsets " + firstOffset + " to " + (localStartOffset - 1),
@@ -63,6 +64,8 @@ record EarlierOffsets(
               missing
                   + "; unless the topic uses tiered storage, see whether files are missing in this copy";
         },
-        remote == Availability.ABSENT && isLogStartStored && !isDeleting);
+        isUnexplained,
+        false,
+        isUnexplained ? NotExamined.Cause.ABSENT_OFFSETS : NotExamined.Cause.OTHER);
   }
 }

@@ -58,8 +58,11 @@ public final class GivenFiles {
   }
 
   private static NotExamined unrecognised(EvidenceView view, String replica, DirectoryEntry entry) {
-    if (LogFileName.parse(entry.name()).kind() != LogFileName.Kind.UNRECOGNISED) {
-      return new NotExamined(replica, entry.name(), "expected a file, found a directory", true);
+    LogFileName name = LogFileName.parse(entry.name());
+    if (name.kind() != LogFileName.Kind.UNRECOGNISED) {
+      boolean isSegment = name.kind() == LogFileName.Kind.LOG && name.isInUse();
+      return new NotExamined(replica, entry.name(), "expected a file, found a directory", true)
+          .withCause(isSegment ? NotExamined.Cause.ABSENT_OFFSETS : NotExamined.Cause.OTHER);
     }
     return new NotExamined(
         replica,

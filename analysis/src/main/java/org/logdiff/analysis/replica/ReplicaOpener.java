@@ -353,10 +353,11 @@ public final class ReplicaOpener {
     for (long base : SegmentOpener.orphanedBaseOffsets(directory)) {
       notes.add(
           open(
-              source,
-              LogFileName.of(LogFileName.Kind.LOG, base).toString(),
-              "missing; only indexes of that segment are there. If this is a copy, see whether the"
-                  + " original has the file, and copy it too"));
+                  source,
+                  LogFileName.of(LogFileName.Kind.LOG, base).toString(),
+                  "missing; only indexes of that segment are there. If this is a copy, see whether the"
+                      + " original has the file, and copy it too")
+              .withCause(NotExamined.Cause.ABSENT_OFFSETS));
     }
   }
 

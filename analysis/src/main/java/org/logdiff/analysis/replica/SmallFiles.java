@@ -15,8 +15,6 @@ import org.logdiff.format.layout.SmallFile;
  * costs no more than that file.
  */
 public final class SmallFiles {
-  private static final String LATER_VERSION = "a later format than Kafka 4.4 writes, or damaged: ";
-
   private final String name;
   private final List<NotExamined> notes;
   private final List<String> failures;
@@ -74,7 +72,12 @@ public final class SmallFiles {
 
   /** What is said of a file in a format of which only earlier versions are known. */
   public static NotExamined laterVersion(String name, Path file, Damage version) {
-    return new NotExamined(name, file.getFileName().toString(), LATER_VERSION + version, true);
+    return new NotExamined(
+            name,
+            file.getFileName().toString(),
+            "a later format than Kafka 4.4 writes, or damaged: " + version,
+            true)
+        .withCause(NotExamined.Cause.LATER_FORMAT);
   }
 
   private void noteDamage(Path file, List<Damage> damages) {
@@ -90,7 +93,7 @@ public final class SmallFiles {
 
   /** Whether a note is one of {@link #laterVersion} about a file of that name. */
   public static boolean isLaterVersion(NotExamined note, Path file) {
-    return note.why().startsWith(LATER_VERSION)
+    return note.has(NotExamined.Cause.LATER_FORMAT)
         && file.getFileName().toString().equals(note.what());
   }
 }

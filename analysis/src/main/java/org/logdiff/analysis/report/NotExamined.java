@@ -1,5 +1,8 @@
 package org.logdiff.analysis.report;
 
+import java.util.Objects;
+import org.logdiff.format.Internal;
+
 /**
  * Something that was not examined, or a question that stayed open.
  *
@@ -8,11 +11,60 @@ package org.logdiff.analysis.report;
  * @param why in words
  * @param leavesVerdictOpen whether a fault could hide behind it
  * @param isRemark whether it was examined all the same, only not as it was given
+ * @param cause internal: code that treats some notes differently asks this, and reads no sentence
  */
 public record NotExamined(
-    String replica, String what, String why, boolean leavesVerdictOpen, boolean isRemark) {
+    String replica,
+    String what,
+    String why,
+    boolean leavesVerdictOpen,
+    boolean isRemark,
+    Cause cause) {
+  /** The causes that make a difference to a later decision. */
+  @Internal
+  public enum Cause {
+    /**
+     * No segment of the replica holds these offsets, and nothing explains that. A command that has
+     * the account of the partition goes by that account instead of this note.
+     */
+    ABSENT_OFFSETS,
+    /** The file has a later format than logdiff knows. */
+    LATER_FORMAT,
+    /** The correct value of a key depends on a transaction whose outcome is unknown. */
+    UNKNOWN_OUTCOME,
+    /** The log cleaner may have gone by a record that was truncated after an unclean election. */
+    TRUNCATED_RECORD,
+    /** The report leaves out findings because of {@code --known}. */
+    KNOWN_FINDINGS,
+    /** The verdict also covers partitions of the state file that this run has not read. */
+    OTHER_PARTITIONS,
+    OTHER
+  }
+
+  /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */
+  public NotExamined {
+    cause = Objects.requireNonNullElse(cause, Cause.OTHER);
+  }
+
+  /** A note whose cause makes no difference to a later decision. */
+  public NotExamined(
+      String replica, String what, String why, boolean leavesVerdictOpen, boolean isRemark) {
+    this(replica, what, why, leavesVerdictOpen, isRemark, Cause.OTHER);
+  }
+
   /** Something that was not examined. */
   public NotExamined(String replica, String what, String why, boolean leavesVerdictOpen) {
     this(replica, what, why, leavesVerdictOpen, false);
+  }
+
+  /** The same note with another cause. */
+  @Internal
+  public NotExamined withCause(Cause other) {
+    return new NotExamined(replica, what, why, leavesVerdictOpen, isRemark, other);
+  }
+
+  @Internal
+  public boolean has(Cause wanted) {
+    return cause == wanted;
   }
 }

@@ -16,7 +16,6 @@ import org.logdiff.analysis.check.start.StartReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.cli.output.text.NotExaminedLines;
 
 /** Takes known findings out of the report of {@code check} or {@code start}. */
 public final class KnownInReport {
@@ -101,9 +100,10 @@ public final class KnownInReport {
           new NotExamined(
               null,
               leftOut + (leftOut == 1 ? " finding" : " findings"),
-              NotExaminedLines.KNOWN,
+              "left out by --known",
               false,
-              true));
+              true,
+              NotExamined.Cause.KNOWN_FINDINGS));
     }
     return all;
   }

@@ -205,8 +205,7 @@ public record StateSummary(
   /** Whether the verdict of a report is also about partitions that the report does not have. */
   public static boolean widens(ComparisonReport report) {
     return report.notExamined().stream()
-        .map(NotExamined::why)
-        .anyMatch(why -> why.equals(ERROR_COUNTS) || why.equals(NO_VERDICT));
+        .anyMatch(note -> note.has(NotExamined.Cause.OTHER_PARTITIONS));
   }
 
   /** Empty if no partition has a verdict. */
@@ -246,18 +245,20 @@ public record StateSummary(
     if (errors > 0) {
       notes.add(
           new NotExamined(
-              null,
-              counted(errors) + " in which an earlier run found an error",
-              ERROR_COUNTS,
-              true));
+                  null,
+                  counted(errors) + " in which an earlier run found an error",
+                  ERROR_COUNTS,
+                  true)
+              .withCause(NotExamined.Cause.OTHER_PARTITIONS));
     }
     if (withoutVerdict() > 0 || total() == 0) {
       notes.add(
           new NotExamined(
-              null,
-              total() == 0 ? "the cluster" : withoutVerdict() + " of " + counted(total()),
-              total() == 0 ? "no selected partition has two replicas" : NO_VERDICT,
-              true));
+                  null,
+                  total() == 0 ? "the cluster" : withoutVerdict() + " of " + counted(total()),
+                  total() == 0 ? "no selected partition has two replicas" : NO_VERDICT,
+                  true)
+              .withCause(NotExamined.Cause.OTHER_PARTITIONS));
     }
     return new ComparisonReport(
         errors > 0

@@ -46,13 +46,14 @@ public final class CompactedLogStart {
       if (replica.logStartOffset() > lowest && isUnexplained(replica, topic)) {
         notes.add(
             new NotExamined(
-                replica.name(),
-                "offsets " + lowest + " to " + (replica.logStartOffset() - 1),
-                "no segment holds them, though another replica has them and compaction never removes the first segment; see whether files are missing in this copy"
-                    + (topic.areOwnSettingsKnown()
-                        ? ""
-                        : ". If the topic also has retention, add --config cleanup.policy=compact,delete"),
-                !hasTrimmedEpochs(replica) || isContradicted(replica, replicas)));
+                    replica.name(),
+                    "offsets " + lowest + " to " + (replica.logStartOffset() - 1),
+                    "no segment holds them, though another replica has them and compaction never removes the first segment; see whether files are missing in this copy"
+                        + (topic.areOwnSettingsKnown()
+                            ? ""
+                            : ". If the topic also has retention, add --config cleanup.policy=compact,delete"),
+                    !hasTrimmedEpochs(replica) || isContradicted(replica, replicas))
+                .withCause(NotExamined.Cause.ABSENT_OFFSETS));
       }
     }
     return notes;

@@ -13,7 +13,6 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.AbsentOffsets;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
@@ -177,7 +176,9 @@ record ComparedReplicas(
                     .toList(),
                 partition.notExamined().stream()
                     .filter(
-                        note -> !AbsentOffsets.isNote(note) || !settled.contains(note.replica()))
+                        note ->
+                            !note.has(NotExamined.Cause.ABSENT_OFFSETS)
+                                || !settled.contains(note.replica()))
                     .toList())
             == Verdict.CONSISTENT;
   }

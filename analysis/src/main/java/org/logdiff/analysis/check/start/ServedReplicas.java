@@ -17,7 +17,6 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.KindTable;
-import org.logdiff.analysis.replica.AbsentOffsets;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -90,7 +89,7 @@ final class ServedReplicas {
     notes.addAll(checked.get().openTransactions());
     for (NotExamined note : checked.get().notes()) {
       if (note.leavesVerdictOpen()
-          && !AbsentOffsets.isNote(note)
+          && !note.has(NotExamined.Cause.ABSENT_OFFSETS)
           && damage.log().hazards().isEmpty()) {
         notes.add(
             new NotExamined(broker.name(), note.what() + " of " + partition, note.why(), true));

@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.compare.diagnosis.Story;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises.Answer;
 import org.logdiff.analysis.report.Premises.Question;
 import org.logdiff.analysis.report.Reading;
@@ -69,7 +69,7 @@ public final class OpenQuestion {
     mayBeOfElection =
         has(FindingKind.POSSIBLY_COMMITTED_TAIL)
             || draft.notExamined().stream()
-                .anyMatch(note -> ValueFindings.isFor(note, Story.Harmless.MAY_BE_CUT_OFF))
+                .anyMatch(note -> note.has(NotExamined.Cause.TRUNCATED_RECORD))
             || alternatives.stream().anyMatch(each -> isBy(each, LifeEvent.TAIL_CUT_OFF));
   }
 
@@ -161,7 +161,7 @@ public final class OpenQuestion {
                                 || (isBy(each, LifeEvent.AWAY) && !mayBeOfElection))
                     .map(Reading::replica),
                 draft.notExamined().stream()
-                    .filter(note -> ValueFindings.isFor(note, Story.Harmless.OUTCOME_OPEN))
+                    .filter(note -> note.has(NotExamined.Cause.UNKNOWN_OUTCOME))
                     .map(note -> note.replica()))
             .collect(Collectors.toSet());
     return context.statement().outages().isEmpty()

@@ -161,19 +161,23 @@ final class ValueFindings {
         .finding(cause, cases.stream().map(Case::difference).toList(), all);
   }
 
-  /** Whether a note says that a replica is in doubt for a reason. */
-  static boolean isFor(NotExamined note, Story.Harmless why) {
-    return note.why().equals(LEFT_OPEN.get(why));
+  private static NotExamined.Cause causeOf(Story.Harmless why) {
+    return switch (why) {
+      case OUTCOME_OPEN -> NotExamined.Cause.UNKNOWN_OUTCOME;
+      case MAY_BE_CUT_OFF -> NotExamined.Cause.TRUNCATED_RECORD;
+      default -> NotExamined.Cause.OTHER;
+    };
   }
 
   private void note(Explanation explanation, Story story) {
     if (story.cause() instanceof Story.Harmless why && LEFT_OPEN.containsKey(why)) {
       notes.add(
           new NotExamined(
-              context.name(story.replica()),
-              "the key at offset " + explanation.difference().offset(),
-              LEFT_OPEN.get(why),
-              true));
+                  context.name(story.replica()),
+                  "the key at offset " + explanation.difference().offset(),
+                  LEFT_OPEN.get(why),
+                  true)
+              .withCause(causeOf(why)));
     }
   }
 }

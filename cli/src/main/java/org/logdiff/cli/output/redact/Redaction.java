@@ -348,7 +348,12 @@ public final class Redaction {
 
   private NotExamined of(NotExamined gap) {
     return new NotExamined(
-        of(gap.replica()), of(gap.what()), of(gap.why()), gap.leavesVerdictOpen(), gap.isRemark());
+        of(gap.replica()),
+        of(gap.what()),
+        of(gap.why()),
+        gap.leavesVerdictOpen(),
+        gap.isRemark(),
+        gap.cause());
   }
 
   private ReplicaEvidence of(ReplicaEvidence evidence) {

@@ -16,9 +16,6 @@ import org.logdiff.analysis.report.Words;
  * verdict open are apart, since no form of a report may hide them.
  */
 public final class NotExaminedLines {
-  /** The reason of the note that counts the known findings of {@code check} and {@code start}. */
-  public static final String KNOWN = "left out by --known";
-
   private static final int NAMES_SHOWN = 2;
 
   /** Items with one reason. */
@@ -50,7 +47,7 @@ public final class NotExaminedLines {
 
   /** Whether a report with these notes lacks findings, so that its verdict must not say "safe". */
   public static boolean countKnown(List<NotExamined> notes) {
-    return notes.stream().anyMatch(note -> note.why().equals(KNOWN));
+    return notes.stream().anyMatch(note -> note.has(NotExamined.Cause.KNOWN_FINDINGS));
   }
 
   /** Adds what concerns a whole run. */
