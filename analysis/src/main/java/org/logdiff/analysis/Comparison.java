@@ -34,8 +34,10 @@ public final class Comparison {
     }
   }
 
-  /** As {@link #run(ComparisonRequest, Progress)}, in the view of a run. */
-  @Internal
+  /**
+   * As {@link #run(ComparisonRequest, Progress)}, in a view of the caller's. The paths in the
+   * report can be read through that view until it is closed.
+   */
   public static ComparisonReport run(
       EvidenceView view, ComparisonRequest request, Progress progress) {
     return result(view, request, progress).report();

@@ -22,7 +22,6 @@ import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Precondition;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
@@ -62,7 +61,7 @@ final class RepairCheck {
     return report.partitions().stream()
         .filter(partition -> !partition.findings().isEmpty())
         .map(partition -> cannotAnswer ? declined(partition) : partition)
-        .map(each -> PartitionFacts.of(SlimCopies.none(), each))
+        .map(PartitionFacts::of)
         .map(Planner::resultOf)
         .toList();
   }

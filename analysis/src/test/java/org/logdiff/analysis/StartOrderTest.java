@@ -19,7 +19,6 @@ import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.StartOrder;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.PlanWords;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
@@ -129,7 +128,7 @@ class StartOrderTest {
   }
 
   private static PartitionFacts facts(String history, Placement placement) {
-    return PartitionFacts.of(SlimCopies.none(), report(history, placement));
+    return PartitionFacts.of(report(history, placement));
   }
 
   private static PartitionReport report(String history, Placement placement) {

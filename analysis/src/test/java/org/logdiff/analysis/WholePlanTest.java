@@ -17,7 +17,6 @@ import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.PlanWords;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -103,7 +102,6 @@ class WholePlanTest {
 
   private static PartitionFacts compared(String history) {
     return PartitionFacts.of(
-        SlimCopies.none(),
         new RealLife(History.history(history), 0).compare(Knowledge.METADATA).partitions().get(0));
   }
 

@@ -29,7 +29,6 @@ import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -240,7 +239,6 @@ class FindingPageStepsTest {
                         null))
             .toList();
     return PartitionFacts.of(
-        SlimCopies.none(),
         new PartitionReport(
                 "foo-0", null, Verdict.INCONSISTENT, replicas, findings, 0, null, List.of())
             .withBackground(PartitionBackground.NONE.withPlacement(placement)));

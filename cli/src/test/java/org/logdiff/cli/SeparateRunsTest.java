@@ -2,6 +2,7 @@ package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -87,6 +89,31 @@ class SeparateRunsTest {
             .orElseThrow()
             .findings()
             .size());
+  }
+
+  @Test
+  void thePathsOfAReportAreReadOnlyThroughTheViewOfItsRun() throws IOException {
+    Sample copy = BROKEN.copyTo(folder);
+    Path proper = copy.broker("kafka2").resolve("foo-0");
+    Files.move(proper, proper.resolveSibling("foo-0.bak"));
+    try (EvidenceView view = new EvidenceView()) {
+      Path segment =
+          Comparison.run(view, request(copy.brokers()), Progress.NONE)
+              .partitions()
+              .get(0)
+              .findings()
+              .get(0)
+              .exhibits()
+              .stream()
+              .map(Exhibit::file)
+              .filter(file -> file.startsWith(proper))
+              .findFirst()
+              .orElseThrow();
+      try (ReadOnlyFile file = view.open(segment)) {
+        assertTrue(file.sizeBytes() > 0);
+      }
+      assertNull(ReadOnlyFile.describe(segment));
+    }
   }
 
   @Test

@@ -81,6 +81,11 @@ public record PartitionFacts(
    */
   public record OpenTransaction(long firstOffset, Detail detail) {}
 
+  /** The facts of a report whose evidence is not at hand, as the library's users assess it. */
+  public static PartitionFacts of(PartitionReport report) {
+    return of(SlimCopies.none(), report);
+  }
+
   /** The facts of a partition whose replicas were compared. */
   public static PartitionFacts of(SlimCopies copies, PartitionReport report) {
     PartitionBackground background = report.background();

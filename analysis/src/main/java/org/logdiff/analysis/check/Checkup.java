@@ -315,7 +315,7 @@ public final class Checkup {
   private List<CheckedLogDir> logDirs(CheckTargets.Broker broker, ClusterMetadataLog metadata) {
     List<CheckedLogDir> checked = new ArrayList<>();
     LogDirCheckup duplicates = new LogDirCheckup(broker.name(), broker.nodeId(), metadata);
-    duplicates.duplicates(broker.whole());
+    duplicates.duplicates(view, broker.whole());
     for (int i = 0; i < broker.whole().size(); i++) {
       LogDirCheckup checkup =
           i == 0 ? duplicates : new LogDirCheckup(broker.name(), broker.nodeId(), metadata);

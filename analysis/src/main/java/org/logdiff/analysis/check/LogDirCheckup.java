@@ -18,6 +18,7 @@ import org.logdiff.format.DamageKind;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -173,7 +174,7 @@ final class LogDirCheckup {
   }
 
   /** One broker has one directory in use for each partition. */
-  void duplicates(List<LogDirectory> logDirs) {
+  void duplicates(EvidenceView view, List<LogDirectory> logDirs) {
     Map<TopicPartition, List<Path>> holders = new TreeMap<>();
     for (LogDirectory logDir : logDirs) {
       for (PartitionDirectoryName name : logDir.partitions()) {
@@ -196,9 +197,7 @@ final class LogDirCheckup {
                     .effect("the broker does not start while it has both");
             List<PartitionCopy> copies =
                 PartitionCopy.latestFirst(
-                    paths.stream()
-                        .map(path -> PartitionCopy.of(context.replica().view(), path, partition))
-                        .toList());
+                    paths.stream().map(path -> PartitionCopy.of(view, path, partition)).toList());
             draft.detail(
                 Detail.NONE.with(
                     Detail.Fact.FIRST_WAS_USED_LAST, PartitionCopy.usedLast(copies).isPresent()));

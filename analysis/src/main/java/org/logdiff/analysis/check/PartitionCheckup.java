@@ -137,7 +137,7 @@ final class PartitionCheckup {
         ? findings.listed()
         : new StartFindings(context.name(), context.nodeId(), context.partition())
             .addedTo(
-                context.replica().view(),
+                target.source().view(),
                 findings.listed(),
                 StartFindings.ofKnownFormats(
                     PartitionStart.hazardsOf(

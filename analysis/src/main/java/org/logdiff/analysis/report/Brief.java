@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.Internal;
 
 /**
@@ -27,6 +26,6 @@ public record Brief(
 
   /** Empty if no finding is an error or leaves the verdict open. */
   public static Optional<Brief> of(PartitionReport partition) {
-    return ReleasedRecords.brief(Planner.resultOf(PartitionFacts.of(SlimCopies.none(), partition)));
+    return ReleasedRecords.brief(Planner.resultOf(PartitionFacts.of(partition)));
   }
 }

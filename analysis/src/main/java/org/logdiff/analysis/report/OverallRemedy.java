@@ -5,7 +5,6 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 
 /**
  * What to do about a partition as a whole.
@@ -46,8 +45,7 @@ public record OverallRemedy(List<String> truthful, String truth, List<Action> ac
 
   /** Of a partition as it is reported; null if nothing of it has to be healed. */
   public static OverallRemedy of(PartitionReport partition) {
-    return ReleasedRecords.overallRemedy(
-        Planner.resultOf(PartitionFacts.of(SlimCopies.none(), partition)));
+    return ReleasedRecords.overallRemedy(Planner.resultOf(PartitionFacts.of(partition)));
   }
 
   /**
@@ -55,6 +53,6 @@ public record OverallRemedy(List<String> truthful, String truth, List<Action> ac
    * later record of it can be out of sight or undecided.
    */
   public static List<Finding> lostDeletions(PartitionReport partition) {
-    return Assessment.of(PartitionFacts.of(SlimCopies.none(), partition)).deletedKeys();
+    return Assessment.of(PartitionFacts.of(partition)).deletedKeys();
   }
 }

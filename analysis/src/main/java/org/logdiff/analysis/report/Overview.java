@@ -13,7 +13,6 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.Internal;
 
 /**
@@ -118,7 +117,7 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
   public Optional<String> consequence() {
     return gravestFirst.stream()
         .findFirst()
-        .map(each -> PartitionFacts.of(SlimCopies.none(), each))
+        .map(PartitionFacts::of)
         .map(Assessment::of)
         .flatMap(this::consequence);
   }
@@ -155,10 +154,6 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
   /** What to do at once; what partitions share is said once. */
   public List<String> now() {
     return ReleasedRecords.urgent(
-        Planner.of(
-            gravestFirst.stream()
-                .map(each -> PartitionFacts.of(SlimCopies.none(), each))
-                .map(Planner::resultOf)
-                .toList()));
+        Planner.of(gravestFirst.stream().map(PartitionFacts::of).map(Planner::resultOf).toList()));
   }
 }

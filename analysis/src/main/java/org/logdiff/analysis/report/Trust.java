@@ -5,7 +5,6 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 
 /**
  * Which replicas of a partition are wrong and which are right. One is right only if no finding,
@@ -20,7 +19,7 @@ public final class Trust {
   }
 
   public static Trust of(PartitionReport partition) {
-    return new Trust(Assessment.of(PartitionFacts.of(SlimCopies.none(), partition)));
+    return new Trust(Assessment.of(PartitionFacts.of(partition)));
   }
 
   /** Whether a finding says that its replica lacks something, which another could give it. */

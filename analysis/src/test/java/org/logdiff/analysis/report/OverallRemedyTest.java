@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.Bytes;
 
 /** Which replica tells the truth, and what is to be done, by what was found. */
@@ -50,10 +49,7 @@ class OverallRemedyTest {
   }
 
   private static List<String> types(PartitionReport partition) {
-    return Planner.resultOf(PartitionFacts.of(SlimCopies.none(), partition))
-        .plan()
-        .actions()
-        .stream()
+    return Planner.resultOf(PartitionFacts.of(partition)).plan().actions().stream()
         .map(action -> action.type().id())
         .toList();
   }

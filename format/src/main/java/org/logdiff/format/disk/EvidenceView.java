@@ -20,7 +20,6 @@ import org.logdiff.format.Internal;
  * view, so no run sees the files of another run, even if both are given the same paths. Several
  * threads may use one view. See decision 100.
  */
-@Internal
 public final class EvidenceView implements AutoCloseable {
   private static final EvidenceView SHARED = new EvidenceView();
 
@@ -42,6 +41,7 @@ public final class EvidenceView implements AutoCloseable {
     this(source -> Optional.empty());
   }
 
+  @Internal
   public EvidenceView(StandIns.Unpacking unpacking) {
     this(unpacking, Set.of());
   }
@@ -65,6 +65,7 @@ public final class EvidenceView implements AutoCloseable {
    * The view of the released methods that take only a path. The program never uses this view
    * ({@code NoSharedViewTest}).
    */
+  @Internal
   public static EvidenceView shared() {
     return Objects.requireNonNullElse(SHARED_WITHOUT.get(), SHARED);
   }
@@ -83,6 +84,7 @@ public final class EvidenceView implements AutoCloseable {
    * A view with the same unpacker, mounts and pace, which has seen no evidence yet. Close the new
    * view when its run ends.
    */
+  @Internal
   public EvidenceView newRun() {
     EvidenceView view = new EvidenceView(standIns.unpacking(), leftOut);
     view.mounts.putAll(mounts);
@@ -91,6 +93,7 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** This view as if some files and directories had been moved away: listings leave them out. */
+  @Internal
   public EvidenceView without(Collection<Path> paths) {
     return new EvidenceView(
         this, paths.stream().map(StandInTable::absolute).collect(Collectors.toSet()));
@@ -143,6 +146,7 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** As {@link ReadOnlyFile#listAsItLies}. */
+  @Internal
   public List<DirectoryEntry> listAsItLies(Path directory) throws IOException {
     Path real = real(directory);
     Mounts.Store store = storeOf(real);
@@ -172,6 +176,7 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** As {@link ReadOnlyFile#ownerAndMode}. */
+  @Internal
   public Map<String, Object> ownerAndMode(Path path) throws IOException {
     return isMounted(path) || !real(path).equals(path)
         ? Map.of()
@@ -189,11 +194,13 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** The file or directory that is read for a path. */
+  @Internal
   public Path real(Path path) {
     return standIns.real(path);
   }
 
   /** Shows a file or directory under another name, in the same directory or its own place. */
+  @Internal
   public StandIns.StandIn show(Path source, Path shown) {
     return standIns.show(source, shown);
   }
@@ -204,21 +211,25 @@ public final class EvidenceView implements AutoCloseable {
    * @return empty if the file is neither an archive nor compressed
    * @throws IOException if the file cannot be unpacked
    */
+  @Internal
   public Optional<StandIns.StandIn> unpack(Path source, Path shown) throws IOException {
     return standIns.unpack(this, source, shown);
   }
 
   /** The stand-in that is shown at a path; empty if the path is read as it is. */
+  @Internal
   public Optional<StandIns.StandIn> standInAt(Path shown) {
     return standIns.at(shown);
   }
 
   /** The stand-in that is shown in place of a given file; empty if the file is shown as it is. */
+  @Internal
   public Optional<StandIns.StandIn> standInFor(Path source) {
     return standIns.of(source);
   }
 
   /** Why a compressed file could not be unpacked; empty if it was, or is not compressed. */
+  @Internal
   public Optional<String> unpackingRefusal(Path source) {
     return standIns.refusal(source);
   }
@@ -232,10 +243,12 @@ public final class EvidenceView implements AutoCloseable {
    *
    * @param root absolute
    */
+  @Internal
   public void mount(Path root, Mounts.Store store) {
     mounts.put(root, store);
   }
 
+  @Internal
   public boolean isMounted(Path path) {
     return storeOf(path) != null;
   }
@@ -251,6 +264,7 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** Limits the files that are opened from now on, until the pace is closed or replaced. */
+  @Internal
   public ReadingPace beginPace(long bytesPerSecond) {
     ReadingPace begun = new ReadingPace(bytesPerSecond);
     pace = begun;
@@ -258,12 +272,14 @@ public final class EvidenceView implements AutoCloseable {
   }
 
   /** The pace of the files that are opened now; null if they are read at full speed. */
+  @Internal
   public ReadingPace pace() {
     ReadingPace latest = pace;
     return latest == null || latest.isClosed() ? null : latest;
   }
 
   /** The one object of a type in which a later module keeps its knowledge of this view's files. */
+  @Internal
   public <T> T attachment(Class<T> type, Supplier<T> first) {
     Object known = attachments.get(type);
     return type.cast(known != null ? known : attachments.computeIfAbsent(type, any -> first.get()));

@@ -32,7 +32,6 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
-import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
@@ -217,10 +216,9 @@ class PlanScriptTest {
         "first",
         Planner.of(
             List.of(
-                Planner.resultOf(PartitionFacts.of(SlimCopies.none(), lostTombstone("foo"))),
+                Planner.resultOf(PartitionFacts.of(lostTombstone("foo"))),
                 Planner.resultOf(
                     PartitionFacts.of(
-                        SlimCopies.none(),
                         open.withBackground(open.background().withPremises(asking)))))));
     tools.run("first", "", "--execute", SERVER).ends(1, "depends on the answer", "Who was away?");
     assertTrue(bar.settings.containsKey(MIN_LAG));
@@ -378,8 +376,7 @@ class PlanScriptTest {
     PartitionReport report = lostTombstone("foo");
     Plan plan =
         Planner.resultOf(
-                PartitionFacts.of(SlimCopies.none(), report)
-                    .withAboutToStart(List.of(new Broker("kafka2", 2))))
+                PartitionFacts.of(report).withAboutToStart(List.of(new Broker("kafka2", 2))))
             .plan();
     assertEquals(ClusterAction.KEEP_STOPPED, plan.actions().get(0).type());
     write("script", plan);
