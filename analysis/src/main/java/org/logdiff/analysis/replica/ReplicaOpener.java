@@ -85,13 +85,18 @@ public final class ReplicaOpener {
    */
   public static Optional<Replica> openLean(
       ReplicaSource source, List<NotExamined> notes, List<String> failures) throws IOException {
-    return open(
-        source,
-        PartitionDirectory.list(source.view(), source.directory()),
-        Optional.empty(),
-        true,
-        notes,
-        failures);
+    return openLean(
+        source, PartitionDirectory.list(source.view(), source.directory()), notes, failures);
+  }
+
+  /** As above, for a caller that has just listed the directory. */
+  public static Optional<Replica> openLean(
+      ReplicaSource source,
+      Optional<PartitionDirectory> listing,
+      List<NotExamined> notes,
+      List<String> failures)
+      throws IOException {
+    return open(source, listing, Optional.empty(), true, notes, failures);
   }
 
   private static Optional<Replica> open(

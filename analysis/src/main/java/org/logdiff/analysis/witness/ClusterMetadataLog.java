@@ -42,6 +42,7 @@ public final class ClusterMetadataLog {
   private final Set<Integer> kraftBrokers;
   private final Map<Integer, List<KafkaUuid>> logDirs;
   private final List<NotExamined> notes;
+  private final Optional<Path> readFrom;
   private final boolean isReadToTheEnd;
   private final long lastRecordMs;
   private final Predicate<String> hasWholeHistory;
@@ -58,6 +59,7 @@ public final class ClusterMetadataLog {
     this.kraftBrokers = replay.map(r -> Set.copyOf(r.state().kraftBrokers())).orElse(Set.of());
     this.logDirs = replay.map(r -> Map.copyOf(r.state().logDirs())).orElse(Map.of());
     this.notes = List.copyOf(notes);
+    this.readFrom = replay.map(MetadataReplay::logDir);
     this.lastRecordMs = replay.map(MetadataReplay::lastRecordMs).orElse(-1L);
     for (TopicHistory topic : topics) {
       byName.put(topic.name(), topic);
@@ -201,6 +203,12 @@ public final class ClusterMetadataLog {
     } catch (IOException e) {
       return Optional.empty(); // whoever reads the log dir's own files says why
     }
+  }
+
+  /** Whether reading only this log dir's copy would give the same metadata and the same notes. */
+  @Internal
+  public boolean isOnlyFrom(Path logDir) {
+    return notes.isEmpty() && readFrom.equals(Optional.of(logDir));
   }
 
   /**

@@ -60,6 +60,10 @@ final class MetadataReplay implements RecordVisitor {
     this.state = new MetadataState(isAskedFor);
   }
 
+  Path logDir() {
+    return logDir;
+  }
+
   static MetadataReplay of(
       Path logDir, PartitionDirectory directory, Predicate<String> isAskedFor) {
     MetadataReplay replay = new MetadataReplay(logDir, isAskedFor);

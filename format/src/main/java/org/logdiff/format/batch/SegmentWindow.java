@@ -41,7 +41,7 @@ final class SegmentWindow {
   /** From how many on the zeros in a row are counted by comparing blocks. */
   private static final int FEW_BYTES = 64;
 
-  private static final byte[] ZEROS = new byte[BLOCK_BYTES];
+  private static final byte[] ZEROS = new byte[SMALLEST_BLOCK_BYTES];
 
   private final boolean isForHeaders;
   private byte[] ownBlock;

@@ -181,17 +181,21 @@ public final class BrokerAccount {
   public PartitionAccount of(TopicPartition partition, List<BrokerAccount> beside)
       throws IOException {
     ReplicaSource source = inUse.get(partition);
+    Optional<PartitionDirectory> listing = source == null ? Optional.empty() : list(source);
     List<Replica> opened = new ArrayList<>();
-    try (Replica replica = source == null ? null : open(source).orElse(null)) {
+    try (Replica replica = source == null ? null : open(source, listing).orElse(null)) {
       long start = replica == null ? 0 : replica.logStartOffset();
-      for (BrokerAccount broker : beside) {
+      List<BrokerAccount> others = replica == null ? List.of() : beside;
+      Optional<KafkaUuid> topicId = others.isEmpty() ? Optional.empty() : topicIdOf(listing);
+      for (BrokerAccount broker : others) {
         ReplicaSource other = broker.inUse.get(partition);
-        if (replica != null
-            && other != null
-            && (start > 0 || other.logDir().fetched().isEmpty())
-            && topicIdOf(other).equals(topicIdOf(source))) {
+        if (other == null || (start == 0 && other.logDir().fetched().isPresent())) {
+          continue;
+        }
+        Optional<PartitionDirectory> files = list(other);
+        if (topicIdOf(files).equals(topicId)) {
           String name = broker.nodeId.map(id -> "broker " + id).orElse("another broker");
-          open(new ReplicaSource(name, other.logDir(), other.directory(), partition))
+          open(new ReplicaSource(name, other.logDir(), other.directory(), partition), files)
               .ifPresent(opened::add);
         }
       }
@@ -208,8 +212,8 @@ public final class BrokerAccount {
     }
   }
 
-  private static Optional<KafkaUuid> topicIdOf(ReplicaSource source) throws IOException {
-    return topicIdOf(PartitionDirectory.list(source.view(), source.directory()));
+  private static Optional<PartitionDirectory> list(ReplicaSource source) throws IOException {
+    return PartitionDirectory.list(source.view(), source.directory());
   }
 
   static Optional<KafkaUuid> topicIdOf(Optional<PartitionDirectory> listing) throws IOException {
@@ -218,8 +222,9 @@ public final class BrokerAccount {
         : listing.get().partitionMetadata().value().map(PartitionMetadata::topicId);
   }
 
-  private static Optional<Replica> open(ReplicaSource source) throws IOException {
-    return ReplicaOpener.openLean(source, new ArrayList<>(), new ArrayList<>());
+  private static Optional<Replica> open(ReplicaSource source, Optional<PartitionDirectory> listing)
+      throws IOException {
+    return ReplicaOpener.openLean(source, listing, new ArrayList<>(), new ArrayList<>());
   }
 
   /**
@@ -266,7 +271,7 @@ public final class BrokerAccount {
   public Optional<Entry> expiring(TopicPartition partition, int count, long atMs)
       throws IOException {
     ReplicaSource source = inUse.get(partition);
-    try (Replica replica = source == null ? null : open(source).orElse(null)) {
+    try (Replica replica = source == null ? null : open(source, list(source)).orElse(null)) {
       Optional<PartitionDirectory> listing =
           replica == null ? Optional.empty() : PartitionDirectory.list(view, source.directory());
       if (listing.isEmpty()) {

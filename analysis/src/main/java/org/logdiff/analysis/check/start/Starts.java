@@ -308,7 +308,7 @@ public final class Starts {
                 logDir ->
                     SlimCopies.of(view).holding(logDir).stream()
                         .allMatch(copy -> copy.manifest().selection().takesAll()));
-    if (deciding.isPresent() && all.size() > 1) {
+    if (deciding.isPresent() && all.size() > 1 && !metadata.isOnlyFrom(deciding.get())) {
       metadata = metadataOf(view, List.of(deciding.get()), isMigrating);
     }
     notes.addAll(metadata.notes());

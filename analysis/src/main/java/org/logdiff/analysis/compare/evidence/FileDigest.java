@@ -13,7 +13,9 @@ public final class FileDigest {
   private static final int BLOCK_BYTES = 128 << 10;
 
   private final MessageDigest digest;
-  private final byte[] block = new byte[BLOCK_BYTES];
+
+  /** No larger than needed, since most digests are of one small batch. */
+  private byte[] block = new byte[0];
 
   public FileDigest() {
     try {
@@ -41,6 +43,9 @@ public final class FileDigest {
    */
   public String of(ReadOnlyFile file, long position, long length) throws IOException {
     digest.reset();
+    if (block.length < Math.min(BLOCK_BYTES, length)) {
+      block = new byte[(int) Math.min(BLOCK_BYTES, length)];
+    }
     for (long done = 0; done < length; ) {
       int wanted = (int) Math.min(BLOCK_BYTES, length - done);
       file.readFully(block, 0, wanted, position + done);

@@ -98,8 +98,7 @@ public final class DifferenceScan implements AlignmentListener {
     events = new ProducerEvents(tables.get());
     lackedTransactional = new ProducerEvents(tables.get());
     this.notes = notes;
-    this.keys =
-        new KeyUpdates(notes, replicas.stream().mapToLong(Replica::sizeBytes).max().orElse(0));
+    this.keys = new KeyUpdates(notes);
     replicaCount = replicas.size();
     agreeingBatchOf = new int[replicaCount];
     damagedBytes = new long[replicaCount];

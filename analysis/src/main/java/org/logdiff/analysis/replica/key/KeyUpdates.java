@@ -8,12 +8,15 @@ public final class KeyUpdates {
   /** The size of the buffer. Each thread has one. */
   private static final int CHANGES_BYTES = 1 << 20;
 
+  /** Clearing a whole buffer takes longer than reading a small log, so the buffer begins small. */
+  private static final int FIRST_CHANGES_BYTES = 16 << 10;
+
   private final KeyTable table;
   private final Taker taker;
   private final int[] count;
 
   /** Changes that are collected for each stripe. */
-  private final int most;
+  private int most;
 
   /** Word by word, so that a change is in one line of the processor's cache; from the first on. */
   private long[] changes;
@@ -29,26 +32,22 @@ public final class KeyUpdates {
   }
 
   public KeyUpdates(KeyTable table) {
-    this(table, table::take, CHANGES_BYTES);
+    this(table, table::take);
   }
 
   public KeyUpdates(KeyNotes notes) {
-    this(notes, CHANGES_BYTES);
+    this(notes.table(), notes::take);
   }
 
-  /**
-   * For a log of a known size. Clearing a whole buffer takes longer than reading a small log, so
-   * the buffer is no larger than the log.
-   */
-  public KeyUpdates(KeyNotes notes, long logBytes) {
-    this(notes.table(), notes::take, (int) Math.min(CHANGES_BYTES, logBytes));
-  }
-
-  private KeyUpdates(KeyTable table, Taker taker, int bufferBytes) {
+  private KeyUpdates(KeyTable table, Taker taker) {
     this.table = table;
     this.taker = taker;
     count = new int[table.stripeCount()];
-    most = Math.max(1, bufferBytes / (count.length * KeyChange.WORDS * Long.BYTES));
+    most = changesPerStripe(FIRST_CHANGES_BYTES);
+  }
+
+  private int changesPerStripe(int bufferBytes) {
+    return Math.max(1, bufferBytes / (count.length * KeyChange.WORDS * Long.BYTES));
   }
 
   /** See {@link KeyTable#add}. */
@@ -86,6 +85,16 @@ public final class KeyUpdates {
     changes[at + KeyChange.STATE] = state;
     if (count[stripe] == most) {
       flush(stripe);
+      grow();
+    }
+  }
+
+  private void grow() {
+    int next = Math.min(8 * most, changesPerStripe(CHANGES_BYTES));
+    if (next > most) {
+      flush();
+      most = next;
+      changes = null;
     }
   }
 
