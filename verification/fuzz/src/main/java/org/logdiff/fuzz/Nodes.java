@@ -12,6 +12,7 @@ import org.logdiff.analysis.check.start.StartRequest;
 import org.logdiff.analysis.check.start.Starts;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * The input replaces one file of a KRaft broker, such as {@code quorum-state} or a snapshot of the
@@ -44,6 +45,7 @@ public final class Nodes {
     broker.write(input);
     List<List<Path>> brokers = List.of(List.of(Scratch.DIRECTORY.resolve("node")));
     new Starts(
+            new EvidenceView(),
             new StartRequest(
                 brokers,
                 List.of(),

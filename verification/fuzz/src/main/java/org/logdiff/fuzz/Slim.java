@@ -24,6 +24,7 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.replica.slim.SpanMap;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * The first byte of the input chooses one of a slim copy's own files, and the rest takes its place,
@@ -52,6 +53,7 @@ public final class Slim {
   static Map<String, byte[]> collect(Path samples) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
     SlimCollector.run(
+        new EvidenceView(),
         new CollectRequest(
             List.of(samples.resolve("stuck-lso-tv2-stopped/kafka2")),
             new PartitionSelection(List.of("foo-0"), List.of()),
@@ -89,6 +91,7 @@ public final class Slim {
     }
     if (!name.equals(SlimCopy.CHECK)) {
       new Starts(
+              new EvidenceView(),
               new StartRequest(
                   List.of(List.of(copy)),
                   List.of(),
