@@ -192,7 +192,7 @@ final class CommandTree {
     CommandSpec spec = command.commandSpec();
     boolean isInShell = spec.root().name().isEmpty();
     return isInShell || KEEP_STORED_NAMES.contains(spec.name())
-        ? BrokerNames.STORED
+        ? BrokerNames.BY_DIRECTORY
         : BrokerNames.byNodeId(command.hasMatchedOption("--redact"));
   }
 

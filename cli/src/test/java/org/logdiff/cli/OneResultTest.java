@@ -28,6 +28,7 @@ import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.plan.RescueStep;
 import org.logdiff.analysis.plan.SpacePlanner;
 import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
@@ -80,6 +81,15 @@ class OneResultTest {
     assertEquals(
         Set.of("ReleasedRecords"),
         callersInAnalysis(PartitionReport.class, "with|withNotes|withBackground|judgedBy"));
+  }
+
+  /** The two callers read and repeat the operator's --away, which may have stored names. */
+  @Test
+  void theAnalysisLeavesTheNamingOfBrokersToTheRenderers() {
+    Set<String> callers =
+        new TreeSet<>(callersInAnalysis(BrokerNames.class, "stored|directories|asOption"));
+    callers.remove("BrokerNames");
+    assertEquals(Set.of("NamedBrokers", "LikeliestAnswer"), callers);
   }
 
   @Test

@@ -96,13 +96,13 @@ final class FindingDraft {
 
   /** What consumers see under both isolation levels. */
   FindingDraft effect(String statement) {
-    effects.add(new Effect(context.name(), null, statement));
+    effects.add(new Effect(context.name(), null, statement, null));
     return this;
   }
 
   /** What consumers that read committed data only see. */
   FindingDraft effectOnCommitted(String statement) {
-    effects.add(new Effect(context.name(), "read_committed", statement));
+    effects.add(new Effect(context.name(), "read_committed", statement, null));
     return this;
   }
 

@@ -96,8 +96,7 @@ final class HangingTransactionCheck implements ReplicaCheck {
             .effectOnCommitted(
                 "the last stable offset is stuck at "
                     + Math.max(data.firstOffset(), findings.context().replica().logStartOffset()));
-    judged.entries().forEach(entry -> entry.exhibits().forEach(draft::exhibit));
-    judged.sibling().ifPresent(sibling -> sibling.decision().exhibits().forEach(draft::exhibit));
+    judged.exhibits().forEach(draft::exhibit);
     findings.add(draft);
   }
 

@@ -15,7 +15,7 @@ public record Effect(
     replicas = List.copyOf(replicas);
   }
 
-  /** Only in words. */
+  /** Only in words. The names in {@code replica} must contain neither ", " nor " and ". */
   public Effect(String replica, String isolationLevel, String statement) {
     this(
         replica,

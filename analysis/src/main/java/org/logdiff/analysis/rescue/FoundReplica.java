@@ -79,7 +79,7 @@ record FoundReplica(
       return Optional.empty();
     }
     Optional<FoundReplica> unnamed =
-        paths.size() == 1 ? unnamed(view, paths.get(0), named) : Optional.empty();
+        paths.size() == 1 ? unnamed(view, paths.get(0), named, names) : Optional.empty();
     if (unnamed.isEmpty()) {
       failures.addAll(refusals);
     }
@@ -136,7 +136,8 @@ record FoundReplica(
 
   /** A file, or a directory of segments whose name is no partition's. */
   private static Optional<FoundReplica> unnamed(
-      EvidenceView view, Path path, Optional<TopicPartition> named) throws IOException {
+      EvidenceView view, Path path, Optional<TopicPartition> named, BrokerNames names)
+      throws IOException {
     DirectoryEntry entry = view.describe(path);
     if (entry == null) {
       return Optional.empty();
@@ -157,7 +158,10 @@ record FoundReplica(
     return Optional.of(
         new FoundReplica(
             new ReplicaSource(
-                path.toString(), LogDir.unknown(view, path), path, partition.orElse(NAMELESS)),
+                entry.isDirectory() ? names.ofDirectory(path.toString()) : path.toString(),
+                LogDir.unknown(view, path),
+                path,
+                partition.orElse(NAMELESS)),
             List.of(),
             Optional.empty(),
             false));

@@ -29,7 +29,7 @@ public final class Printable {
    * @param lineColumns after which text is wrapped
    */
   Printable(boolean unicode, int screenColumns, int lineColumns) {
-    this(unicode, screenColumns, lineColumns, BrokerNames.STORED);
+    this(unicode, screenColumns, lineColumns, BrokerNames.BY_DIRECTORY);
   }
 
   private Printable(boolean unicode, int screenColumns, int lineColumns, BrokerNames brokerNames) {

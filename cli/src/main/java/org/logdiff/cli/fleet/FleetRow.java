@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.logdiff.analysis.ClusterComparison;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Brief;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
@@ -51,7 +52,7 @@ public record FleetRow(
           finding.fingerprint(),
           word(finding.severity()),
           word(finding.confidence()),
-          finding.replica(),
+          BrokerNames.BY_DIRECTORY.stored(finding.replica()),
           finding.offset(),
           finding.timeline().stream().findFirst().map(TimelineEntry::fromMs).orElse(null),
           finding.summary());
@@ -75,8 +76,8 @@ public record FleetRow(
         summary.bytes(),
         brief.isEmpty() ? null : summary.gravity(),
         summary.consequence().orElse(null),
-        brief.map(Brief::wrong).orElse(List.of()),
-        brief.map(Brief::right).orElse(List.of()),
+        brief.map(Brief::wrong).map(FleetRow::storedNames).orElse(List.of()),
+        brief.map(Brief::right).map(FleetRow::storedNames).orElse(List.of()),
         brief.map(Brief::now).orElse(null),
         report.findings().stream().map(RowFinding::of).toList(),
         report.findingsNotListed(),
@@ -119,6 +120,10 @@ public record FleetRow(
 
   String name() {
     return partition == null ? cluster : cluster + "/" + partition;
+  }
+
+  private static List<String> storedNames(List<String> ids) {
+    return ids.stream().map(BrokerNames.BY_DIRECTORY::stored).toList();
   }
 
   private static List<String> lines(List<NotExamined> notes) {

@@ -11,6 +11,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.TopicPartition;
@@ -52,7 +53,12 @@ public final class FleetWorker {
       Path folder = evidence.resolve(ofCluster.get(0).cluster());
       try (EvidenceView ofRun = view.newRun()) {
         ComparisonRequest request =
-            settings.request(folder).threads(threads).memoryBytes(memoryBytes).build();
+            settings
+                .request(folder)
+                .threads(threads)
+                .memoryBytes(memoryBytes)
+                .build()
+                .withBrokerNames(BrokerNames.BY_DIRECTORY);
         cluster =
             cluster == null ? new ClusterComparison(ofRun, request) : cluster.then(ofRun, request);
         for (Bundle bundle : ofCluster) {

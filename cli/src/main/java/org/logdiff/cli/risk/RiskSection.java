@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.replica.BrokerId;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionRisk;
@@ -70,12 +71,19 @@ final class RiskSection {
     };
   }
 
+  /** A node that has a replica is a broker, also if none of its log dirs was given. */
+  static String name(PartitionRisk.AbsentReplica absent) {
+    return BrokerId.of(absent.name()) instanceof BrokerId.Node node
+        ? new BrokerId.Node(node.nodeId(), true).text()
+        : absent.name();
+  }
+
   /**
    * @param of the partitions that it is about, if there are several in the report
    */
   static String absence(PartitionRisk.AbsentReplica absent, String of, long atMs) {
     String who =
-        absent.name()
+        name(absent)
             + (absent.isOutOfIsr() ? " is out of the ISR" : " is behind or shut down")
             + of
             + ". ";

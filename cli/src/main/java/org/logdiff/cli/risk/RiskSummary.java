@@ -152,7 +152,7 @@ final class RiskSummary {
         partitions.stream()
             .flatMap(risk -> risk.absent().stream())
             .filter(absent -> absent.mayBeTooLate(report.atMs()))
-            .map(PartitionRisk.AbsentReplica::name)
+            .map(RiskSection::name)
             .distinct()
             .sorted()
             .toList();

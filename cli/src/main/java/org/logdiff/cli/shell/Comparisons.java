@@ -7,6 +7,7 @@ import java.util.Set;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -102,19 +103,20 @@ final class Comparisons {
             .withOption("--show-values", hasValues ? List.of("--show-values") : List.of())
             .withRequest(
                 new ComparisonRequest(
-                    old.directories(),
-                    old.partitions(),
-                    old.topicGlobs(),
-                    old.threads(),
-                    old.memoryBytes(),
-                    old.listedFindings(),
-                    hasValues,
-                    old.manifest(),
-                    isDrawn,
-                    old.namesNodes(),
-                    old.config(),
-                    old.ignoresIds(),
-                    old.statement()));
+                        old.directories(),
+                        old.partitions(),
+                        old.topicGlobs(),
+                        old.threads(),
+                        old.memoryBytes(),
+                        old.listedFindings(),
+                        hasValues,
+                        old.manifest(),
+                        isDrawn,
+                        old.namesNodes(),
+                        old.config(),
+                        old.ignoresIds(),
+                        old.statement())
+                    .withBrokerNames(old.brokerNames()));
     return Map.entry(other, run(other));
   }
 
@@ -125,16 +127,17 @@ final class Comparisons {
     }
     ComparisonRequest request =
         new ComparisonRequest(
-            session.holdings().paths(),
-            partitions,
-            List.of(),
-            Runtime.getRuntime().availableProcessors(),
-            MEMORY_BYTES,
-            LISTED_FINDINGS,
-            session.settings().showsValues(),
-            false,
-            false,
-            false);
+                session.holdings().paths(),
+                partitions,
+                List.of(),
+                Runtime.getRuntime().availableProcessors(),
+                MEMORY_BYTES,
+                LISTED_FINDINGS,
+                session.settings().showsValues(),
+                false,
+                false,
+                false)
+            .withBrokerNames(BrokerNames.BY_DIRECTORY);
     List<String> options = new ArrayList<>();
     partitions.forEach(partition -> options.add("--partition=" + partition));
     if (request.exhibitBytes()) {

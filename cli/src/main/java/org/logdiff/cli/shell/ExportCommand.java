@@ -88,7 +88,8 @@ final class ExportCommand extends SessionCommand {
       output.write(
           out -> {
             if (isPage) {
-              new HtmlReport(runner.tool(), run, session().settings().keys(), BrokerNames.STORED)
+              new HtmlReport(
+                      runner.tool(), run, session().settings().keys(), BrokerNames.BY_DIRECTORY)
                   .provingAll(!chosen.isEmpty())
                   .render(result, notes, out);
             } else if (isSummary) {
@@ -100,7 +101,7 @@ final class ExportCommand extends SessionCommand {
                       recipe(whole.getKey(), fingerprints)
                           .json(session().view(), whole.getValue().report(), Redaction.NONE),
                       KeyDisclosure.of(session().settings().showsKeys()),
-                      BrokerNames.STORED)
+                      BrokerNames.BY_DIRECTORY)
                   .render(result, seen(notes, hasValues), out);
             }
           });
@@ -137,7 +138,7 @@ final class ExportCommand extends SessionCommand {
       Result<ComparisonReport> result, List<SessionJson.Note> notes, Appendable out)
       throws IOException {
     MarkdownSummary.write(
-        new ComparisonSummary(result).screen(null), result.plan(), BrokerNames.STORED, out);
+        new ComparisonSummary(result).screen(null), result.plan(), BrokerNames.BY_DIRECTORY, out);
     out.append(notes.isEmpty() ? "" : "\n**Notes of the author**\n\n");
     for (SessionJson.Note note : notes) {
       out.append("- " + code(note.origin()) + ": " + code(note.text()) + "\n");

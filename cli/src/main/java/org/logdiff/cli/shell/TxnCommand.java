@@ -15,6 +15,7 @@ import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.browse.TransactionBatches;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.TopicPartition;
@@ -121,7 +122,12 @@ final class TxnCommand extends ShowingCommand {
     boolean isLoss = finding.key() != null || isLostMarker(finding);
     return Stream.concat(numbered.citedOffsets().stream(), Stream.ofNullable(finding.offset()))
         .limit(isLoss ? 1 : Long.MAX_VALUE)
-        .flatMap(cited -> transactionalAt(cited, Optional.ofNullable(finding.replica())).stream())
+        .flatMap(
+            cited ->
+                transactionalAt(
+                    cited,
+                    Optional.ofNullable(finding.replica()).map(BrokerNames.BY_DIRECTORY::stored))
+                    .stream())
         .filter(batch -> !isLoss || !batch.isControl())
         .filter(
             batch ->

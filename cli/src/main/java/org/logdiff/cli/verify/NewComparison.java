@@ -51,7 +51,7 @@ final class NewComparison implements Verifier.Comparer {
     // The shell calls brokers by their directories.
     BrokerNames names =
         document.has("session")
-            ? BrokerNames.STORED
+            ? BrokerNames.BY_DIRECTORY
             : BrokerNames.byNodeId(document.path("isRedacted").booleanValue());
     Optional<Salt> secret = salt.filter(any -> document.path("isRedacted").booleanValue());
     ReportRecipe recipe = request.recipe(brokers, config, names);

@@ -34,7 +34,7 @@ final class StatusPage {
    */
   static String of(WatchStatus status, List<String> options) throws IOException {
     StringBuilder text = new StringBuilder();
-    new StatusPage(status, new HtmlWriter(text, BrokerNames.STORED)).write(options);
+    new StatusPage(status, new HtmlWriter(text, BrokerNames.BY_DIRECTORY)).write(options);
     return text.toString();
   }
 

@@ -138,7 +138,8 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                     other ->
                         isAbout(other, hazard) && !other.mayBeOfIncompleteCopy()
                             ? other
-                                .withEffects(List.of(new Effect(broker, null, finding.summary())))
+                                .withEffects(
+                                    List.of(new Effect(broker, null, finding.summary(), null)))
                                 .withDetail(other.detail().with(hazard))
                             : other);
                 all.add(finding);

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.compare.coverage;
 
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,6 +19,7 @@ import org.logdiff.analysis.report.NotExamined;
 public final class NamedBrokers {
   private final OperatorStatement statement;
   private final Set<String> names = new TreeSet<>();
+  private final Set<String> failures = new LinkedHashSet<>();
   private final Set<Integer> nodeIds;
   private final BrokerNames brokerNames;
 
@@ -39,35 +41,46 @@ public final class NamedBrokers {
             statement.commandLine());
   }
 
-  /** The operator may use a broker's stored name, as the JSON and the metrics give it. */
   private Outage withNameInReport(Outage outage) {
-    return names.stream()
-        .filter(name -> !outage.isByNodeId() && brokerNames.stored(name).equals(outage.broker()))
-        .findFirst()
-        .map(name -> new Outage(name, outage.fromMs(), outage.untilMs()))
-        .orElse(outage);
+    List<String> meant = outage.isByNodeId() ? List.of() : meantBy(outage.broker());
+    if (meant.size() == 1) {
+      return new Outage(meant.get(0), outage.fromMs(), outage.untilMs());
+    }
+    if (!outage.isByNodeId()) {
+      failures.add(refusal(outage.broker(), meant));
+    }
+    return outage;
   }
 
-  /** Without the list, if it has a name that is nobody's. */
+  /** The operator may use the name in the text, or the stored name in the JSON and the metrics. */
+  private List<String> meantBy(String given) {
+    return names.stream()
+        .filter(name -> name.equals(given) || brokerNames.stored(name).equals(given))
+        .toList();
+  }
+
+  private String refusal(String given, List<String> meant) {
+    return "--away "
+        + given
+        + (meant.isEmpty()
+            ? ": no broker has this name"
+            : ": this is the name of one broker, and of another broker's directory")
+        + ", so --away was ignored; use a node id, or one of "
+        + String.join(", ", names.stream().map(brokerNames::asOption).toList());
+  }
+
+  /** Drops the {@code --away} list unless each of its names matches exactly one broker. */
   public OperatorStatement usable() {
     return failures().isEmpty() ? statement : statement.withoutOutages();
   }
 
   public List<String> failures() {
-    return brokers(false).stream()
-        .filter(name -> !names.contains(name))
-        .map(
-            name ->
-                "--away "
-                    + name
-                    + ": no broker has this name, so --away was ignored; use a node id, or one of "
-                    + String.join(", ", names.stream().map(brokerNames::stored).toList()))
-        .toList();
+    return List.copyOf(failures);
   }
 
   /** A node id may be that of a broker which has left the cluster. */
   public List<NotExamined> notes() {
-    return brokers(true).stream()
+    return statedNodeIds().stream()
         .filter(id -> !nodeIds.contains(Integer.valueOf(id)))
         .map(
             id ->
@@ -81,9 +94,9 @@ public final class NamedBrokers {
         .toList();
   }
 
-  private List<String> brokers(boolean areNodeIds) {
+  private List<String> statedNodeIds() {
     return statement.outages().orElse(List.of()).stream()
-        .filter(outage -> outage.isByNodeId() == areNodeIds)
+        .filter(Outage::isByNodeId)
         .map(Outage::broker)
         .distinct()
         .toList();

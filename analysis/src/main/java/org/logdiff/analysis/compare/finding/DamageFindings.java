@@ -81,7 +81,7 @@ final class DamageFindings {
                 replica.originalLength(span.file(), damage.position(), damage.length()),
                 isTorn))
         .reasoning(steps)
-        .effects(List.of(new Effect(replica.name(), null, effect(tail))))
+        .effects(List.of(new Effect(replica.name(), null, effect(tail), null)))
         .exhibits(
             List.of(
                 new Exhibit(

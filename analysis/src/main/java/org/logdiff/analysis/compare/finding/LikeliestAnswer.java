@@ -190,7 +190,7 @@ public final class LikeliestAnswer {
         outage.fromMs() == Long.MIN_VALUE ? "" : Instant.ofEpochMilli(outage.fromMs()).toString();
     String until =
         outage.untilMs() == Long.MAX_VALUE ? "" : Instant.ofEpochMilli(outage.untilMs()).toString();
-    return names.stored(outage.broker())
+    return names.asOption(outage.broker())
         + (from.isEmpty() && until.isEmpty() ? "" : "=" + from + ".." + until);
   }
 }

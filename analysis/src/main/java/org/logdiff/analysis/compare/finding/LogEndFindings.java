@@ -79,7 +79,8 @@ public final class LogEndFindings {
                     null,
                     "the later records are missing; "
                         + AtStart.TAKES_SHORT_LOG.words()
-                        + ", and if it becomes the leader, they are lost")))
+                        + ", and if it becomes the leader, they are lost",
+                    null)))
         .exhibits(exhibits.toList())
         .build();
   }

@@ -245,7 +245,8 @@ public final class LogFindings {
                 new Effect(
                     replica.name(),
                     null,
-                    "consumers never get " + Offsets.text(range) + " from it")))
+                    "consumers never get " + Offsets.text(range) + " from it",
+                    null)))
         .readings(
             replica.inventory().has(EvidenceKind.SEGMENT_BORDERS)
                     && replica.isSegmentBase(range.last() + 1)

@@ -161,7 +161,8 @@ final class MarkerEffects {
               null,
               "its own cleaner treated aborted data as committed and removed the committed record"
                   + " at offset "
-                  + lastMissing(key, r)));
+                  + lastMissing(key, r),
+              null));
     }
     return effects;
   }

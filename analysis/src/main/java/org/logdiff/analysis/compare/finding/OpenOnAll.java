@@ -129,7 +129,10 @@ public record OpenOnAll(
         .map(
             replica ->
                 new Effect(
-                    replica.name(), "read_committed", "the last stable offset " + verb + offset))
+                    replica.name(),
+                    "read_committed",
+                    "the last stable offset " + verb + offset,
+                    null))
         .toList();
   }
 

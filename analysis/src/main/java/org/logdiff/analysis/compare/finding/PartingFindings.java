@@ -75,7 +75,8 @@ public final class PartingFindings {
                 new Effect(
                     name,
                     null,
-                    "it can rejoin the ISR with these records, because a follower compares only leader epochs, and it serves them as the leader")))
+                    "it can rejoin the ISR with these records, because a follower compares only leader epochs, and it serves them as the leader",
+                    null)))
         .event(LifeEvent.UNKNOWN)
         .detail(Detail.of(Detail.Fact.IS_OTHER_PARTITIONS_LOG))
         .build();
@@ -104,7 +105,9 @@ public final class PartingFindings {
                     null,
                     "consumers get different records from offset "
                         + parting.offset()
-                        + " on, depending on the leader")))
+                        + " on, depending on the leader",
+                    List.of(context.name(parting.one()), context.name(parting.other())),
+                    null)))
         .build();
   }
 
@@ -142,7 +145,8 @@ public final class PartingFindings {
                     new Effect(
                         context.name(parting.other()),
                         null,
-                        "nothing of what " + holder.name() + " has at " + offsets)))
+                        "nothing of what " + holder.name() + " has at " + offsets,
+                        null)))
             .build();
     if (parting.fate() == TailFate.STATED_CLEAN) {
       return finding.inferredFrom(

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.replica.BrokerId;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.PartitionRisk.AbsentReplica;
@@ -55,7 +56,10 @@ final class AbsentReplicas {
                         .filter(replica -> replica.nodeId().equals(Optional.of(node)))
                         .findFirst()
                         .map(replica -> given(replica, true))
-                        .orElseGet(() -> absent("node " + node, true, leftMs, false))));
+                        .orElseGet(
+                            () ->
+                                absent(
+                                    new BrokerId.Node(node, false).text(), true, leftMs, false))));
     return absent;
   }
 

@@ -21,6 +21,7 @@ import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.replica.BrokerId;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Words;
@@ -159,10 +160,12 @@ record Subject(Action action, List<Action> alike) {
 
   /** With the id by which Kafka's tools show it. */
   static String withId(Broker broker) {
-    return broker.name()
-        + (broker.nodeId() == null || broker.name().endsWith(" " + broker.nodeId())
-            ? ""
-            : " (id " + broker.nodeId() + ")");
+    if (broker.nodeId() == null
+        || (BrokerId.of(broker.name()) instanceof BrokerId.Node node
+            && node.nodeId() == broker.nodeId())) {
+      return broker.name();
+    }
+    return broker.name() + " (id " + broker.nodeId() + ")";
   }
 
   /** What is said of each partition; once if it is the same for all. */

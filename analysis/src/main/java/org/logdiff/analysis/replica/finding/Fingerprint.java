@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.logdiff.analysis.replica.BrokerId;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.report.FindingKind;
 
@@ -47,6 +48,11 @@ public final class Fingerprint {
    * @param name counts only if the node id is unknown
    */
   public static String node(Optional<Integer> nodeId, String name) {
-    return nodeId.map(id -> "node " + id).orElse("name " + name);
+    return nodeId
+        .map(id -> "node " + id)
+        .orElseGet(
+            () ->
+                "name "
+                    + (BrokerId.of(name) instanceof BrokerId.Directory own ? own.name() : name));
   }
 }

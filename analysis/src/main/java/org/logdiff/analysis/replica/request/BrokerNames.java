@@ -9,28 +9,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
+import org.logdiff.analysis.replica.BrokerId;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
- * Gives each broker one name for a whole command, such as {@code broker 2}. A broker also has a
- * stored name, such as {@code kafka2}, which comes from {@link DirectoryNames}. JSON, metrics and
- * {@code --away} use the stored name, and so does the library, through {@link #STORED}.
+ * Gives each broker of a command its {@link BrokerId}, and gives the renderers the names for an id.
+ * The stored name, such as {@code kafka2}, comes from {@link DirectoryNames}. JSON, metrics and
+ * {@code --away} use the stored name.
  *
  * <p>A command makes one instance, and passes it to the analysis and to the renderers. The analysis
- * adds each broker when it first opens the broker's directories.
+ * adds each broker when it first opens the broker's directories. The methods take and return ids as
+ * a report holds them.
  */
 public final class BrokerNames {
-  /** Finds the names in a text. */
-  public static final Pattern NAME = Pattern.compile("(?<![\\w./-])(broker|node) \\d+(?![\\w/-])");
-
-  /** Calls every broker by its stored name, and remembers nothing. */
+  /** For the library, whose reports were released with stored names. It remembers nothing. */
   public static final BrokerNames STORED = new BrokerNames(false);
 
+  /** Identifies every broker by its directory, for commands that use brokers as paths. */
+  public static final BrokerNames BY_DIRECTORY = new BrokerNames(false);
+
   private final boolean hidesDirectories;
-  private final Map<String, Named> byName = new ConcurrentHashMap<>();
+  private final Map<BrokerId, Named> nodes = new ConcurrentHashMap<>();
+
+  /** By absolute path, the id that each given directory got first. */
+  private final Map<Path, String> idsByDirectory = new ConcurrentHashMap<>();
 
   /**
    * @param logDirs absolute
@@ -57,7 +61,7 @@ public final class BrokerNames {
   }
 
   /**
-   * Calls brokers by their node ids.
+   * Identifies brokers by their node ids.
    *
    * @param hidesDirectories whether a directory's name must not be shown, as it may name a host
    */
@@ -66,66 +70,109 @@ public final class BrokerNames {
   }
 
   /** The stored name of a broker; any other text is returned as it is. */
-  public String stored(String name) {
-    Named named = name == null ? null : byName.get(name);
-    return named == null ? name : named.stored();
-  }
-
-  /** Whether a name is one that this instance has made from a node id. */
-  public boolean isByNodeId(String name) {
-    return byName.containsKey(name);
-  }
-
-  /**
-   * The directories of a broker in short; empty if they are hidden, or say no more than the name.
-   */
-  public Optional<String> directories(String name) {
-    if (!isByNodeId(name) || hidesDirectories) {
-      return Optional.empty();
+  public String stored(String id) {
+    if (id == null) {
+      return null;
     }
-    return Optional.of(byName.get(name).shown())
-        .filter(directories -> !directories.equals(name.replace(' ', '-')));
+    return BrokerId.of(id) instanceof BrokerId.Directory directory
+        ? directory.name()
+        : named(id).map(Named::stored).orElse(id);
   }
 
-  /** The name of the broker whose directories hold a file, if that broker has been named. */
+  /** A value of {@code --away} that can only mean this broker. */
+  public String asOption(String id) {
+    if (BrokerId.of(id) instanceof BrokerId.Node node && isByNodeId(id)) {
+      String name = stored(id);
+      return new BrokerId.Directory(name).readsLikeNodeId() ? "" + node.nodeId() : name;
+    }
+    return id;
+  }
+
+  /** Whether an id is the node id of a given broker. */
+  public boolean isByNodeId(String id) {
+    return named(id).isPresent();
+  }
+
+  /** The directories of a broker in short; empty if they are hidden, or say no more than the id. */
+  public Optional<String> directories(String id) {
+    return named(id)
+        .map(Named::shown)
+        .filter(
+            shown -> !hidesDirectories && !shown.equals(id) && !shown.equals(id.replace(' ', '-')))
+        .map(shown -> new BrokerId.Directory(shown).text());
+  }
+
+  private Optional<Named> named(String id) {
+    return Optional.ofNullable(nodes.get(BrokerId.of(id)));
+  }
+
+  /** The id of the broker whose directories hold a file, if that id is a node id. */
   public Optional<String> holding(Path file) {
     Path absolute = DirectoryNames.absolute(file);
-    return byName.entrySet().stream()
+    return nodes.entrySet().stream()
         .filter(each -> each.getValue().logDirs().stream().anyMatch(absolute::startsWith))
-        .map(Map.Entry::getKey)
+        .map(each -> each.getKey().text())
         .findFirst();
   }
 
-  /** The name of one broker that is opened by itself. */
-  public String ofOne(EvidenceView view, List<Path> directories, String stored) {
-    return of(view, List.of(directories), List.of(stored)).get(0);
+  /** The id of the broker that a log dir belongs to. */
+  public String ofLogDir(Path logDir) {
+    Path absolute = DirectoryNames.absolute(logDir);
+    return holding(absolute)
+        .orElseGet(
+            () ->
+                idsByDirectory.getOrDefault(
+                    absolute, ofDirectory(String.valueOf(absolute.getFileName()))));
+  }
+
+  /** The id of a broker that only its directory identifies. */
+  public String ofDirectory(String stored) {
+    return this == STORED ? stored : new BrokerId.Directory(stored).text();
   }
 
   /**
-   * The name of each broker. A broker keeps its stored name if its node id is not known, or if
-   * other directories have the same id, as a copy or a broker of another cluster has.
+   * The id of one broker that is opened by itself. If another broker has that id, as when both log
+   * dirs are called {@code data}, the path identifies this one.
+   */
+  public String ofOne(EvidenceView view, List<Path> directories, String stored) {
+    Path first = DirectoryNames.absolute(directories.get(0));
+    boolean isTaken =
+        idsByDirectory.entrySet().stream()
+            .anyMatch(
+                other ->
+                    other.getValue().equals(ofDirectory(stored))
+                        && !logDir(view, other.getKey()).equals(logDir(view, first)));
+    return of(view, List.of(directories), List.of(isTaken ? directories.get(0).toString() : stored))
+        .get(0);
+  }
+
+  /**
+   * The id of each broker. Its directory identifies a broker if its node id is not known, or if
+   * other directories have the same node id, as a copy or a broker of another cluster has.
    */
   List<String> of(EvidenceView view, List<List<Path>> brokers, List<String> stored) {
-    if (this == STORED) {
-      return stored;
+    List<String> result = new ArrayList<>(stored);
+    result.replaceAll(this::ofDirectory);
+    if (this == STORED || this == BY_DIRECTORY) {
+      return result;
     }
     List<OptionalInt> ids =
         brokers.stream().map(own -> NodeNames.nodeId(view, own.get(0))).toList();
-    List<String> result = new ArrayList<>(stored);
     for (int i = 0; i < brokers.size(); i++) {
       if (ids.get(i).isPresent() && Collections.frequency(ids, ids.get(i)) == 1) {
         List<Path> own = brokers.get(i).stream().map(DirectoryNames::absolute).toList();
-        int id = ids.get(i).getAsInt();
-        String name =
-            (own.stream().allMatch(directory -> hasOnlyMetadata(view, directory))
-                    ? "node "
-                    : "broker ")
-                + id;
-        Named named = Named.of(view, hidesDirectories ? "node-" + id : stored.get(i), own);
-        Named first = byName.computeIfAbsent(name, none -> named);
+        int nodeId = ids.get(i).getAsInt();
+        BrokerId id =
+            new BrokerId.Node(
+                nodeId, !own.stream().allMatch(directory -> hasOnlyMetadata(view, directory)));
+        Named named = Named.of(view, hidesDirectories ? "node-" + nodeId : stored.get(i), own);
+        Named first = nodes.computeIfAbsent(id, none -> named);
         if (!Collections.disjoint(first.logDirs(), named.logDirs())) {
-          result.set(i, name);
+          result.set(i, id.text());
         }
+      }
+      for (Path directory : brokers.get(i)) {
+        idsByDirectory.putIfAbsent(DirectoryNames.absolute(directory), result.get(i));
       }
     }
     return result;

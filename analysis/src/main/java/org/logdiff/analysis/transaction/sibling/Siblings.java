@@ -137,17 +137,7 @@ public final class Siblings {
   /** Of log dirs that go by their own names. */
   public static Siblings in(EvidenceView view, List<Path> logDirs, BrokerNames names) {
     return new Siblings(
-        view,
-        logDirs.stream()
-            .distinct()
-            .collect(
-                Collectors.toMap(
-                    path -> path,
-                    path ->
-                        names
-                            .holding(path)
-                            .orElse(
-                                String.valueOf(path.toAbsolutePath().normalize().getFileName())))));
+        view, logDirs.stream().distinct().collect(Collectors.toMap(path -> path, names::ofLogDir)));
   }
 
   /** Whether a question could find a transaction in a partition. */

@@ -105,7 +105,8 @@ public record SplitTransactions(
                             new Effect(
                                 loss.replica(),
                                 "read_committed",
-                                "this partition disagrees with the transaction's other partitions")))
+                                "this partition disagrees with the transaction's other partitions",
+                                null)))
                     .build());
   }
 

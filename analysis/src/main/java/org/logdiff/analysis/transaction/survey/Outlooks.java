@@ -11,6 +11,7 @@ import java.util.function.LongPredicate;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.health.Abort;
@@ -36,6 +37,7 @@ public final class Outlooks {
   private final Coordinators coordinators;
   private final Siblings siblings;
   private final RunningBrokers running;
+  private final BrokerNames names;
 
   /** The partitions of the coordinators' logs that a running cluster should have served. */
   private final Set<Integer> unserved = new TreeSet<>();
@@ -54,6 +56,7 @@ public final class Outlooks {
       RunningBrokers running,
       BrokerNames names) {
     this.running = running;
+    this.names = names;
     coordinator = TransactionCoordinatorLog.read(view, logDirs, open, digest);
     coordinators = new Coordinators(view, logDirs, statePartitions);
     siblings = Siblings.in(view, logDirs, names);
@@ -72,7 +75,8 @@ public final class Outlooks {
       Outlook outlook,
       Optional<CoordinatorOutcome> outcome,
       Optional<Siblings.Answer> sibling,
-      List<CoordinatorEntry> entries) {}
+      List<CoordinatorEntry> entries,
+      List<Exhibit> exhibits) {}
 
   /**
    * @param asksAlways whether the other partitions are asked even about a transaction that may just
@@ -108,7 +112,16 @@ public final class Outlooks {
     if (running != RunningBrokers.NONE) {
       judged.missing().forEach(each -> unserved.addAll(each.partitions()));
     }
-    return new Judged(judged, outcome(source, judged), answer, judge.entries());
+    List<Exhibit> exhibits = new ArrayList<>();
+    for (CoordinatorEntry entry : judge.entries()) {
+      // An entry knows only the log dir that it was read from, and not that log dir's broker.
+      entry
+          .exhibits()
+          .forEach(
+              each -> exhibits.add(each.of(names.ofLogDir(entry.sightings().get(0).logDir()))));
+    }
+    answer.ifPresent(sibling -> exhibits.addAll(sibling.decision().exhibits()));
+    return new Judged(judged, outcome(source, judged), answer, judge.entries(), exhibits);
   }
 
   private OutlookJudge.Recheck recheck(ReplicaSource source, OpenData data) {

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.logdiff.analysis.replica.request.BrokerNames;
 
 /**
@@ -11,6 +12,9 @@ import org.logdiff.analysis.replica.request.BrokerNames;
  * the first mention of a broker gets its directory, as in "Broker 2 (kafka2)".
  */
 public final class BrokerMentions {
+  private static final Pattern NODE_ID =
+      Pattern.compile("(?<![\\w./-])(broker|node) \\d+(?![\\w/-])");
+
   private final Set<String> introduced = new HashSet<>();
   private final BrokerNames names;
 
@@ -20,7 +24,7 @@ public final class BrokerMentions {
 
   /** The text with its names completed. */
   public String inProse(String text) {
-    return BrokerNames.NAME
+    return NODE_ID
         .matcher(text)
         .replaceAll(name -> Matcher.quoteReplacement(completed(text, name)));
   }
@@ -28,11 +32,9 @@ public final class BrokerMentions {
   private String completed(String text, MatchResult name) {
     String before = text.substring(0, name.start());
     if (before.indexOf('"') >= 0) {
-      return name.group(); // keys and names of groups are quoted, and must stay as they are
+      return name.group(); // keys, groups and directories are quoted, and must stay as they are
     }
-    // A broker that only the metadata log names has the stored name "node 2".
-    String plain =
-        names.isByNodeId(name.group()) ? name.group() : name.group().replace("node", "broker");
+    String plain = name.group();
     String shown =
         before.isEmpty() || before.endsWith(". ")
             ? Character.toUpperCase(plain.charAt(0)) + plain.substring(1)
