@@ -2,6 +2,8 @@ package org.logdiff.analysis.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
@@ -41,6 +43,10 @@ final class OffsetIndexCheck implements IndexCheck {
 
   private Path file;
   private OffsetIndex index;
+
+  /** The numbers of the entries, in the order of the positions that they point at. */
+  private int[] entries = {};
+
   private long baseOffset;
   private int next;
   private boolean isActive;
@@ -59,7 +65,19 @@ final class OffsetIndexCheck implements IndexCheck {
     isActive = findings.context().isActive(segment);
     SegmentIndex<OffsetIndex> opened = SegmentIndex.open(findings, segment, KIND);
     file = opened.file();
-    index = opened.content().orElse(null);
+    // A broker does not check the order of the entries, and fetches through a damaged index too.
+    index = opened.content().or(opened::damaged).orElse(null);
+    entries = IntStream.range(0, index == null ? 0 : index.entryCount()).toArray();
+    if (opened.damaged().isPresent()) {
+      entries =
+          IntStream.of(entries)
+              .boxed()
+              // A fetch that begins at position 0, as a zeroed entry says, misses nothing.
+              .filter(number -> index.entry(number).position() != 0)
+              .sorted(Comparator.comparingInt(number -> index.entry(number).position()))
+              .mapToInt(Integer::intValue)
+              .toArray();
+    }
     next = 0;
     wrong = 0;
     isAfterDamage = false;
@@ -77,9 +95,7 @@ final class OffsetIndexCheck implements IndexCheck {
 
   @Override
   public long wantedPosition() {
-    return index != null && next < index.entryCount()
-        ? index.entry(next).position()
-        : Long.MAX_VALUE;
+    return next < entries.length ? index.entry(entries[next]).position() : Long.MAX_VALUE;
   }
 
   @Override
@@ -98,8 +114,8 @@ final class OffsetIndexCheck implements IndexCheck {
       next++;
     }
     isAfterDamage = false;
-    if (index != null && next < index.entryCount() && index.entry(next).position() == position) {
-      if (index.entry(next).offset(baseOffset) < batchOffset) {
+    if (next < entries.length && index.entry(entries[next]).position() == position) {
+      if (index.entry(entries[next]).offset(baseOffset) < batchOffset) {
         wrong("the batch there begins at " + batchOffset + ", above the entry's offset");
       }
       next++;
@@ -107,7 +123,7 @@ final class OffsetIndexCheck implements IndexCheck {
   }
 
   private boolean isBelow(long position) {
-    return index != null && next < index.entryCount() && index.entry(next).position() < position;
+    return next < entries.length && index.entry(entries[next]).position() < position;
   }
 
   private void skipTo(long position) {
@@ -119,8 +135,8 @@ final class OffsetIndexCheck implements IndexCheck {
   /** What lies behind the log's end is told of the log if offset and position both do. */
   @Override
   public void endOfSegment(ProducerReplay state) {
-    for (; index != null && next < index.entryCount() && !isAfterDamage; next++) {
-      boolean isBeyond = index.entry(next).offset(baseOffset) >= state.nextOffset();
+    for (; next < entries.length && !isAfterDamage; next++) {
+      boolean isBeyond = index.entry(entries[next]).offset(baseOffset) >= state.nextOffset();
       if (!isBeyond || isActive && isCleanlyStopped) {
         wrong("the log ends before that position");
       }
@@ -131,7 +147,7 @@ final class OffsetIndexCheck implements IndexCheck {
     if (wrong++ > 0) {
       return; // one finding for each file: what follows from one fault need not be listed
     }
-    OffsetIndexEntry entry = index.entry(next);
+    OffsetIndexEntry entry = index.entry(entries[next]);
     findings.add(
         findings
             .draft(
@@ -140,7 +156,7 @@ final class OffsetIndexCheck implements IndexCheck {
             .at(entry.offset(baseOffset))
             .observed(
                 "entry "
-                    + next
+                    + entries[next]
                     + " says: offset "
                     + entry.offset(baseOffset)
                     + " at position "
@@ -152,7 +168,7 @@ final class OffsetIndexCheck implements IndexCheck {
                     + AtStart.OVERLOOKS_INDEX_ENTRY.words())
             .exhibit(
                 file,
-                (long) next * OffsetIndex.ENTRY_SIZE_BYTES,
+                (long) entries[next] * OffsetIndex.ENTRY_SIZE_BYTES,
                 OffsetIndex.ENTRY_SIZE_BYTES,
                 entry.offset(baseOffset),
                 "the entry"));

@@ -15,9 +15,10 @@ import org.logdiff.format.layout.LogFileName;
  *
  * @param file where it lies or would lie
  * @param content empty if it is not there, or damaged by itself
+ * @param damaged the entries of an index that was reported as damaged
  * @param endsInZeros whether the segment is closed and slots of its index are zero all the same
  */
-record SegmentIndex<T>(Path file, Optional<T> content, boolean endsInZeros) {
+record SegmentIndex<T>(Path file, Optional<T> content, Optional<T> damaged, boolean endsInZeros) {
 
   /** How an index of one kind is read, and what of it is looked at whatever its entries are. */
   record Kind<T>(
@@ -46,15 +47,16 @@ record SegmentIndex<T>(Path file, Optional<T> content, boolean endsInZeros) {
     Segment owner = context.replica().segments().get(segment);
     Path file = SegmentPath.of(owner, kind.fileKind());
     if (context.replica().view().describe(file) == null) {
-      return new SegmentIndex<>(file, Optional.empty(), false);
+      return new SegmentIndex<>(file, Optional.empty(), Optional.empty(), false);
     }
     boolean isActive = context.isActive(segment);
     Decoded<T> read = kind.reader().read(context.replica().view(), file);
     if (!read.isIntact()) {
       if (!isActive || context.replica().inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER)) {
         findings.add(DamagedIndex.draft(findings, file, read.damages()));
+        return new SegmentIndex<>(file, Optional.empty(), read.value(), false);
       }
-      return new SegmentIndex<>(file, Optional.empty(), false);
+      return new SegmentIndex<>(file, Optional.empty(), Optional.empty(), false);
     }
     T content = read.value().orElseThrow();
     int zeros = kind.preallocatedCount().applyAsInt(content);
@@ -63,6 +65,6 @@ record SegmentIndex<T>(Path file, Optional<T> content, boolean endsInZeros) {
       int entries = kind.entryCount().applyAsInt(content);
       findings.add(DamagedIndex.zeros(findings, file, entries, zeros, kind.entrySizeBytes()));
     }
-    return new SegmentIndex<>(file, Optional.of(content), endsInZeros);
+    return new SegmentIndex<>(file, Optional.of(content), Optional.empty(), endsInZeros);
   }
 }

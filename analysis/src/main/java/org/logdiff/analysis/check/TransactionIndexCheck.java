@@ -198,14 +198,15 @@ final class TransactionIndexCheck implements BatchCheck {
     }
   }
 
-  /** Whether a transaction can have begun at an offset; what is not there any more, can. */
+  /** Whether a transaction can have begun at an offset: in a gap, but not beyond the log end. */
   private boolean canBeginTransaction(long offset, long otherThan) throws IOException {
     if (offset < replica.segments().get(0).baseOffset()) {
       return true;
     }
     Optional<BatchLocator.Located> batch = locator.holding(replica, offset);
     return batch.isEmpty()
-        || (batch.get().header().baseOffset() == offset
+        ? offset <= replica.logEndOffset()
+        : (batch.get().header().baseOffset() == offset
             && batch.get().header().isTransactional()
             && !batch.get().header().isControl()
             && batch.get().header().producerId() != otherThan);

@@ -38,7 +38,7 @@ final class LogWalk implements Piece.Source {
   private Piece pending;
   private Trouble trouble;
 
-  /** The first segment that begins with batches from below its base offset; null if none does. */
+  /** The first segment that has batches outside its range of offsets; null if none does. */
   private Segment misplaced;
 
   /** The latest segment whose first batch is out of order. */
@@ -53,6 +53,7 @@ final class LogWalk implements Piece.Source {
     String why;
     int spans;
     boolean mayHoldMarker;
+    boolean reachesIntoNextSegment;
     DamagedBytes first;
   }
 
@@ -117,7 +118,7 @@ final class LogWalk implements Piece.Source {
           new NotExamined(
               null,
               "whether " + misplaced.log().path().getFileName() + " belongs to this log",
-              "it begins below the offset in its name, as a file from another replica or partition does",
+              "it has offsets that belong in another segment, as a file from another replica or partition has",
               true));
     }
     if (zerosAtEndBytes > 0 && !given.isStoredEndExact()) {
@@ -258,9 +259,16 @@ final class LogWalk implements Piece.Source {
           add(Hole.Kind.MISSING, "the log lacks " + damage.expected());
         } else {
           add(Hole.Kind.DAMAGED, words(damage));
+          trouble.reachesIntoNextSegment |= isOfNextSegment(damage);
         }
       }
     }
+  }
+
+  private boolean isOfNextSegment(Damage damage) {
+    return damage.kind() == DamageKind.ORDER
+        && List.of("baseOffset", "offset").contains(damage.field())
+        && Long.parseLong(damage.stored()) >= segments.get(segment).extent().nextBaseOffset();
   }
 
   private static String words(Damage damage) {
@@ -353,10 +361,8 @@ final class LogWalk implements Piece.Source {
             found.lengthBytes,
             found.why);
     // Where offsets are lost, the hole says so, and another replica may fill it.
-    if (misplaced == null
-        && found.position == 0
-        && found.segment.equals(disordered)
-        && !hole.isLoss()) {
+    boolean beginsTooLow = found.position == 0 && found.segment.equals(disordered);
+    if (misplaced == null && (beginsTooLow || found.reachesIntoNextSegment) && !hole.isLoss()) {
       misplaced = found.segment;
     }
     boolean isOneBatch = found.spans == 1 && (hole.offsetCount() <= 1 || given.mayBeCompacted());

@@ -73,6 +73,37 @@ class ExaminationTest {
   }
 
   @Test
+  void aBrokerFetchesThroughAnOffsetIndexWhoseEntriesAreOutOfOrder() throws IOException {
+    Path logDir =
+        after("healthy", "kafka2", "%020d.index".formatted(592), Mishap.Kind.CORRUPTED)
+            .broker("kafka2");
+    says(1, "offset-index-wrong-entry", "check", logDir, "-p", FOO);
+    says(1, "offset-index-wrong-entry", "start", logDir);
+  }
+
+  @Test
+  void aLastStableOffsetBeyondTheLogEndHidesLaterAbortedTransactions() throws IOException {
+    Path logDir =
+        after(
+                "healthy-transactions-tv2",
+                "kafka3",
+                "%020d.txnindex".formatted(190),
+                Mishap.Kind.CORRUPTED)
+            .broker("kafka3");
+    says(1, "transaction-index-wrong-entry", "check", logDir, "-p", FOO);
+    says(1, "transaction-index-wrong-entry", "start", logDir);
+  }
+
+  @Test
+  void aSegmentThatReachesIntoTheNextMayBelongToAnotherLog() throws IOException {
+    Path logDir =
+        after("not-compacted", "kafka1", log(26), Mishap.Kind.OF_OTHER_PARTITION).broker("kafka1");
+    String doubt = log(26) + " belongs to this log";
+    says(3, doubt, "salvage", logDir, "-p", FOO, "--out", folder.resolve("new").resolve(FOO));
+    says(3, doubt, "export", logDir, "-p", FOO, "--out", folder.resolve("records.jsonl"));
+  }
+
+  @Test
   void anEmptiedSegmentOfACompactedLogIsReportedOnce() throws IOException {
     Path logDir = after("healthy", "kafka3", log(592), Mishap.Kind.EMPTIED).broker("kafka3");
     says(1, "at offsets 592-672", "start", logDir);

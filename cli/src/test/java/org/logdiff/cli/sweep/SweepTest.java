@@ -253,11 +253,13 @@ class SweepTest {
   /** A command that has taken the records from an undamaged replica has answered its question. */
   private static boolean bearsOn(String id, Command command, Answer answer, Mishap mishap) {
     return switch (command) {
-      case START, START_BESIDE -> OF_RECORDS.contains(id) || OF_SERVING.contains(id);
+      case START, START_BESIDE ->
+          OF_RECORDS.contains(id) || (OF_SERVING.contains(id) && !rebuildsIndex(answer, mishap));
       case SALVAGE, SALVAGE_BESIDE ->
           OF_RECORDS.contains(id)
               && answer.json().path("filled").isEmpty()
               && !answer.text().replaceAll("\\s+", " ").contains("taken for compacted away")
+              && !answer.text().contains("Corrected the damaged leader epoch")
               && answer.json().path("repairedMarkers").isEmpty()
               && answer.json().path("restoredMarkers").isEmpty();
       case EXPORT, EXPORT_TOPIC ->
@@ -267,6 +269,22 @@ class SweepTest {
       case COMPARE -> OF_RECORDS.contains(id) && !id.equals("undecodable-batch");
       case CHECK -> OF_RECORDS.contains(id);
     };
+  }
+
+  /**
+   * If that claim of a start is false, {@link #judge} finds the records that Kafka serves wrongly.
+   */
+  private static boolean rebuildsIndex(Answer start, Mishap mishap) {
+    return mishap.file().endsWith("index")
+        && start.json().findParents("segments").stream()
+            .filter(log -> log.path("partition").asText().equals(mishap.partition()))
+            .flatMap(log -> log.path("segments").valueStream())
+            .anyMatch(
+                segment ->
+                    segment.path("recovered").asBoolean()
+                        && mishap
+                            .file()
+                            .startsWith("%020d.".formatted(segment.path("baseOffset").asLong())));
   }
 
   @Test
