@@ -132,8 +132,8 @@ class BrokerIdLawTest {
         Samples.all().stream().filter(sample -> sample.brokers().size() == 3).toList();
     Sample sample = samples.get(random.nextInt(samples.size()));
     brokers = sample.copyTo(folder).brokers();
-    // Only their fingerprints order this sample's findings, so the fingerprints must not change.
-    boolean keepsIds = sample.name().equals("lost-under-flink");
+    // Only fingerprints order the findings of these samples, so the fingerprints must not change.
+    boolean keepsIds = sample.name().matches("lost-under-flink|healthy-message-formats.*");
     withoutId =
         IntStream.range(0, 3).filter(any -> !keepsIds && random.nextInt(3) == 0).boxed().toList();
     for (int broker : withoutId) {
