@@ -14,6 +14,7 @@ exit /b 2
 :installed
 rem The options are explained in bin/logdiff.
 set options=-XX:MaxRAMPercentage=50 -XX:MaxDirectMemorySize=1024g -XX:-UsePerfData -XX:-CreateCoredumpOnCrash "-XX:ErrorFile=%TEMP%\logdiff-hs_err.log"
+if "%~1"=="watch" set options=%options% -XX:MaxRAMPercentage=20 -XX:MinRAMPercentage=20 -XX:ErgoHeapSizeLimit=1g
 rem A JVM that is too old or cannot start exits with 1, which would say that an error was found.
 "%java%" %options% %LOGDIFF_OPTS% -jar "%jar%" --version >nul
 if "%errorlevel%"=="0" goto run

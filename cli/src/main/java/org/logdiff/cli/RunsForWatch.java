@@ -9,6 +9,7 @@ import java.util.List;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.watch.Runs;
+import org.logdiff.cli.watch.WatchMemory;
 
 /** What the command line lends {@code watch}. */
 final class RunsForWatch implements Runs {
@@ -21,7 +22,7 @@ final class RunsForWatch implements Runs {
     return Program.run(console, arguments.toArray(String[]::new));
   }
 
-  /** The same Java, options and jars as this process has. */
+  /** The same Java, options and jars as this process has, with a share of the memory. */
   @Override
   public List<String> inOwnProcess(List<String> arguments) {
     List<String> command = new ArrayList<>();
@@ -29,9 +30,11 @@ final class RunsForWatch implements Runs {
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(option -> !option.matches(NOT_INHERITED))
         .forEach(command::add);
+    WatchMemory memory = WatchMemory.of(arguments);
+    command.addAll(memory.jvmOptions());
     command.add("-Dlogdiff.terminals=none");
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Child.class.getName()));
-    command.addAll(arguments);
+    command.addAll(memory.limit(arguments));
     return command;
   }
 

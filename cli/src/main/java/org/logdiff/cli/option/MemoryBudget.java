@@ -1,6 +1,8 @@
 package org.logdiff.cli.option;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -19,6 +21,7 @@ public final class MemoryBudget implements ITypeConverter<Long> {
 
   private static final int FRACTION = 4;
   private static final Pattern AVAILABLE = Pattern.compile("MemAvailable: +([0-9]{1,15}) kB");
+  private static final Pattern TOTAL = Pattern.compile("MemTotal: +([0-9]{1,15}) kB");
   private static final Pattern LIMIT = Pattern.compile("\\A([0-9]{1,18})\\s*\\z");
 
   private final Path root;
@@ -37,6 +40,23 @@ public final class MemoryBudget implements ITypeConverter<Long> {
   @Override
   public Long convert(String text) {
     return text.equals(AUTO) ? fractionOfFree() : new MemorySize().convert(text);
+  }
+
+  /**
+   * For all processes of a service that runs for months: the limit of its container or systemd
+   * unit, but at most half of the machine, which other programs share.
+   */
+  public long ofService() {
+    return ofService(
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
+  }
+
+  /**
+   * @param limitBytes as the JVM sees it: that of its cgroup, or else the machine's memory
+   */
+  long ofService(long limitBytes) {
+    long machineKib = number("proc/meminfo", TOTAL).orElse(limitBytes >> 10);
+    return Math.min(limitBytes, (machineKib << 10) / 2);
   }
 
   private long fractionOfFree() {

@@ -107,6 +107,7 @@ public final class WatchCommand extends ConsoleCommand {
         WatchServer server = new WatchServer(address, watcher)) {
       stopOnSignals(watcher);
       log.say("Serving " + server.url() + " and " + WatchServer.METRICS + ".");
+      WatchMemory.of(arguments().comparison()).tell(log);
       watcher.run();
     } catch (IOException e) {
       return refuse(Unreadable.why(e));

@@ -29,6 +29,14 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void aServiceHasItsLimitButAtMostHalfOfTheMachine() throws IOException {
+    assertEquals(4L << 30, new MemoryBudget(root).ofService(8L << 30));
+    write("proc/meminfo", "MemTotal:  8388608 kB\nMemAvailable:    1024 kB\n");
+    assertEquals(2L << 30, new MemoryBudget(root).ofService(2L << 30));
+    assertEquals(4L << 30, new MemoryBudget(root).ofService(8L << 30));
+  }
+
+  @Test
   void neverVeryLittle() throws IOException {
     write("proc/meminfo", "MemAvailable: 1024 kB\n");
     assertEquals(MemoryBudget.LEAST_BYTES, automatic());
