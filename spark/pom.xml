@@ -34,6 +34,10 @@
           <groupId>com.google.protobuf</groupId>
           <artifactId>protobuf-java</artifactId>
         </exclusion>
+        <exclusion>
+          <groupId>com.squareup.wire</groupId>
+          <artifactId>wire-schema-jvm</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>

@@ -5,6 +5,7 @@ import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.SchemaOptions;
 import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -62,6 +63,7 @@ public final class Program {
       ExitStatus status = ExitStatus.ofCode(tree.execute(arguments));
       if (status != ExitStatus.NOT_DONE) {
         tree.getParseResult().asCommandLineList().forEach(ConfigOption::reportUnused);
+        tree.getParseResult().asCommandLineList().forEach(SchemaOptions::reportUnused);
       }
       return status;
     } catch (Throwable problem) { // the last stop for errors of the JVM too

@@ -157,6 +157,35 @@ class RunningClusterIT {
 
   @Test
   @Timeout(600)
+  void theSchemasAreFetchedWhenAKeyNeedsThem() throws Exception {
+    start();
+    Map<String, Object> client = Map.of("bootstrap.servers", address, "enable.idempotence", false);
+    String[] search = {"key", "{\"sku\":\"a\"}", "-t", "prices", "-k"};
+    try (Admin admin = Admin.create(client);
+        KafkaProducer<String, String> producer =
+            new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+      producer.send(new ProducerRecord<>("prices", "\0\0\0\0\7\0\n\1a", "value")).get();
+      Answer without = fetch(search);
+      assertEquals(3, without.status, without.text);
+      assertTrue(without.text.contains("_schemas could not be read"), without.text);
+      assertEquals(Set.of("prices"), admin.listTopics().names().get());
+      producer
+          .send(
+              new ProducerRecord<>(
+                  "_schemas",
+                  "{}",
+                  "{\"subject\":\"prices-key\",\"version\":1,\"id\":7,\"schemaType\":\"PROTOBUF\","
+                      + "\"schema\":\"message Key { optional string sku = 1; }\"}"))
+          .get();
+    }
+    for (Answer answer : List.of(fetch(search), fetch("inspect", "prices-0", "-k"))) {
+      assertEquals(0, answer.status, answer.text);
+      assertTrue(answer.text.contains("{\"sku\":\"a\"}"), answer.text);
+    }
+  }
+
+  @Test
+  @Timeout(600)
   void txnsFetchesOnlyThePartitionsWithAnOpenTransaction() throws Exception {
     start();
     Map<String, Object> client =

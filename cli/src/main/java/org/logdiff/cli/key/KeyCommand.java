@@ -153,7 +153,12 @@ public final class KeyCommand extends ConsoleCommand {
     }
   }
 
-  private int tell(KeySearch search) {
+  private int tell(KeySearch found) {
+    KeySearch search =
+        found.histories().isEmpty()
+            ? KeySearch.joined(
+                List.of(found, new KeySearch(List.of(), 0, List.of(), decoder.undecodedKeys())))
+            : found;
     search.failures().forEach(console::complain);
     KeyDisclosure keys = KeyDisclosure.of(output.showsKeys()).decodedBy(decoder);
     boolean written =

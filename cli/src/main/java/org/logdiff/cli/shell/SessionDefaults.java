@@ -129,7 +129,7 @@ final class SessionDefaults {
                 .anyMatch(option -> parsed.hasMatchedOption(option));
     if (command.equals("inspect") && readsRecords) {
       for (Path replica : settings.decoder().schemaReplicas()) {
-        words.addAll(List.of(SchemaOptions.SCHEMAS, replica.toString()));
+        words.addAll(List.of(SchemaOptions.SCHEMAS_IN_EVIDENCE, replica.toString()));
       }
     }
     return words;

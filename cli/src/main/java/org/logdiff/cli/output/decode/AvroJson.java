@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -17,6 +18,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
+import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
@@ -43,10 +45,14 @@ final class AvroJson {
     out = new JsonOutput(payload.remaining());
   }
 
-  static String of(Schema schema, ByteBuffer payload) throws UndecodableException {
+  /**
+   * @param isApicurios whether Apicurio's serializer wrote it, which gives all bytes a length
+   */
+  static String of(Schema schema, ByteBuffer payload, boolean isApicurios)
+      throws UndecodableException {
     try {
       AvroJson json = new AvroJson(payload);
-      if (schema.getType() == Schema.Type.BYTES) {
+      if (schema.getType() == Schema.Type.BYTES && !isApicurios) {
         // Confluent's AbstractKafkaAvroSerializer writes these without a length.
         json.binary(schema, json.bytes(payload.remaining()));
       } else {
@@ -150,24 +156,63 @@ final class AvroJson {
     return rest.readNBytes((int) length);
   }
 
+  /** Avro's parser drops a logical type that is invalid, as the specification demands. */
+  private static String logicalType(Schema schema) {
+    return schema.getLogicalType() == null ? "" : schema.getLogicalType().getName();
+  }
+
   private void binary(Schema schema, byte[] bytes) throws IOException, UndecodableException {
-    String logicalType = schema.getProp("logicalType");
-    int scale = schema.getObjectProp("scale") instanceof Integer given ? given : 0;
-    if ("decimal".equals(logicalType)
-        && bytes.length > 0
-        && bytes.length <= LONGEST_DECIMAL_BYTES
-        && Math.abs((long) scale) <= LARGEST_SCALE) {
-      out.next().writeNumber(new BigDecimal(new BigInteger(bytes), scale).toPlainString());
-    } else if ("uuid".equals(logicalType) && bytes.length == 2 * Long.BYTES) {
-      ByteBuffer halves = ByteBuffer.wrap(bytes);
-      out.next().writeString(new UUID(halves.getLong(), halves.getLong()).toString());
+    ByteBuffer buffer = ByteBuffer.wrap(bytes);
+    String decimal =
+        schema.getLogicalType() instanceof LogicalTypes.Decimal type
+            ? decimal(bytes, type.getScale())
+            : logicalType(schema).equals("big-decimal") ? bigDecimal(buffer) : null;
+    if (decimal != null) {
+      out.next().writeNumber(decimal);
+    } else if (logicalType(schema).equals("uuid") && bytes.length == 2 * Long.BYTES) {
+      out.next().writeString(new UUID(buffer.getLong(), buffer.getLong()).toString());
+    } else if (logicalType(schema).equals("duration") && bytes.length == 3 * Integer.BYTES) {
+      out.next().writeString(duration(buffer.order(ByteOrder.LITTLE_ENDIAN)));
     } else {
       out.next().writeBinary(bytes);
     }
   }
 
+  /** Null for a number that is empty or too long to print. */
+  private static String decimal(byte[] unscaled, int scale) {
+    return unscaled.length > 0
+            && unscaled.length <= LONGEST_DECIMAL_BYTES
+            && Math.abs((long) scale) <= LARGEST_SCALE
+        ? new BigDecimal(new BigInteger(unscaled), scale).toPlainString()
+        : null;
+  }
+
+  /** The bytes are Avro again: the unscaled value and the scale. Null if they are not. */
+  private static String bigDecimal(ByteBuffer bytes) {
+    try {
+      AvroJson parts = new AvroJson(bytes);
+      String decimal = decimal(parts.bytes(parts.in.readLong()), parts.in.readInt());
+      return parts.rest.available() == 0 ? decimal : null;
+    } catch (IOException | UndecodableException e) {
+      return null;
+    }
+  }
+
+  /** Months, days and milliseconds, each without a sign, in ISO 8601. */
+  private static String duration(ByteBuffer parts) {
+    return "P"
+        + Integer.toUnsignedString(parts.getInt())
+        + "M"
+        + Integer.toUnsignedString(parts.getInt())
+        + "DT"
+        + BigDecimal.valueOf(Integer.toUnsignedLong(parts.getInt()), 3)
+            .stripTrailingZeros()
+            .toPlainString()
+        + "S";
+  }
+
   private void number(Schema schema, long number) throws IOException, UndecodableException {
-    String time = time(String.valueOf(schema.getProp("logicalType")), number);
+    String time = time(logicalType(schema), number);
     if (time == null) {
       out.next().writeNumber(number);
     } else {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.avro.NameValidator;
@@ -24,14 +23,14 @@ final class AvroSchemas {
   /** One of the two is null. */
   private record Parsed(Schema schema, UndecodableException failure) {}
 
-  private final Function<Reference, List<StoredSchema>> referenced;
+  private final SchemaReferences referenced;
   private final Map<StoredSchema, Parsed> parsed = new ConcurrentHashMap<>();
   private final Set<StoredSchema> files;
 
   /** A file lists no references, so the types that it uses are found by their names. */
   private final Map<String, List<StoredSchema>> filesByType = new HashMap<>();
 
-  AvroSchemas(Function<Reference, List<StoredSchema>> referenced, Set<StoredSchema> files) {
+  AvroSchemas(SchemaReferences referenced, Set<StoredSchema> files) {
     this.referenced = referenced;
     this.files = files;
     ObjectMapper mapper = new ObjectMapper();
@@ -104,16 +103,7 @@ final class AvroSchemas {
   private List<StoredSchema> references(StoredSchema schema) throws UndecodableException {
     List<StoredSchema> all = new ArrayList<>();
     for (Reference reference : schema.references()) {
-      List<StoredSchema> found = referenced.apply(reference);
-      if (found.size() != 1) {
-        throw new UndecodableException(
-            "the schema references version %d of the subject %s, which %s"
-                .formatted(
-                    reference.version(),
-                    reference.subject(),
-                    found.isEmpty() ? "is unknown" : "was registered with different schemas"));
-      }
-      all.addAll(found);
+      all.add(referenced.resolve(reference));
     }
     return all;
   }

@@ -15,6 +15,12 @@ public record Decoded(Optional<String> json, Optional<String> source, Optional<S
   public static final Decoded NOTHING =
       new Decoded(Optional.empty(), Optional.empty(), Optional.empty());
 
+  /** How the source of a format begins. */
+  static final String AVRO = "Avro";
+
+  static final String PROTOBUF = "Protobuf";
+  static final String REFUSED = "not decoded: ";
+
   static Decoded plain(String json) {
     return new Decoded(Optional.of(json), Optional.empty(), Optional.empty());
   }
@@ -24,7 +30,7 @@ public record Decoded(Optional<String> json, Optional<String> source, Optional<S
   }
 
   static Decoded refused(String reason) {
-    return NOTHING.noting("not decoded: " + reason);
+    return NOTHING.noting(REFUSED + reason);
   }
 
   Decoded noting(String text) {

@@ -159,17 +159,7 @@ final class GivenSchemas {
     Optional<String> text =
         JsonOutput.utf8(ByteBuffer.wrap(bytes)).map(all -> all.replaceFirst("^\uFEFF", ""));
     if (name.endsWith(".proto")) {
-      SchemaId id =
-          id(name)
-              .orElseThrow(
-                  () ->
-                      new IOException(
-                          "give a descriptor set instead: protoc --include_imports -o FILE.desc "
-                              + file.getFileName()));
-      catalog.addFile(
-          name,
-          Optional.of(id),
-          new StoredSchema(StoredSchema.PROTOBUF, text.orElse(""), List.of()));
+      proto(file, text.orElseThrow(() -> new IOException("it is not text in UTF-8")));
     } else if (TEXT.matcher(name).matches()
         || text.filter(all -> all.startsWith("{") || all.startsWith("[")).isPresent()) {
       json(file, text.orElseThrow(() -> new IOException("it is not text in UTF-8")));
@@ -177,6 +167,19 @@ final class GivenSchemas {
       ProtobufDescriptors.check(bytes);
       descriptorSets.add(bytes);
     }
+  }
+
+  /** A file with an id in its name can still be shown by field numbers if it cannot be parsed. */
+  private void proto(Path file, String text) throws IOException {
+    Optional<SchemaId> id = id(name(file));
+    try {
+      if (id.isEmpty()) {
+        ProtoText.parse(name(file), text);
+      }
+    } catch (UndecodableException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    catalog.addFile(file.toString(), id, new StoredSchema(StoredSchema.PROTOBUF, text, List.of()));
   }
 
   private void json(Path file, String text) throws IOException {
@@ -193,7 +196,8 @@ final class GivenSchemas {
         nodes.stream().filter(node -> node.path("schema").isTextual()).toList();
     if (!entries.isEmpty()) {
       try {
-        entries.forEach(entry -> catalog.add(entry, id));
+        catalog.beginSource();
+        entries.forEach(entry -> catalog.add(entry, id, false));
       } catch (IllegalArgumentException e) {
         throw new IOException("it has a malformed GUID", e);
       }

@@ -1,12 +1,17 @@
 package org.logdiff.cli.output.decode;
 
+import com.google.protobuf.AnyProto;
+import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DurationProto;
+import com.google.protobuf.EmptyProto;
+import com.google.protobuf.FieldMaskProto;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.WrappersProto;
 import java.io.IOException;
@@ -16,9 +21,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The message types of the descriptor sets that the user has given. */
+/** The message types of the descriptor sets and {@code .proto} files that the user has given. */
 final class ProtobufDescriptors {
+  /** A registry does not store these, and a set lacks them without {@code --include_imports}. */
+  static final Map<String, FileDescriptor> WELL_KNOWN =
+      Stream.of(
+              AnyProto.getDescriptor(),
+              DescriptorProtos.getDescriptor(),
+              DurationProto.getDescriptor(),
+              EmptyProto.getDescriptor(),
+              FieldMaskProto.getDescriptor(),
+              StructProto.getDescriptor(),
+              TimestampProto.getDescriptor(),
+              WrappersProto.getDescriptor())
+          .collect(Collectors.toUnmodifiableMap(FileDescriptor::getName, file -> file));
+
   private final List<FileDescriptor> files = new ArrayList<>();
   private final Map<String, Descriptor> byName = new LinkedHashMap<>();
 
@@ -36,23 +56,21 @@ final class ProtobufDescriptors {
         throw new IOException(
             "it is neither a schema, a Protobuf descriptor set, nor a partition of _schemas");
       }
-      Map<String, FileDescriptor> built = new HashMap<>();
-      // A set that was made without --include_imports lacks these.
-      for (FileDescriptor known :
-          List.of(
-              TimestampProto.getDescriptor(),
-              DurationProto.getDescriptor(),
-              WrappersProto.getDescriptor())) {
-        built.put(known.getName(), known);
-      }
+      Map<String, FileDescriptor> built = new HashMap<>(WELL_KNOWN);
       for (String name : declared.keySet()) {
         FileDescriptor file = build(name, declared, built, 0);
-        file.getMessageTypes().forEach(this::add);
-        if (!name.startsWith("google/") && !name.startsWith("confluent/")) {
-          files.add(file);
+        if (name.startsWith("google/") || name.startsWith("confluent/")) {
+          file.getMessageTypes().forEach(this::add);
+        } else {
+          add(file);
         }
       }
     }
+  }
+
+  void add(FileDescriptor file) {
+    files.add(file);
+    file.getMessageTypes().forEach(this::add);
   }
 
   static void check(byte[] set) throws IOException {
@@ -104,25 +122,8 @@ final class ProtobufDescriptors {
     return byName.keySet().stream().filter(name -> !name.startsWith("google.")).toList();
   }
 
-  /** The type at these message indexes in each of the user's own files. */
-  List<Descriptor> at(List<Integer> indexes) {
-    List<Descriptor> found = new ArrayList<>();
-    for (FileDescriptor file : files) {
-      List<Descriptor> level = file.getMessageTypes();
-      Descriptor type = null;
-      for (int index : indexes) {
-        type = index < level.size() ? level.get(index) : null;
-        level =
-            type == null
-                ? List.of()
-                : type.getNestedTypes().stream()
-                    .filter(nested -> !nested.getOptions().getMapEntry())
-                    .toList();
-      }
-      if (type != null && byName.get(type.getFullName()) == type) {
-        found.add(type);
-      }
-    }
-    return found;
+  /** The type that the message would have in each of the user's own files. */
+  List<Descriptor> typesOf(ProtobufMessage message) {
+    return files.stream().flatMap(file -> message.typeIn(file).stream()).toList();
   }
 }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,23 +26,27 @@ import java.util.Optional;
  */
 final class ProtobufJson {
   private final JsonOutput out;
+  private final boolean writesDefaults;
   private boolean hasUnknownFields;
 
   /** A decoded message. */
   record Result(String json, boolean hasUnknownFields) {}
 
-  private ProtobufJson(int payloadBytes) throws IOException {
+  private ProtobufJson(int payloadBytes, boolean writesDefaults) throws IOException {
+    this.writesDefaults = writesDefaults;
     out = new JsonOutput(payloadBytes);
   }
 
   /** Without a type, all fields are shown by their numbers. */
-  static Result of(Optional<Descriptor> type, ByteBuffer payload) throws UndecodableException {
+  static Result of(Optional<Descriptor> type, ByteBuffer payload, ProtobufFields form)
+      throws UndecodableException {
     try {
-      ProtobufJson json = new ProtobufJson(payload.remaining());
+      ProtobufJson json =
+          new ProtobufJson(payload.remaining(), form == ProtobufFields.WITH_DEFAULTS);
       ByteString bytes =
           UnsafeByteOperations.unsafeWrap(
               payload.array(), payload.arrayOffset() + payload.position(), payload.remaining());
-      if (type.isPresent()) {
+      if (type.isPresent() && form != ProtobufFields.NUMBERED) {
         CodedInputStream in = input(bytes);
         Message message = DynamicMessage.newBuilder(type.get()).mergeFrom(in).buildPartial();
         in.checkLastTagWas(0);
@@ -49,7 +54,8 @@ final class ProtobufJson {
       } else {
         json.group(fields(bytes));
       }
-      return new Result(json.out.finish(), json.hasUnknownFields);
+      return new Result(
+          json.out.finish(), json.hasUnknownFields && form != ProtobufFields.NUMBERED);
     } catch (IOException e) {
       throw new UndecodableException(
           String.valueOf(e.getMessage()).contains("nesting")
@@ -83,7 +89,13 @@ final class ProtobufJson {
       return;
     }
     json.writeStartObject();
-    for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {
+    Map<FieldDescriptor, Object> fields = new LinkedHashMap<>(message.getAllFields());
+    if (writesDefaults) {
+      message.getDescriptorForType().getFields().stream()
+          .filter(field -> !field.hasPresence())
+          .forEach(field -> fields.put(field, message.getField(field)));
+    }
+    for (Map.Entry<FieldDescriptor, Object> entry : fields.entrySet()) {
       FieldDescriptor field = entry.getKey();
       json.writeFieldName(field.getName());
       if (field.isMapField()) {

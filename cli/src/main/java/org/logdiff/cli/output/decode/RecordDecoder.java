@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.cli.file.OutputFile;
@@ -25,20 +25,12 @@ import org.logdiff.format.message.InternalTopic;
  */
 public final class RecordDecoder {
   /** Leaves all bytes as they are. */
-  public static final RecordDecoder NONE = new RecordDecoder(null, MessageTypes.NONE);
+  public static final RecordDecoder NONE = new RecordDecoder(null, null, MessageTypes.NONE);
 
   /** Which of a record's two parts is decoded. */
   public enum Part {
-    KEY("key"),
-    VALUE("value");
-
-    private final String subjectSuffix;
-    private final Bytes header;
-
-    Part(String word) {
-      subjectSuffix = "-" + word;
-      header = Bytes.ofUtf8("__" + word + "_schema_id");
-    }
+    KEY,
+    VALUE
   }
 
   /** The Protobuf message types of keys and values that do not name a known schema. */
@@ -53,39 +45,60 @@ public final class RecordDecoder {
   /** Null if nothing is decoded. */
   private final SchemaDecoder schemas;
 
+  private final EvidenceView view;
   private final MessageTypes types;
+  private volatile DecodedKeyFilter lastSearch;
 
-  private RecordDecoder(SchemaDecoder schemas, MessageTypes types) {
+  private RecordDecoder(EvidenceView view, SchemaDecoder schemas, MessageTypes types) {
+    this.view = view;
     this.schemas = schemas;
     this.types = types;
   }
 
   /**
-   * Reads the given schemas now, and the evidence when a record needs it.
+   * Reads the given schemas now, and the other sources when a record needs them.
    *
-   * @param evidence the directories in which to look for the topic {@code _schemas}
-   * @param given partitions of that topic, schema files and descriptor sets, which take precedence
    * @throws IllegalArgumentException with a message for the user
    */
   public static RecordDecoder of(
-      EvidenceView view,
-      Supplier<List<List<Path>>> evidence,
-      List<Path> given,
-      MessageTypes types,
-      Consumer<String> warnings) {
+      EvidenceView view, SchemaSources sources, MessageTypes types, Consumer<String> warnings) {
     GivenSchemas read = new GivenSchemas(view, warnings);
-    for (Path path : given) {
+    for (Path path : sources.given()) {
       try {
         read.add(path);
       } catch (IOException e) {
         throw new IllegalArgumentException("--schemas " + path + ": " + OutputFile.reason(e), e);
       }
     }
-    SchemaDecoder schemas = new SchemaDecoder(view, read, evidence, warnings);
+    SchemaDecoder schemas =
+        new SchemaDecoder(
+            read, new KnownSchemas(view, read.catalog(), sources, warnings), warnings);
     for (Part part : Part.values()) {
       types.of(part).ifPresent(name -> schemas.protobuf().require(name));
     }
-    return new RecordDecoder(schemas, types);
+    return new RecordDecoder(view, schemas, types);
+  }
+
+  /** Whether a given schema was chosen for any key or value so far. */
+  public boolean hasUsedGivenSchemas() {
+    return schemas != null && schemas.hasUsedGiven();
+  }
+
+  /**
+   * Finds keys by the JSON that they decode to. A key that decodes to one string is also found by
+   * that string, without quotes.
+   *
+   * @param asTyped finds the typed text or regular expression
+   */
+  public RecordFilter keysLike(String typed, KeyFilter asTyped) {
+    DecodedKeyFilter filter = new DecodedKeyFilter(this, typed, asTyped);
+    lastSearch = filter;
+    return filter;
+  }
+
+  /** Sentences about the keys that the last filter of {@link #keysLike} could not decode. */
+  public List<String> undecodedKeys() {
+    return lastSearch == null ? List.of() : lastSearch.doubts();
   }
 
   /** The replicas of {@code _schemas} in the evidence. */
@@ -98,7 +111,7 @@ public final class RecordDecoder {
    * decoded.
    */
   public Optional<Record> recordIn(Exhibit exhibit, Predicate<Record> isWanted) {
-    return schemas == null ? Optional.empty() : schemas.recordIn(exhibit, isWanted);
+    return schemas == null ? Optional.empty() : ExhibitRecords.first(view, exhibit, isWanted);
   }
 
   public Decoded key(Item.LogRecord item) {
@@ -157,10 +170,15 @@ public final class RecordDecoder {
 
   /** The same as {@link #decode}, but leaves plain JSON alone. */
   public Decoded translate(Part part, String topic, Bytes data, List<RecordHeader> headers) {
+    return translate(part, topic, data, headers, ProtobufFields.PRESENT);
+  }
+
+  Decoded translate(
+      Part part, String topic, Bytes data, List<RecordHeader> headers, ProtobufFields fields) {
     if (schemas == null || InternalTopic.of(topic).isPresent()) {
       return Decoded.NOTHING;
     }
-    Optional<Envelope> envelope = Envelope.of(data, headers, part.header);
+    Optional<Envelope> envelope = Envelope.of(part, data, headers);
     Optional<String> typeName = types.of(part);
     if (envelope.isEmpty() && typeName.isEmpty()) {
       return Decoded.NOTHING;
@@ -171,14 +189,10 @@ public final class RecordDecoder {
     if (data.length() > DecodingLimits.RECORD_BYTES) {
       return Decoded.refused("it is larger than " + DecodingLimits.RECORD_BYTES + " bytes");
     }
-    if (envelope.isPresent()) {
-      return schemas.decode(envelope.get(), topic + part.subjectSuffix, typeName);
-    }
-    try {
-      return schemas.protobuf().plain(typeName, ByteBuffer.wrap(data.toArray()));
-    } catch (UndecodableException e) {
-      return Decoded.refused("as " + typeName.get() + ", " + e.getMessage());
-    }
+    SchemaDecoder.Request request = new SchemaDecoder.Request(part, topic, typeName, fields);
+    return envelope.isPresent()
+        ? schemas.decode(envelope.get(), request)
+        : schemas.plain(ByteBuffer.wrap(data.toArray()), request);
   }
 
   /** A Protobuf message without a schema id, by its field numbers; empty for other bytes. */
@@ -186,14 +200,17 @@ public final class RecordDecoder {
     try {
       return data.length() > DecodingLimits.RECORD_BYTES
           ? Optional.empty()
-          : Optional.of(ProtobufJson.of(Optional.empty(), ByteBuffer.wrap(data.toArray())).json());
+          : Optional.of(
+              ProtobufJson.of(
+                      Optional.empty(), ByteBuffer.wrap(data.toArray()), ProtobufFields.NUMBERED)
+                  .json());
     } catch (UndecodableException e) {
       return Optional.empty();
     }
   }
 
   /** An object or an array. One that is on one line keeps its spaces, which matter in a key. */
-  private static Decoded plainJson(Bytes data) {
+  static Decoded plainJson(Bytes data) {
     int first = 0;
     while (first < data.length() && Character.isWhitespace(data.at(first))) {
       first++;

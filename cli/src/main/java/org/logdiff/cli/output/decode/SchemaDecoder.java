@@ -1,6 +1,7 @@
 package org.logdiff.cli.output.decode;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,101 +9,171 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import org.logdiff.analysis.report.Exhibit;
-import org.logdiff.format.batch.Record;
-import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.cli.output.decode.RecordDecoder.Part;
 
 /**
- * Chooses the schema of a key or value that has a schema id. The evidence is read when the first id
- * is looked up, and Avro's and Protobuf's classes are loaded for the first record that needs them.
+ * Chooses the schema of a key or value that has a schema id. Avro's and Protobuf's classes are
+ * loaded for the first record that needs them.
  */
 final class SchemaDecoder {
-  private final EvidenceView view;
   private final GivenSchemas given;
-  private final Supplier<List<List<Path>>> evidence;
+  private final KnownSchemas known;
   private final Consumer<String> warnings;
-  private final AtomicBoolean hasAdvised = new AtomicBoolean();
+  private final Set<String> advised = ConcurrentHashMap.newKeySet();
 
-  private EvidenceSurvey survey;
-  private SchemaCatalog inEvidence;
+  private volatile boolean hasUsedGiven;
   private AvroSchemas avro;
   private ProtobufDecoder protobuf;
 
-  SchemaDecoder(
-      EvidenceView view,
-      GivenSchemas given,
-      Supplier<List<List<Path>>> evidence,
-      Consumer<String> warnings) {
-    this.view = view;
-    this.given = given;
-    this.evidence = evidence;
-    this.warnings = warnings;
-    warnIfFull(given.catalog());
-  }
-
   /**
-   * @param subject the one that Confluent's TopicNameStrategy would use
+   * @param topic empty if it is not known
    * @param typeName the Protobuf message type that the user has named
    */
-  Decoded decode(Envelope envelope, String subject, Optional<String> typeName) {
+  record Request(Part part, String topic, Optional<String> typeName, ProtobufFields fields) {}
+
+  SchemaDecoder(GivenSchemas given, KnownSchemas known, Consumer<String> warnings) {
+    this.given = given;
+    this.known = known;
+    this.warnings = warnings;
+  }
+
+  Decoded decode(Envelope envelope, Request request) {
+    boolean isPlausible = envelope.isInHeader() || envelope.id().isPlausible();
     List<SchemaCatalog.Entry> entries = given.catalog().withId(envelope.id());
+    boolean isGiven = !entries.isEmpty();
+    // Asking a cluster is too costly for binary data that merely begins with a magic byte.
+    if (!isGiven && !envelope.isApicurios()) {
+      entries = known.registered(envelope.id(), isPlausible || envelope.id().guid() != null);
+    }
     if (entries.isEmpty()) {
-      entries = inEvidence().withId(envelope.id());
+      return isPlausible ? unknown(envelope, request) : Decoded.NOTHING;
     }
     List<SchemaCatalog.Entry> own =
         entries.stream()
-            .filter(
-                entry -> entry.subject().equals(SchemaCatalog.context(entry.subject()) + subject))
+            .filter(entry -> Subjects.isDefaultOf(entry.subject(), request.topic(), request.part()))
             .toList();
+    Optional<String> foreign =
+        own.isEmpty() && envelope.id().guid() == null
+            ? subjectOfAnotherTopic(entries, request.topic(), isGiven)
+            : Optional.empty();
+    Decoded decoded = known(envelope, own.isEmpty() ? entries : own, foreign, request.fields());
     Optional<Long> number = own.isEmpty() ? envelope.asLong() : Optional.empty();
-    if (entries.isEmpty()) {
-      return envelope.isInHeader() || envelope.id().isPlausible()
-          ? unknown(envelope, typeName, number)
-          : Decoded.NOTHING;
+    if (number.isPresent() && decoded.json().isEmpty()) {
+      return Decoded.NOTHING;
     }
-    Decoded decoded = known(envelope, own.isEmpty() ? entries : own);
-    if (number.isEmpty()) {
+    if (isGiven) {
+      hasUsedGiven = true;
+    }
+    if (number.isPresent()) {
+      return decoded.noting("or the 64-bit number " + number.get());
+    }
+    if (foreign.isEmpty()) {
       return decoded;
     }
+    advise(
+        "some records have the schema id of another topic's subject; if their topic is mirrored,"
+            + " give the source cluster's schemas with --schemas PATH");
     return decoded.json().isEmpty()
-        ? Decoded.NOTHING
-        : decoded.noting("or the 64-bit number " + number.get());
+        ? decoded
+        : decoded.noting(
+            decoded.note().map(note -> note + "; ").orElse("")
+                + envelope.id()
+                + " is that of the subject "
+                + foreign.get()
+                + ", not of this topic");
   }
 
-  private Decoded known(Envelope envelope, List<SchemaCatalog.Entry> entries) {
-    Map<Optional<String>, Decoded> results = new LinkedHashMap<>();
+  /**
+   * A mirrored record keeps the id that the source's registry has given it, and the same id means
+   * another schema in this cluster's registry. A GUID is a hash, and means the same everywhere.
+   *
+   * @param isGiven whether the user has given the schemas. They are then taken to be the source's,
+   *     whose subjects lack the prefix that MirrorMaker gives a topic.
+   */
+  private static Optional<String> subjectOfAnotherTopic(
+      List<SchemaCatalog.Entry> entries, String topic, boolean isGiven) {
+    for (SchemaCatalog.Entry entry : entries) {
+      String named = Subjects.topicOf(entry.subject());
+      if (topic.isEmpty()
+          || named.isEmpty()
+          || named.equals(topic)
+          || (isGiven && topic.endsWith("." + named))) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(entries.get(0).subject());
+  }
+
+  private Decoded known(
+      Envelope envelope,
+      List<SchemaCatalog.Entry> entries,
+      Optional<String> foreign,
+      ProtobufFields fields) {
+    List<Decoded> results = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
     for (StoredSchema schema :
         entries.stream().map(SchemaCatalog.Entry::schema).distinct().toList()) {
       try {
-        Decoded decoded = with(schema, envelope);
-        results.putIfAbsent(decoded.json(), decoded);
+        results.add(with(schema, envelope, fields));
       } catch (UndecodableException e) {
         reasons.add(e.getMessage());
       }
     }
-    if (results.size() > 1) {
+    // One replica of _schemas may have lost a referenced schema that another replica still has.
+    if (results.stream().anyMatch(each -> each.note().isEmpty())) {
+      results.removeIf(each -> each.note().isPresent());
+    }
+    if (results.stream().map(Decoded::json).distinct().count() > 1) {
       return Decoded.refused(
           "several schemas have " + envelope.id() + "; give the right one with --schemas");
     }
-    return results.values().stream()
-        .findFirst()
-        .orElseGet(() -> Decoded.refused("with " + envelope.id() + ", " + reasons.get(0)));
+    return results.isEmpty()
+        ? Decoded.refused(
+            "with "
+                + envelope.id()
+                + foreign.map(" of the subject "::concat).orElse("")
+                + ", "
+                + reasons.get(0))
+        : results.get(0);
   }
 
-  private Decoded with(StoredSchema schema, Envelope envelope) throws UndecodableException {
+  private Decoded with(StoredSchema schema, Envelope envelope, ProtobufFields fields)
+      throws UndecodableException {
     return switch (schema.type()) {
-      case StoredSchema.AVRO ->
-          Decoded.of(AvroJson.of(avro().of(schema), envelope.payload()), "Avro, " + envelope.id());
-      case StoredSchema.PROTOBUF -> protobuf().registered(schema, envelope);
-      case StoredSchema.JSON ->
-          json(envelope).orElseThrow(() -> new UndecodableException("it is not valid JSON"));
+      case StoredSchema.AVRO -> avro(schema, envelope);
+      case StoredSchema.PROTOBUF ->
+          protobuf().registered(schema, envelope, fields, () -> hasUsedGiven = true);
+      case StoredSchema.JSON -> anyJson(envelope);
       default -> throw new UndecodableException("the schema type " + schema.type() + " is unknown");
     };
+  }
+
+  /** Apicurio can write Avro's JSON encoding, and says so only where it writes headers. */
+  private Decoded avro(StoredSchema schema, Envelope envelope) throws UndecodableException {
+    if (envelope.isJsonText()) {
+      return anyJson(envelope);
+    }
+    try {
+      return Decoded.of(
+          AvroJson.of(avro().of(schema), envelope.payload(), envelope.isApicurios()),
+          Decoded.AVRO + ", " + envelope.id());
+    } catch (UndecodableException e) {
+      return objectOrArray(envelope).orElseThrow(() -> e);
+    }
+  }
+
+  private static Decoded anyJson(Envelope envelope) throws UndecodableException {
+    return json(envelope).orElseThrow(() -> new UndecodableException("it is not valid JSON"));
+  }
+
+  private static Optional<Decoded> objectOrArray(Envelope envelope) {
+    ByteBuffer payload = envelope.payload();
+    return payload.hasRemaining() && "{[ \t\r\n".indexOf(payload.get(0)) >= 0
+        ? json(envelope).filter(found -> "{[".indexOf(found.json().orElseThrow().charAt(0)) >= 0)
+        : Optional.empty();
   }
 
   private static Optional<Decoded> json(Envelope envelope) {
@@ -112,38 +183,36 @@ final class SchemaDecoder {
   }
 
   /** Every result that rests on a guess says so. */
-  private Decoded unknown(Envelope envelope, Optional<String> typeName, Optional<Long> number) {
-    Optional<Decoded> json =
-        json(envelope).filter(found -> "{[".indexOf(found.json().orElseThrow().charAt(0)) >= 0);
+  private Decoded unknown(Envelope envelope, Request request) {
+    Optional<Decoded> json = objectOrArray(envelope);
     if (json.isPresent()) {
       return json.get();
     }
-    if (typeName.isPresent()) {
-      try {
-        return protobuf().unregistered(typeName, envelope);
-      } catch (UndecodableException e) {
-        return Decoded.refused("as " + typeName.get() + ", " + e.getMessage());
-      }
+    if (request.typeName().isPresent()) {
+      return named(
+          request, () -> protobuf().unregistered(request.typeName(), envelope, request.fields()));
     }
     String reason = envelope.id() + " is unknown";
-    Map<String, Decoded> fitting = fitting(envelope);
+    Map<String, Decoded> fitting = fitting(envelope, request.fields());
     if (fitting.values().stream().map(Decoded::json).distinct().count() == 1) {
       Map.Entry<String, Decoded> only = fitting.entrySet().iterator().next();
+      hasUsedGiven = true;
       return only.getValue()
           .noting(
               reason
                   + "; guessed "
                   + only.getKey()
-                  + number.map(it -> ", or the 64-bit number " + it).orElse(""));
+                  + envelope.asLong().map(it -> ", or the 64-bit number " + it).orElse(""));
     }
-    if (number.isPresent() || envelope.beginsWithTime()) {
+    if (envelope.mayBeOtherData()) {
       return Decoded.NOTHING;
     }
-    advise();
+    adviseOnUnknown(envelope);
     reason += fitting.isEmpty() ? "" : ", and " + fitting.size() + " of the given schemas fit";
     try {
-      Decoded numbered = protobuf().unregistered(Optional.empty(), envelope);
-      if (!numbered.json().orElseThrow().equals("{}")) {
+      Decoded numbered = protobuf().unregistered(Optional.empty(), envelope, request.fields());
+      boolean mayBeProtobuf = !envelope.isApicurios() || envelope.messageName().isPresent();
+      if (mayBeProtobuf && !numbered.json().orElseThrow().equals("{}")) {
         return numbered.noting(reason + "; guessed Protobuf");
       }
     } catch (UndecodableException e) {
@@ -152,69 +221,77 @@ final class SchemaDecoder {
     return Decoded.refused(reason);
   }
 
+  /** A message without a schema id, whose type the user has named. */
+  Decoded plain(ByteBuffer data, Request request) {
+    return named(
+        request, () -> protobuf().plain(request.typeName().orElseThrow(), data, request.fields()));
+  }
+
+  private interface Decoding {
+    Decoded run() throws UndecodableException;
+  }
+
+  private Decoded named(Request request, Decoding decoding) {
+    hasUsedGiven = true;
+    try {
+      return decoding.run();
+    } catch (UndecodableException e) {
+      return Decoded.refused("as " + request.typeName().orElseThrow() + ", " + e.getMessage());
+    }
+  }
+
   /** The record as each given Avro file and message type that it fits, by their names. */
-  private Map<String, Decoded> fitting(Envelope envelope) {
+  private Map<String, Decoded> fitting(Envelope envelope, ProtobufFields fields) {
     Map<String, Decoded> found = new LinkedHashMap<>();
-    for (Map.Entry<String, StoredSchema> file : given.catalog().avroFiles().entrySet()) {
+    for (Map.Entry<String, StoredSchema> file :
+        given.catalog().files(StoredSchema.AVRO).entrySet()) {
       try {
-        found.put(Path.of(file.getKey()).getFileName().toString(), with(file.getValue(), envelope));
+        found.put(Path.of(file.getKey()).getFileName().toString(), avro(file.getValue(), envelope));
       } catch (UndecodableException e) {
         // Another file may fit.
       }
     }
-    if (!given.descriptorSets().isEmpty()) {
-      found.putAll(protobuf().fitting(envelope));
+    if (!given.descriptorSets().isEmpty()
+        || !given.catalog().files(StoredSchema.PROTOBUF).isEmpty()) {
+      found.putAll(protobuf().fitting(envelope, fields));
     }
     return found;
   }
 
-  private void advise() {
-    if (!hasAdvised.getAndSet(true)) {
-      warnings.accept(
-          (survey().schemaReplicas().isEmpty() && given.catalog().isEmpty()
+  private void adviseOnUnknown(Envelope envelope) {
+    if (envelope.isApicurios()) {
+      advise(
+          "some records have an unknown schema id of Apicurio Registry; give a folder of files such as"
+              + " ID.avsc and ID.proto with --schemas PATH");
+    } else {
+      advise(
+          (known.hasNoSource()
                   ? "some records seem to have a schema id, but the directories have no partition of _schemas"
                   : "some records seem to have an unknown schema id")
               + "; give the registry's _schemas partition or schema files with --schemas PATH");
     }
   }
 
-  Optional<Record> recordIn(Exhibit exhibit, Predicate<Record> isWanted) {
-    return ExhibitRecords.first(view, exhibit, isWanted);
+  private void advise(String message) {
+    if (advised.add(message)) {
+      warnings.accept(message);
+    }
   }
 
-  synchronized EvidenceSurvey survey() {
-    if (survey == null) {
-      survey = EvidenceSurvey.of(view, evidence.get());
-    }
-    return survey;
+  /** Whether a given schema was chosen for any record. */
+  boolean hasUsedGiven() {
+    return hasUsedGiven;
   }
 
-  /** Reads every replica, because one may be behind or damaged. */
-  private synchronized SchemaCatalog inEvidence() {
-    if (inEvidence == null) {
-      inEvidence = SchemaTopic.read(view, survey().schemaReplicas(), new SchemaCatalog(), warnings);
-      warnIfFull(inEvidence);
-    }
-    return inEvidence;
-  }
-
-  private void warnIfFull(SchemaCatalog catalog) {
-    if (catalog.isFull()) {
-      warnings.accept(
-          "some schemas were not read, because the others fill a quarter of the heap;"
-              + " raise -Xmx in LOGDIFF_OPTS");
-    }
+  EvidenceSurvey survey() {
+    return known.survey();
   }
 
   private synchronized AvroSchemas avro() {
     if (avro == null) {
       avro =
           new AvroSchemas(
-              reference -> {
-                List<StoredSchema> found = given.catalog().referenced(reference);
-                return found.isEmpty() ? inEvidence().referenced(reference) : found;
-              },
-              new LinkedHashSet<>(given.catalog().avroFiles().values()));
+              known, new LinkedHashSet<>(given.catalog().files(StoredSchema.AVRO).values()));
     }
     return avro;
   }
@@ -222,7 +299,9 @@ final class SchemaDecoder {
   synchronized ProtobufDecoder protobuf() {
     if (protobuf == null) {
       try {
-        protobuf = new ProtobufDecoder(given.descriptorSets());
+        protobuf =
+            new ProtobufDecoder(
+                given.descriptorSets(), given.catalog().files(StoredSchema.PROTOBUF), known);
       } catch (IOException e) {
         throw new IllegalStateException(e); // GivenSchemas has checked each set
       }

@@ -9,11 +9,11 @@ import java.util.UUID;
  *
  * @param guid null if it is a number
  */
-record SchemaId(int number, UUID guid) {
+record SchemaId(long number, UUID guid) {
   private static final byte MAGIC_OF_NUMBER = 0;
   private static final byte MAGIC_OF_GUID = 1;
 
-  static SchemaId of(int number) {
+  static SchemaId of(long number) {
     return new SchemaId(number, null);
   }
 

@@ -27,6 +27,7 @@ final class SchemaTopic implements InspectionListener {
 
   private final SchemaCatalog catalog;
   private final Set<String> problems = new LinkedHashSet<>();
+  private Path replica;
 
   private SchemaTopic(SchemaCatalog catalog) {
     this.catalog = catalog;
@@ -77,7 +78,11 @@ final class SchemaTopic implements InspectionListener {
     try {
       JsonNode entry = MAPPER.readTree(value.toArray());
       if (entry.path("schema").isTextual()) {
-        catalog.add(entry, Optional.empty());
+        if (!file.resolveSibling("").equals(replica)) {
+          replica = file.resolveSibling("");
+          catalog.beginSource();
+        }
+        catalog.add(entry, Optional.empty(), true);
       }
     } catch (IOException | IllegalArgumentException e) {
       problems.add(file + " has records that are not in the format of a Schema Registry");

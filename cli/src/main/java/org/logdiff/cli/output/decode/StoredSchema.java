@@ -13,5 +13,13 @@ record StoredSchema(String type, String text, List<Reference> references) {
   static final String JSON = "JSON";
 
   /** A version of a subject. The subject includes its context, as in {@code :.staging:foo}. */
-  record Reference(String subject, int version) {}
+  record Version(String subject, int number) {}
+
+  /**
+   * A version of a subject gets another schema if the subject is deleted for good and registered
+   * again. The range of ids says which of those schemas the reference can mean.
+   *
+   * @param name the type or the import that the reference stands for
+   */
+  record Reference(String name, Version version, long lowestId, long highestId) {}
 }

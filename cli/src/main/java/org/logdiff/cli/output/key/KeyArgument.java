@@ -1,6 +1,5 @@
 package org.logdiff.cli.output.key;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -8,7 +7,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.logdiff.analysis.inspect.KeyFilter;
-import org.logdiff.cli.output.decode.JsonOutput;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.Bytes;
 
@@ -40,33 +38,13 @@ public final class KeyArgument {
     }
   }
 
-  /**
-   * The same, but text and a regular expression also find a key by the JSON that it decodes to. A
-   * key that decodes to one string is also found by that string, without quotes.
-   */
+  /** The same, but text and a regular expression also find a key by the JSON that it decodes to. */
   public static KeyFilter parse(String typed, Optional<Salt> salt, RecordDecoder decoder) {
     KeyFilter stored = parse(typed, salt);
     if (decoder == RecordDecoder.NONE || typed.startsWith("0x") || HASH.matcher(typed).matches()) {
       return stored;
     }
-    KeyFilter decoded = JsonOutput.compact(typed).map(KeyFilter::parse).orElse(stored);
-    return stored.or(
-        (topic, record) ->
-            decoder
-                .translate(RecordDecoder.Part.KEY, topic, record)
-                .json()
-                .filter(
-                    json ->
-                        matches(decoded, json)
-                            || JsonOutput.string(json)
-                                .filter(text -> matches(stored, text))
-                                .isPresent())
-                .isPresent());
-  }
-
-  private static boolean matches(KeyFilter filter, String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return filter.matches(bytes, 0, bytes.length);
+    return stored.or(decoder.keysLike(typed, stored));
   }
 
   private static KeyFilter ofHash(String typed, boolean isSalted, int digits, Optional<Salt> salt) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.output.key.KeyDigest;
@@ -138,7 +141,7 @@ class DecodingCommandsTest {
     assertHas(
         out(0, "inspect", cluster.resolve("kafka3/broken-0"), "--show-values"),
         "\"\\x00\\x00\\x00\\x00\\x04",
-        "(not decoded: with schema id 4, a field claims 12 bytes, but the record has 3 left)");
+        "(not decoded: with schema id 4 of the subject orders-value, a field claims 12 bytes, but the record has 3 left)");
     TestConsole alone = run(0, "inspect", cluster.resolve("kafka2/orders-0"), "--show-values");
     assertHas(alone.out(), "(not decoded: schema id 4 is unknown)");
     assertEquals(1, count(alone.err(), "--schemas PATH"), alone::err);
@@ -154,7 +157,7 @@ class DecodingCommandsTest {
             List.of(results, "no schema that can be used"),
             List.of(cluster.resolve("kafka3/payments-0"), "no record in it is a schema"),
             List.of(
-                Serialized.FOLDER.resolve("schemas/payment.proto"), "protoc --include_imports"));
+                Files.writeString(results.resolve("a.proto"), "message {"), "not valid Protobuf"));
     for (List<Object> each : cases) {
       assertHas(
           run(2, "inspect", cluster, "--schemas", each.get(0)).err(),
@@ -172,6 +175,96 @@ class DecodingCommandsTest {
     assertEquals("", offsets("--key", "17"));
     assertEquals("0", offsets("--key", "0x" + ORDERS.get(0).at("/key/hex").asText()));
     assertEquals(2, count(out(0, "key", "order-17", cluster, "-k"), "key \"order-17\" ("));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'shop_id':17,'sku':'a'} | 0
+          {'sku':'a', 'shop_id':17} | 0
+          {'sku':'a','shopId':'17','region':'EU','tags':[]} | 0
+          {'1':17,'2':'a'} | 0
+          {'sku':'a','shop_id':17,'region':'US'} | 1
+          {'sku':'a','shop_id':17,'colour':''} | ``
+          {'sku':'a'} | ``
+          {'b':[1,{'d':2.0,'c':null}],'a':'x'} | 2 3
+          {'b':[{'d':2,'c':null},1],'a':'x'} | ``
+          {'a':'x'} | ``
+          {'n':7,'s':'x'} | 4
+          {'s':{'string':'x'},'n':7} | 4
+          {'n':'7','s':'x'} | ``
+          """)
+  void aKeyIsFoundByItsJsonInEveryUsualForm(String typed, String offsets) throws IOException {
+    String proto =
+        """
+        syntax = "proto3";
+        message Key { int64 shop_id = 1; string sku = 2; Region region = 3; repeated string tags = 4; }
+        enum Region { EU = 0; US = 1; }
+        """;
+    Path schemas = Files.createDirectory(results.resolve("schemas"));
+    Files.writeString(schemas.resolve("1.proto"), proto);
+    Files.writeString(
+        schemas.resolve("2.avsc"),
+        """
+        {"type":"record","name":"K","fields":[{"name":"s","type":["null","string"]},{"name":"n","type":"int"}]}
+        """);
+    Path partition =
+        Serialized.write(
+            results.resolve("keys-0"),
+            List.of(
+                withKey("000000000100" + "0811120161"),
+                withKey("000000000100" + "08111201611801"),
+                Serialized.record("{\"a\": \"x\", \"b\": [1, {\"c\": null, \"d\": 2}]}", ""),
+                Serialized.record("{\"b\":[1,{\"d\":2,\"c\":null}],\"a\":\"x\"}", ""),
+                withKey("0000000002" + "0202780e")));
+    assertEquals(
+        offsets,
+        out(
+                0,
+                "inspect",
+                partition,
+                "--schemas",
+                schemas,
+                "-f",
+                "%o ",
+                "--key",
+                typed.replace('\'', '"'))
+            .strip());
+  }
+
+  private static SimpleRecord withKey(String hex) {
+    return new SimpleRecord(1, HexFormat.of().parseHex(hex), new byte[0]);
+  }
+
+  @Test
+  void noRecordIsNotClaimedOfKeysThatCouldNotBeDecoded() throws IOException {
+    String withoutSchemas = out(3, "key", KEY, cluster.resolve("kafka2"), "-t", "orders");
+    assertHas(
+        withoutSchemas.replaceAll("\\s+", " "),
+        "No record with this key",
+        "some keys of orders could not be decoded for certain (schema id 3 is unknown");
+    assertFalse(out(0, "key", "{\"id\":1}", cluster, "-t", "orders").contains("decoded"));
+    Path bare = Serialized.write(results.resolve("bare-0"), List.of(withKey("0a0161")));
+    assertHas(out(3, "key", "{\"sku\":\"a\"}", bare), "binary");
+    assertFalse(out(0, "key", "a", bare).contains("binary"));
+  }
+
+  @Test
+  void schemasThatWereNotUsedAreReported() {
+    Path orders = cluster.resolve("kafka2/orders-0");
+    String unused = "--schemas was not used: ";
+    assertHas(run(0, "inspect", orders, "--schemas", cluster).err(), unused, "--show-keys");
+    assertHas(
+        run(0, "inspect", orders, "--decode", "none", "--schemas", cluster).err(),
+        unused,
+        "--decode");
+    assertHas(
+        run(0, "inspect", orders, "-k", "--schemas", Serialized.DESCRIPTORS).err(),
+        unused + "no key or value");
+    assertEquals("", run(0, "inspect", orders, "-k", "--schemas", cluster).err());
   }
 
   @Test
@@ -196,7 +289,7 @@ class DecodingCommandsTest {
     Path payments = cluster.resolve("kafka3/payments-0");
     assertFalse(out(0, "inspect", payments, "-f", "%k\\n").contains("{"));
     assertEquals(
-        "{\"1\":\"pay-1\"}\n".repeat(4),
+        "{\"id\":\"pay-1\"}\n".repeat(4),
         out(0, "inspect", payments, "-f", "%k\\n", "--decode", "schema"));
     assertEquals(
         "{\"id\":\"pay-1\"}\n".repeat(4),

@@ -63,7 +63,7 @@ class DecodingProcessIT {
             List.of(Serialized.record(Serialized.records("orders").get(0))));
     String avro = run(0, "-verbose:class", "inspect", orders, "--show-values");
     assertTrue(avro.contains(AVRO));
-    assertFalse(avro.contains(PROTOBUF));
+    assertFalse(avro.contains(PROTOBUF) || avro.contains(" kotlin."));
   }
 
   @Test

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.avro.Conversions;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,8 +51,7 @@ class RecordDecoderTest {
   private RecordDecoder decoder(MessageTypes types, Path... given) {
     return RecordDecoder.of(
         EvidenceView.shared(),
-        () -> List.of(List.of(logDir)),
-        List.of(given),
+        new SchemaSources(List.of(given), () -> List.of(List.of(logDir)), Optional.empty()),
         types,
         warnings::add);
   }
@@ -102,8 +103,11 @@ class RecordDecoderTest {
 
   /** A value of the topic foo. */
   private static Decoded decode(RecordDecoder decoder, String hex) {
-    return decoder.decode(
-        Part.VALUE, "foo", Bytes.copyOf(HexFormat.of().parseHex(hex.replace(" ", ""))), List.of());
+    return decoder.decode(Part.VALUE, "foo", bytes(hex), List.of());
+  }
+
+  private static Bytes bytes(String hex) {
+    return Bytes.copyOf(HexFormat.of().parseHex(hex.replace(" ", "")));
   }
 
   private static void assertDecodes(RecordDecoder decoder, List<JsonNode> records, String field) {
@@ -137,9 +141,227 @@ class RecordDecoderTest {
   }
 
   @Test
-  void withoutADescriptorSetProtobufIsShownByFieldNumbers() throws IOException {
+  void protobufGetsItsFieldNamesFromTheRegisteredText() throws IOException {
     Serialized.writeSchemas(logDir, Serialized.schemas());
-    assertDecodes(decoder(), Serialized.records("payments"), "numbered");
+    assertDecodes(decoder(), Serialized.records("payments"), "json");
+  }
+
+  @Test
+  void protoFilesNameTheFieldsWithOrWithoutAnIdInTheirNames() throws IOException {
+    Path schemas = Serialized.FOLDER.resolve("schemas");
+    Files.copy(schemas.resolve("money.proto"), files.resolve("money.proto"));
+    Path file = Files.copy(schemas.resolve("payment.proto"), files.resolve("payment.proto"));
+    JsonNode payment = Serialized.records("payments").get(0);
+    Optional<String> json = Optional.of(payment.at("/value/json").asText());
+    assertEquals(json, decode(decoder(files), payment, Part.VALUE).json());
+    Files.move(file, files.resolve("13-payment.proto"));
+    assertEquals(
+        Decoded.of(json.get(), "Protobuf shop.Payment, schema id 13"),
+        decode(decoder(files), payment, Part.VALUE));
+    Files.delete(files.resolve("money.proto"));
+    Decoded partly = decode(decoder(files), payment, Part.VALUE);
+    assertTrue(partly.json().orElseThrow().contains("\"amount\":{\"1\":"), partly::toString);
+    assertTrue(partly.note().orElseThrow().endsWith("imports money.proto, which is unknown"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          syntax='proto3'; message M { sint32 a=1; optional int32 b=2; } | 00 0815 1000 | {'a':-11,'b':0}
+          edition='2023'; message M { int32 a=1; repeated int32 b=2; } | 00 0800 120101 | {'a':0,'b':[1]}
+          message M { required int32 a=1; optional group G=2 { optional int32 b=3; } } | 00 13180514 | {'g':{'b':5}}
+          syntax='proto3'; message M { oneof o { int32 a=1; E e=2; } enum E { X=0; Y=1; } } | 00 1000 | {'e':'X'}
+          syntax='proto3'; package p.q; message M { map<int32, q.N> m=1; } message N { .p.q.N n=1; } | 00 0a06080712020a00 | {'m':{'7':{'n':{}}}}
+          syntax='proto3'; enum E { X=0; } message M { map<int32,E> m=1; enum F { Y=0; } message N { bool b=1; } } | 040000 0801 | {'b':true}
+          syntax='proto3'; import 'confluent/meta.proto'; message M { int32 a=1 [(confluent.field_meta)={params:[{key:'k',value:'v'}]}]; } | 00 0801 | {'a':1}
+          syntax='proto3'; import 'google/protobuf/wrappers.proto'; message M { google.protobuf.BoolValue a=1; } | 00 0a020801 | {'a':{'value':true}}
+          """)
+  void theWholeLanguageOfProtoFilesIsRead(String text, String payload, String json)
+      throws IOException {
+    Decoded decoded =
+        decode(
+            decoderOf(schema("foo-value", 1, text).put("schemaType", "PROTOBUF")),
+            "00 00000001" + payload);
+    assertEquals(Optional.of(json.replace('\'', '"')), decoded.json(), decoded::toString);
+    assertEquals(Optional.empty(), decoded.note());
+  }
+
+  @Test
+  void aDamagedProtoTextGivesFieldNumbersAndNeverAnException() throws IOException {
+    String whole = Files.readString(Serialized.FOLDER.resolve("schemas/payment.proto"));
+    JsonNode payment = Serialized.records("payments").get(0);
+    List<String> texts =
+        new ArrayList<>(List.of("message M {".repeat(50_000), "import \"13-self.proto\";"));
+    Random random = new Random(3);
+    for (int round = 0; round < Effort.of(100, 5000); round++) {
+      int at = random.nextInt(whole.length());
+      texts.add(
+          round % 4 == 0
+              ? whole.substring(0, at)
+              : whole.substring(0, at)
+                  + "{};=<\"/*.1a ".charAt(round % 12)
+                  + whole.substring(at + 1));
+    }
+    int numbered = 0;
+    for (String text : texts) {
+      Path file = Files.writeString(files.resolve("13-self.proto"), text);
+      Decoded decoded = decode(decoder(file), payment, Part.VALUE);
+      assertTrue(decoded.json().isPresent() || decoded.note().isPresent(), text);
+      if (decoded.json().equals(Optional.of(payment.at("/value/numbered").asText()))) {
+        numbered++;
+        assertTrue(decoded.note().isPresent(), text);
+      }
+    }
+    assertTrue(numbered > 2 && numbered < texts.size());
+  }
+
+  /** {@code Make.java} beside the records has made them. */
+  @Test
+  void everythingThatApicuriosSerializersWroteIsDecoded() throws IOException {
+    Path folder = Path.of("cli/src/test/resources/apicurio");
+    RecordDecoder decoder =
+        decoder(folder.resolve("31.avsc"), folder.resolve("32.avsc"), folder.resolve("33.proto"));
+    Serialized.writeSchemas(logDir, List.of(schema("fruit-key", 31, "'string'")));
+    List<String> lines = Files.readAllLines(folder.resolve("records.tsv"));
+    assertEquals(52, lines.size());
+    for (String line : lines) {
+      List<String> cells = List.of(line.split("\t"));
+      List<RecordHeader> headers =
+          cells.stream()
+              .skip(4)
+              .map(cell -> cell.split("="))
+              .map(pair -> new RecordHeader(Bytes.ofUtf8(pair[0]), Optional.of(bytes(pair[1]))))
+              .toList();
+      Part part = Part.valueOf(cells.get(1));
+      Decoded decoded = decoder.decode(part, "fruit", bytes(cells.get(3)), headers);
+      assertEquals(Optional.of(cells.get(2)), decoded.json(), line);
+      assertEquals(Optional.empty(), decoded.note(), line);
+      if (line.contains("42494e415259")) { // Avro's binary encoding, with the id in a header
+        assertRefused(
+            "schema id 31 is unknown",
+            decoder().decode(part, "fruit", bytes(cells.get(3)), headers));
+      }
+    }
+  }
+
+  /** Karapace's {@code send_schema_message} writes no key type or magic into the value. */
+  @Test
+  void karapacesRecordsAreRead() throws IOException {
+    Serialized.write(
+        logDir.resolve("_schemas-0"),
+        List.of(
+            Serialized.record(
+                "{\"subject\":\"foo-value\",\"version\":1,\"magic\":1,\"keytype\":\"SCHEMA\"}",
+                """
+                {"deleted": false, "id": 1, "schema": "{\\"fields\\":[{\\"name\\":\\"a\\",\\"type\\":\\"int\\"}],\
+                \\"name\\":\\"R\\",\\"type\\":\\"record\\"}", "references": null, "subject": "foo-value", "version": 1}
+                """)));
+    assertEquals(Decoded.of("{\"a\":1}", "Avro, schema id 1"), decode(decoder(), "00 00000001 02"));
+  }
+
+  @Test
+  void aReferenceMeansTheSchemaThatItsSubjectHadAtTheTime() throws IOException {
+    String named = "{'type':'enum','name':'C','symbols':['%s']}";
+    ObjectNode before = schema("c", 1, named.formatted("OLD"));
+    ObjectNode early = referencing(schema("foo-value", 2, "['null','C']"), "c");
+    ObjectNode after = schema("c", 3, named.formatted("NEW"));
+    ObjectNode late = referencing(schema("foo-value", 4, "['null','C']"), "c").put("version", 2);
+    List<SimpleRecord> log =
+        new ArrayList<>(
+            List.of(
+                Serialized.registration(before, false),
+                Serialized.registration(early, false),
+                Serialized.registration(before, true),
+                Serialized.registration(after, false),
+                Serialized.registration(late, false)));
+    Path whole = Serialized.write(logDir.resolve("kafka2/_schemas-0"), log);
+    log.set(0, null);
+    Serialized.write(logDir.resolve("kafka1/_schemas-0"), log);
+    assertEquals(Optional.of("\"OLD\""), decode(decoder(), "00 00000002 02 00").json());
+    assertEquals(Optional.of("\"NEW\""), decode(decoder(), "00 00000004 02 00").json());
+
+    Serialized.write(whole, log);
+    assertRefused("was deleted and replaced", decode(decoder(), "00 00000002 02 00"));
+    assertEquals(Optional.of("\"NEW\""), decode(decoder(), "00 00000004 02 00").json());
+  }
+
+  @Test
+  void aReferencedSchemaThatASoftDeletionHasWrittenAgainIsStillFound() throws IOException {
+    RecordDecoder decoder =
+        decoderOf(
+            referencing(schema("foo-value", 2, "['null','C']"), "c"),
+            schema("c", 1, "{'type':'enum','name':'C','symbols':['A']}").put("deleted", true));
+    assertEquals(Optional.of("\"A\""), decode(decoder, "00 00000002 02 00").json());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "foo-value, foo, false, false",
+    "foo-key, foo, false, false",
+    "foo-shop.Order, foo, false, false",
+    "shop.Order, foo, false, false",
+    "bar-value, '', false, false",
+    "bar-value, foo, false, true",
+    "foo-eu-value, foo, false, true",
+    "bar-shop.Order, foo, true, true",
+    "foo-value, dc1.foo, false, true",
+    "foo-value, dc1.foo, true, false"
+  })
+  void aSchemaOfAnotherTopicIsNotUsedWithoutANote(
+      String subject, String topic, boolean isGiven, boolean isNoted) throws IOException {
+    Path schemas = Serialized.writeSchemas(logDir, List.of(schema(subject, 1, "'int'")));
+    Decoded decoded =
+        (isGiven ? decoder(schemas) : decoder())
+            .decode(Part.VALUE, topic, bytes("000000000102"), List.of());
+    assertEquals(Optional.of("1"), decoded.json());
+    assertEquals(
+        Optional.of("schema id 1 is that of the subject " + subject + ", not of this topic")
+            .filter(any -> isNoted),
+        decoded.note());
+    assertEquals(isNoted, warnings.toString().contains("mirrored"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'bytes','logicalType':'decimal','precision':4,'scale':2 | 02 7b | 1.23
+          'bytes','logicalType':'decimal','precision':1,'scale':2 | 02 7b | 'ew=='
+          'bytes','logicalType':'decimal','precision':4,'scale':-1 | 02 7b | 'ew=='
+          'bytes','logicalType':'decimal','scale':2 | 02 7b | 'ew=='
+          'fixed','name':'F','size':1,'logicalType':'decimal','precision':9 | 7b | 'ew=='
+          'int','logicalType':'date' | 02 | '1970-01-02'
+          'long','logicalType':'date' | 02 | 1
+          'int','logicalType':'timestamp-millis' | 02 | 1
+          'long','logicalType':'time-millis' | 02 | 1
+          'bytes','logicalType':'uuid' | 20 00000000000000000000000000000000 | 'AAAAAAAAAAAAAAAAAAAAAA=='
+          'fixed','name':'F','size':12,'logicalType':'duration' | 01000000 02000000 ffffffff | 'P1M2DT4294967.295S'
+          'fixed','name':'F','size':1,'logicalType':'duration' | 7b | 'ew=='
+          'bytes','logicalType':'big-decimal' | 02 7b | 'ew=='
+          """)
+  void onlyValidLogicalTypesAreApplied(String type, String payload, String json)
+      throws IOException {
+    RecordDecoder decoder = decoderOf(schema("foo-value", 1, "[{'type':" + type + "}]"));
+    assertEquals(
+        Optional.of(json.replace('\'', '"')), decode(decoder, "00 00000001 00" + payload).json());
+  }
+
+  @Test
+  void aBigDecimalIsReadAsAvroWritesIt() throws IOException {
+    RecordDecoder decoder =
+        decoderOf(schema("foo-value", 1, "{'type':'bytes','logicalType':'big-decimal'}"));
+    for (String number : List.of("-12.50", "0", "123456789012345678901234567890.000000001")) {
+      ByteBuffer written =
+          new Conversions.BigDecimalConversion().toBytes(new BigDecimal(number), null, null);
+      assertEquals(
+          Optional.of(number),
+          decode(decoder, "00 00000001" + HexFormat.of().formatHex(written.array())).json());
+    }
   }
 
   @Test
@@ -315,6 +537,7 @@ class RecordDecoderTest {
             "0000019b76daa87b",
             "0000019b76daa87b0000000000000281",
             "0000000001312d00",
+            "000000000000002a0000019b76daa87b",
             "00f1e2d3c4b5a69788")) {
       assertEquals(Decoded.NOTHING, decode(decoder, hex), hex);
     }
@@ -387,13 +610,13 @@ class RecordDecoderTest {
             "deep", 2, "{'type':'array','items':".repeat(50_000) + "'int'" + "}".repeat(50_000)));
     schemas.add(referencing(schema("cycle", 3, "['null','X']"), "cycle"));
     for (int i = 4; i < 500; i++) {
-      schemas.add(referencing(schema("chain" + i, i, "'int'"), "chain" + (i + 1)));
+      schemas.add(referencing(schema("chain" + i, i, "'int'"), "chain" + (i - 1)));
     }
     RecordDecoder decoder = decoderOf(schemas.toArray(JsonNode[]::new));
     assertRefused("its JSON would be longer than", decode(decoder, "00 00000001"));
     assertRefused("the schema is not valid Avro", decode(decoder, "00 00000002 00"));
     assertRefused("the schema is not valid Avro", decode(decoder, "00 00000003 00"));
-    assertRefused("references are more than 100 levels deep", decode(decoder, "00 00000004 00"));
+    assertRefused("references are more than 100 levels deep", decode(decoder, "00 000001f3 00"));
   }
 
   @Test
