@@ -1,6 +1,7 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -71,6 +72,15 @@ class KeyCommandTest {
             "-t",
             "__tr*");
     assertTrue(history.contains("key the state of transactional id \"payments\""), history);
+  }
+
+  @Test
+  void theCommitsOfAGroupAreShownAsInspectShowsThem() {
+    String sample = "samples/captured/lost-group-offsets/kafka1";
+    String history =
+        out(0, "key", "/./", sample, "-t", "__consumer_offsets", "-k", "--show-values");
+    assertTrue(Pattern.compile("offset=\\d+,\\s+leaderEpoch=").matcher(history).find(), history);
+    assertFalse(history.contains("\\x00"), history);
   }
 
   /** The capture wrote these three keys in the transaction that it aborted. */

@@ -50,6 +50,13 @@ public final class RecordCells {
         .orElse(item.reading().isPresent() ? "" : "null");
   }
 
+  /** The value of a record of an internal topic. */
+  public static String textOf(MessageReading message, boolean showsValues, boolean hasKey) {
+    return VERSION
+        .matcher(MessageText.of(message, showsValues))
+        .replaceFirst(hasKey ? "$2 ($1)" : "$1: $2");
+  }
+
   public String value(Item.LogRecord item) {
     Record record = item.record();
     Optional<MessageReading> message = item.reading().flatMap(RecordReading::value);
@@ -61,10 +68,7 @@ public final class RecordCells {
           .ifPresent(key -> text.append(" of ").append(key.kind()));
     } else if (message.isPresent()) {
       text.append(
-          bytes.message(
-              VERSION
-                  .matcher(MessageText.of(message.get(), style.showsValues()))
-                  .replaceFirst(item.record().key().isPresent() ? "$2 ($1)" : "$1: $2")));
+          bytes.message(textOf(message.get(), style.showsValues(), record.key().isPresent())));
     } else if (style.showsValues()) {
       text.append(
           item.decoded()

@@ -7,6 +7,7 @@ import org.logdiff.cli.key.history.KeySearch;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.BytesJson;
 import org.logdiff.cli.output.json.KeyJson;
+import org.logdiff.cli.output.json.MessageJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
@@ -51,14 +52,15 @@ public record KeyHistoryJson(
                             keys),
                         history.endsAlike(),
                         history.replicas().stream()
-                            .map(replica -> replica(replica, showsValues))
+                            .map(replica -> replica(history, replica, showsValues))
                             .toList()))
             .toList(),
         search.failures(),
         search.gaps());
   }
 
-  private static Replica replica(KeyHistory.OnReplica replica, boolean showsValues) {
+  private static Replica replica(
+      KeyHistory history, KeyHistory.OnReplica replica, boolean showsValues) {
     return new Replica(
         replica.name(),
         replica.extent().startOffset(),
@@ -72,7 +74,14 @@ public record KeyHistoryJson(
                         version.offset(),
                         version.timestampMs(),
                         Names.of(version.outcome()),
-                        BytesJson.of(version.value(), showsValues, null, null)))
+                        BytesJson.of(
+                            version.value(),
+                            showsValues,
+                            null,
+                            history
+                                .message(version)
+                                .map(message -> MessageJson.of(message, showsValues))
+                                .orElse(null))))
             .toList(),
         replica.latest().filter(version -> version.value().isEmpty()).isPresent());
   }

@@ -12,6 +12,7 @@ import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.inspect.RecordCells;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.key.history.KeyHistory.Version;
 import org.logdiff.cli.key.history.KeySearch;
@@ -125,10 +126,16 @@ public final class KeyHistoryRenderer {
   private String value(KeyHistory history, Version version) {
     String topic = TopicPartition.parse(history.partition()).map(TopicPartition::topic).orElse("");
     Bytes value = version.value().orElseThrow();
-    return new ShownBytes(printable, VALUE_BYTES_SHOWN)
-        .shown(
-            value,
-            keys.decoder().decode(RecordDecoder.Part.VALUE, topic, value, version.headers()));
+    ShownBytes bytes = new ShownBytes(printable, VALUE_BYTES_SHOWN);
+    return history
+        .message(version)
+        .map(message -> bytes.message(RecordCells.textOf(message, true, true)))
+        .orElseGet(
+            () ->
+                bytes.shown(
+                    value,
+                    keys.decoder()
+                        .decode(RecordDecoder.Part.VALUE, topic, value, version.headers())));
   }
 
   private static List<String> row(

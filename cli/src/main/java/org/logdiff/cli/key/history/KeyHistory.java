@@ -5,7 +5,10 @@ import java.util.Optional;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordHeader;
+import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.message.MessageReading;
 
 /**
  * The records of one key on all replicas of a partition, also on those that have none.
@@ -48,6 +51,13 @@ public record KeyHistory(String partition, Bytes key, List<OnReplica> replicas) 
     public Optional<Version> at(long offset) {
       return versions.stream().filter(version -> version.offset() == offset).findFirst();
     }
+  }
+
+  /** What a record's value says, if the partition belongs to an internal topic. */
+  public Optional<MessageReading> message(Version version) {
+    return TopicPartition.parse(partition)
+        .flatMap(named -> InternalTopic.of(named.topic()))
+        .flatMap(topic -> topic.read(Optional.of(key), version.value()).value());
   }
 
   /** The last offsets at which any replica has the key. */
