@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What texts are values of a configuration. */
 abstract class ConfigDomain {
@@ -46,17 +47,27 @@ abstract class ConfigDomain {
 
   /** Decimal numbers from 0 to 1, both included. */
   static ConfigDomain fraction() {
+    return decimal(
+        "a number from 0 to 1",
+        number -> number.signum() >= 0 && number.compareTo(BigDecimal.ONE) <= 0);
+  }
+
+  /** Decimal numbers above 0. */
+  static ConfigDomain positive() {
+    return decimal("a number above 0", number -> number.signum() > 0);
+  }
+
+  private static ConfigDomain decimal(String words, Predicate<BigDecimal> isAllowed) {
     return new ConfigDomain() {
       @Override
       Optional<String> complaint(String text) {
         boolean isValue;
         try {
-          BigDecimal number = new BigDecimal(text);
-          isValue = number.signum() >= 0 && number.compareTo(BigDecimal.ONE) <= 0;
+          isValue = isAllowed.test(new BigDecimal(text));
         } catch (NumberFormatException e) {
           isValue = false;
         }
-        return isValue ? Optional.empty() : Optional.of("a number from 0 to 1");
+        return isValue ? Optional.empty() : Optional.of(words);
       }
     };
   }

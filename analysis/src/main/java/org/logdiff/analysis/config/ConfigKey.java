@@ -62,7 +62,11 @@ public enum ConfigKey {
    * Confluent Server's own tiered storage. By its documentation, the brokers' setting of this name
    * is the default of the topics that are not compacted.
    */
-  CONFLUENT_TIER_ENABLE("confluent.tier.enable", "false", ConfigDomain.trueOrFalse());
+  CONFLUENT_TIER_ENABLE("confluent.tier.enable", "false", ConfigDomain.trueOrFalse()),
+  LOG_CLEANER_ENABLE("log.cleaner.enable", "true", ConfigDomain.trueOrFalse()),
+  LOG_CLEANER_BACKOFF_MS("log.cleaner.backoff.ms", "15000", Bounds.NOT_NEGATIVE),
+  LOG_CLEANER_IO_MAX_BYTES_PER_SECOND(
+      "log.cleaner.io.max.bytes.per.second", "1.7976931348623157E308", ConfigDomain.positive());
 
   private static final class Bounds {
     static final ConfigDomain NOT_NEGATIVE = ConfigDomain.wholeNumber(0, Long.MAX_VALUE);
@@ -114,6 +118,9 @@ public enum ConfigKey {
           LOG_CLEANER_IO_BUFFER_LOAD_FACTOR,
           LOG_CLEANER_IO_BUFFER_SIZE,
           LOG_CLEANER_THREADS,
+          LOG_CLEANER_ENABLE,
+          LOG_CLEANER_BACKOFF_MS,
+          LOG_CLEANER_IO_MAX_BYTES_PER_SECOND,
           ZOOKEEPER_METADATA_MIGRATION_ENABLE ->
           false;
       default -> true;

@@ -371,6 +371,12 @@ public final class GivenConfig implements Serializable {
         : settings.containsKey(common) ? Optional.of(common) : Optional.ofNullable(firstFile);
   }
 
+  /** Whether the file that stands for a node has the id of another node. */
+  boolean isFileOfOtherNode(Optional<Integer> nodeId) {
+    return nodeId.isPresent()
+        && likelyFileOf(nodeId).nodeId().filter(id -> !id.equals(nodeId.get())).isPresent();
+  }
+
   /** The properties files that say something about a node's identity or directories. */
   @Internal
   public List<NodeFile> nodeFiles() {

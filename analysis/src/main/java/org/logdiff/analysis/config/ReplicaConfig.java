@@ -4,12 +4,20 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.format.Internal;
 
 /** What one broker goes by for one topic at one time; every key has a value. */
 @Internal
 public final class ReplicaConfig {
+  private static final Set<ConfigKey> LISTED_IF_SET =
+      Set.of(
+          ConfigKey.CONFLUENT_TIER_ENABLE,
+          ConfigKey.LOG_CLEANER_ENABLE,
+          ConfigKey.LOG_CLEANER_BACKOFF_MS,
+          ConfigKey.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND);
+
   private final Map<ConfigKey, ConfigValue> values;
 
   ReplicaConfig(Map<ConfigKey, ConfigValue> values) {
@@ -21,13 +29,11 @@ public final class ReplicaConfig {
     return values.get(key);
   }
 
-  /** All values, in the order of the keys; that of Confluent Server only if it is set. */
+  /** All values, in the order of the keys; some that are rarely set only if they are. */
   public List<ConfigValue> values() {
     return values.values().stream()
         .filter(
-            value ->
-                value.key() != ConfigKey.CONFLUENT_TIER_ENABLE
-                    || value.origin() != ConfigOrigin.DEFAULT)
+            value -> !LISTED_IF_SET.contains(value.key()) || value.origin() != ConfigOrigin.DEFAULT)
         .toList();
   }
 

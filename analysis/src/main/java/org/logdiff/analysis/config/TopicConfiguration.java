@@ -296,9 +296,26 @@ public final class TopicConfiguration {
                   () ->
                       pair.isPresent()
                           ? pair.filter(line -> line.setAs().equals(setAs))
-                          : given.fileOf(nodeId).flatMap(file -> given.value(file, key, names)));
+                          : inFile(key, names, nodeId));
     }
     return value;
+  }
+
+  /**
+   * Another broker's file stands in for one that was not given. It cannot show that this broker's
+   * cleaner is switched off, because that is often done on one broker only.
+   */
+  private Optional<ConfigValue> inFile(
+      ConfigKey key, List<String> names, Optional<Integer> nodeId) {
+    return given
+        .fileOf(nodeId)
+        .flatMap(file -> given.value(file, key, names))
+        .filter(value -> !stopsCleaner(value) || !given.isFileOfOtherNode(nodeId));
+  }
+
+  private static boolean stopsCleaner(ConfigValue value) {
+    return (value.key() == ConfigKey.LOG_CLEANER_ENABLE && !value.asBoolean())
+        || (value.key() == ConfigKey.LOG_CLEANER_THREADS && value.asLong() == 0);
   }
 
   /**

@@ -62,6 +62,10 @@ final class Account {
     return obstacles.putIfAbsent(obstacle.kind(), obstacle) == null;
   }
 
+  void remove(Obstacle.Kind kind) {
+    obstacles.remove(kind);
+  }
+
   void need(ActionType type, Relief relief) {
     need(type, relief, List.of());
   }

@@ -2,8 +2,11 @@ package org.logdiff.analysis.usage;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.cleaner.CleanedOutput;
 import org.logdiff.analysis.cleaner.CleanerConfig;
@@ -15,9 +18,11 @@ import org.logdiff.analysis.cleaner.LogStateReader;
 import org.logdiff.analysis.cleaner.PassListener;
 import org.logdiff.analysis.cleaner.PassResult;
 import org.logdiff.analysis.cleaner.obstacle.CleanerObstacles;
+import org.logdiff.analysis.cleaner.obstacle.CleanerSettings;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
+import org.logdiff.analysis.cleaner.obstacle.OtherReplica;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.cleaner.obstacle.SegmentRoll;
 import org.logdiff.analysis.config.ConfigKey;
@@ -38,6 +43,15 @@ final class CompactionAccount {
   private static final int SAMPLED_BATCHES = 256;
 
   private static final int TELLING_RECORDS = 100;
+
+  private static final Set<Kind> NO_PASS_IN_SIGHT =
+      EnumSet.of(
+          Kind.CLEANER_DISABLED,
+          Kind.SLOW_CLEANER,
+          Kind.CLEANER_BEHIND,
+          Kind.STALLED_CLEANER,
+          Kind.DAMAGED_BATCH,
+          Kind.OVERSIZED_BATCH);
 
   private final Account account;
   private final StoredLog log;
@@ -61,10 +75,10 @@ final class CompactionAccount {
     long bytes = log.sizeBytes(log.active());
     account.compaction = Optional.of(new Compaction(bytes, OptionalLong.empty(), Optional.empty()));
     if (bytes > 0) {
-      add(
+      Obstacle active =
           CleanerObstacles.activeSegment(
-              log.baseOffset(log.active()), bytes, log.firstTimestampMs(log.active()), config),
-          Optional.empty());
+              log.baseOffset(log.active()), bytes, log.firstTimestampMs(log.active()), config);
+      add(CleanerSettings.disabled(config, bytes).orElse(active), Optional.empty());
     }
     sampleKeys(log.baseOffset(log.active()));
   }
@@ -72,7 +86,12 @@ final class CompactionAccount {
   /**
    * @param census null unless records are to be read
    */
-  void enter(Replica replica, CleanerProfile profile, KeyCensus census, LongConsumer bytesRead)
+  void enter(
+      Replica replica,
+      List<OtherReplica> others,
+      CleanerProfile profile,
+      KeyCensus census,
+      LongConsumer bytesRead)
       throws IOException {
     CleanerConfig cleaner = CleanerConfig.of(config);
     LogState state = LogStateReader.read(replica, cleaner, atMs);
@@ -89,12 +108,9 @@ final class CompactionAccount {
       records = census.take(state, cleaner, profile, atMs, next.get(), bytesRead);
     }
     boolean isStopped = false;
-    for (Obstacle obstacle : obstacles.all(next)) {
+    for (Obstacle obstacle : obstacles.all(next, others)) {
       add(obstacle, records);
-      isStopped |=
-          obstacle.kind() == Kind.STALLED_CLEANER
-              || obstacle.kind() == Kind.DAMAGED_BATCH
-              || obstacle.kind() == Kind.OVERSIZED_BATCH;
+      isStopped |= NO_PASS_IN_SIGHT.contains(obstacle.kind());
     }
     if (range.choice().isPass() && !isStopped) {
       account.add(
@@ -142,7 +158,16 @@ final class CompactionAccount {
     boolean mayHelp = records.map(read -> read.supersededBytes() > 0).orElse(true);
     switch (obstacle.kind()) {
       case OPEN_TRANSACTION -> account.need(Note.LIST_TRANSACTIONS, relief);
-      case STALLED_CLEANER -> account.need(Note.CHECK_CLEANER, relief);
+      case STALLED_CLEANER, CLEANER_BEHIND -> account.need(Note.CHECK_CLEANER, relief);
+      case CLEANER_DISABLED -> {
+        // The cleaner's thread also deletes the expired segments of compacted topics.
+        account.remove(Kind.RETENTION_CHECK);
+        account.remove(Kind.RETENTION_OVERDUE);
+        account.needs.removeIf(need -> need.type() == SpaceAction.RESTART_FOR_RETENTION);
+        account.need(SpaceAction.ENABLE_CLEANER, withDefault(relief, obstacle));
+      }
+      case SLOW_CLEANER ->
+          account.need(SpaceAction.SPEED_UP_CLEANER, withDefault(relief, obstacle));
       case OVERSIZED_BATCH -> {
         account.need(Note.RAISE_MAX_MESSAGE_BYTES, relief);
         account.need(Note.CHECK_CLEANER, relief);
@@ -178,6 +203,11 @@ final class CompactionAccount {
       }
       default -> throw new IllegalArgumentException(obstacle.kind().id());
     }
+  }
+
+  private static Relief withDefault(Relief relief, Obstacle obstacle) {
+    ConfigKey key = obstacle.settings().get(0).key();
+    return relief.setting(key, key.defaultText());
   }
 
   private boolean isOlderThanADay() throws IOException {

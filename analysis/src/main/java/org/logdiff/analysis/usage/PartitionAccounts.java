@@ -294,7 +294,11 @@ final class PartitionAccounts {
           .filter(note -> !survey.notes().contains(note))
           .ifPresent(survey.notes()::add);
       compaction.enter(
-          replica, survey.profile(), census, survey.progressOf(account.name, log.bytes()));
+          replica,
+          survey.otherReplicas(place.name().partition()),
+          survey.profile(),
+          census,
+          survey.progressOf(account.name, log.bytes()));
     }
     for (int s = 0; census != null && s < log.count(); s++) {
       account.excessBytes +=

@@ -20,6 +20,7 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.UploadHistory;
 import org.logdiff.analysis.cleaner.CleanerProfile;
+import org.logdiff.analysis.cleaner.obstacle.OtherReplica;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
@@ -57,6 +58,7 @@ public final class Usage {
    *
    * @param startMs when a broker that is stopped could start
    * @param lastRunMs when the broker last wrote its checkpoints
+   * @param otherBrokers the log dirs that were given beside this broker's
    */
   record Survey(
       UsageRequest request,
@@ -66,12 +68,22 @@ public final class Usage {
       long startMs,
       long lastRunMs,
       ClusterMetadataLog metadata,
+      List<LogDir> otherBrokers,
       BrokerAccount records,
       Uploads uploads,
       SegmentCursor headers,
       Watcher watcher,
       List<NotExamined> notes,
       List<String> failures) {
+    List<OtherReplica> otherReplicas(TopicPartition partition) {
+      return otherBrokers.stream()
+          .flatMap(
+              logDir ->
+                  OtherReplica.in(logDir, request.brokerNames().ofLogDir(logDir.path()), partition)
+                      .stream())
+          .toList();
+    }
+
     CleanerProfile profile() {
       return Optional.ofNullable(broker.nodeId())
           .flatMap(metadata::metadataVersion)
@@ -239,6 +251,14 @@ public final class Usage {
             startMs,
             Math.min(atMs, lastRunMs.orElse(atMs)),
             metadata,
+            beside.stream()
+                .filter(listing -> !paths.contains(listing.path()))
+                // The answer is about this broker, so another one's damaged checkpoint is no fault.
+                .map(
+                    listing ->
+                        LogDir.read(
+                            listing, new SmallFiles(name, new ArrayList<>(), new ArrayList<>())))
+                .toList(),
             new BrokerAccount(view, paths, metadata, request.config()).knowing(uploads),
             new Uploads(uploads),
             SegmentCursor.ofHeaders(),

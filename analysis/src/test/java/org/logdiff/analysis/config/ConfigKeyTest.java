@@ -46,6 +46,7 @@ class ConfigKeyTest {
   private static final Map<ConfigKey, List<String>> REFUSED =
       Map.of(
           ConfigKey.LOG_CLEANER_DEDUPE_BUFFER_SIZE, List.of("-2", "-1", "0"),
+          ConfigKey.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND, List.of("-2", "-1", "0"),
           ConfigKey.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR,
               List.of(
                   "-2",

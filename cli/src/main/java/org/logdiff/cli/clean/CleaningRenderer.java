@@ -100,6 +100,9 @@ public final class CleaningRenderer {
         && policy(report).certainty() == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT) {
       return "it is not known whether the topic is compacted";
     }
+    if (has(report, Obstacle.Kind.CLEANER_DISABLED)) {
+      return "the cleaner is switched off; the pass below is the one that it would make";
+    }
     return first.isPass()
         ? "the next cleaner pass would remove "
             + Phrases.count(sum(first, SegmentTotals::removedRecords), "record", "records")
@@ -107,8 +110,11 @@ public final class CleaningRenderer {
   }
 
   private static boolean isBlocked(CleaningReport report) {
-    return report.obstacles().stream()
-        .anyMatch(each -> each.id().equals(Obstacle.Kind.OPEN_TRANSACTION.id()));
+    return has(report, Obstacle.Kind.OPEN_TRANSACTION);
+  }
+
+  private static boolean has(CleaningReport report, Obstacle.Kind kind) {
+    return report.obstacles().stream().anyMatch(each -> each.id().equals(kind.id()));
   }
 
   private static long sum(PassResult pass, ToLongFunction<SegmentTotals> number) {

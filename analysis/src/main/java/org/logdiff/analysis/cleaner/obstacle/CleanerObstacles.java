@@ -1,7 +1,9 @@
 package org.logdiff.analysis.cleaner.obstacle;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,6 +29,11 @@ import org.logdiff.format.batch.SegmentCursor;
  * What keeps the cleaner from a replica's bytes, by the range that the replay gives its next pass.
  */
 public final class CleanerObstacles {
+  /** A cleaner that has nothing else to do begins a pass after one pause at the latest. */
+  private static final int PAUSES_UNTIL_BEHIND = 4;
+
+  private static final long LEAST_MS_UNTIL_BEHIND = Duration.ofMinutes(1).toMillis();
+
   private final Replica replica;
   private final LogState log;
   private final ReplicaConfig config;
@@ -60,13 +67,26 @@ public final class CleanerObstacles {
    * @throws IOException if the medium fails
    */
   public List<Obstacle> all(Optional<PassResult> next) throws IOException {
+    return all(next, List.of());
+  }
+
+  /** The same, with what the partition's other replicas show. */
+  public List<Obstacle> all(Optional<PassResult> next, List<OtherReplica> others)
+      throws IOException {
     List<Obstacle> found = new ArrayList<>();
     if (range.choice() == CleaningRange.Choice.NOT_COMPACTED) {
       return found;
     }
+    Optional<Obstacle> disabled =
+        CleanerSettings.disabled(
+            config, closedBytesFrom(range.firstDirtyOffset()) + active().sizeBytes());
+    disabled.ifPresent(found::add);
     heldByTransaction().ifPresent(found::add);
+    if (disabled.isPresent()) {
+      return found;
+    }
     if (range.choice().isPass()) {
-      stopped(next).ifPresent(found::add);
+      whyNotMade(next, others).ifPresent(found::add);
       next.filter(PassResult::isMapFull).map(this::mapFull).ifPresent(found::add);
     }
     if (range.stop() == CleaningRange.Stop.MIN_COMPACTION_LAG) {
@@ -78,12 +98,7 @@ public final class CleanerObstacles {
     LogSegment active = active();
     boolean isOnlyReason = found.isEmpty() && !range.choice().isPass();
     if (active.sizeBytes() > 0 && (isOnlyReason || active.sizeBytes() > replica.sizeBytes() / 2)) {
-      found.add(
-          activeSegment(
-              active.baseOffset(),
-              active.sizeBytes(),
-              DuePass.firstTimestampMs(replica.segments().get(log.segments().size() - 1)),
-              config));
+      found.add(activeSegment());
     }
     return found;
   }
@@ -94,6 +109,9 @@ public final class CleanerObstacles {
    * @throws IOException if the medium fails
    */
   public OptionalLong nextPassMs() throws IOException {
+    if (CleanerSettings.switchedOffBy(config).isPresent()) {
+      return OptionalLong.empty();
+    }
     if (range.choice().isPass()) {
       return OptionalLong.of(atMs);
     }
@@ -146,6 +164,84 @@ public final class CleanerObstacles {
                 + Figures.time(open.lastTimestampMs())
                 + ". Only its marker lifts the block, but abort it only if the plan of logdiff txns --open says so.")
         .at(open.firstOffset());
+  }
+
+  /**
+   * Why the record at an offset has not yet removed the older records of its key. Empty if the
+   * topic is not compacted, or if nothing stands in the way of the pass that will do so.
+   *
+   * @throws IOException if the medium fails
+   */
+  public Optional<Obstacle> before(long offset, List<OtherReplica> others) throws IOException {
+    List<Obstacle> found = all(Optional.empty(), others);
+    boolean isBeyondPass = offset >= range.firstUncleanableOffset();
+    Optional<Obstacle> first =
+        found.stream()
+            .filter(
+                each ->
+                    switch (each.kind()) {
+                      case OPEN_TRANSACTION, COMPACTION_LAG -> isBeyondPass;
+                      case DIRTY_RATIO -> offset < active().baseOffset();
+                      case ACTIVE_SEGMENT -> false;
+                      default -> true;
+                    })
+            .findFirst();
+    return first.isEmpty() && config.isCompacted() && offset >= active().baseOffset()
+        ? Optional.of(activeSegment())
+        : first;
+  }
+
+  /** Why a pass that is due has not been made. */
+  private Optional<Obstacle> whyNotMade(Optional<PassResult> next, List<OtherReplica> others)
+      throws IOException {
+    Optional<Obstacle> stopped = stopped(next);
+    Optional<Obstacle> slow = CleanerSettings.slow(config, range);
+    if (stopped.isPresent()) {
+      // A setting that slows the cleaner down explains a missed pass better than a guess.
+      return stopped.get().kind() == Kind.STALLED_CLEANER && slow.isPresent() ? slow : stopped;
+    }
+    return slow.isPresent() ? slow : behind(others);
+  }
+
+  /** The sizes show it also without a checkpoint, which a broker without a cleaner never writes. */
+  private Optional<Obstacle> behind(List<OtherReplica> others) throws IOException {
+    Optional<OtherReplica> ahead =
+        others.stream()
+            .filter(other -> other.offset() > range.firstDirtyOffset())
+            .filter(other -> other.bytes() < DuePass.bytesBelow(replica, other.offset()))
+            .max(Comparator.comparingLong(OtherReplica::offset));
+    if (ahead.isEmpty()) {
+      return Optional.empty();
+    }
+    long patienceMs =
+        Math.max(
+            LEAST_MS_UNTIL_BEHIND,
+            PAUSES_UNTIL_BEHIND * config.longValue(ConfigKey.LOG_CLEANER_BACKOFF_MS));
+    return DuePass.of(replica, 0, config, new Times())
+        .filter(due -> atMs - due.sinceMs() > patienceMs)
+        .map(
+            due ->
+                new Obstacle(
+                        Kind.CLEANER_BEHIND,
+                        range.dirtyBytes(),
+                        "Compaction has been due since %s, and has not happened: the log takes %s up to offset %d, which %s has compacted to %s."
+                            .formatted(
+                                Figures.time(due.sinceMs()),
+                                Figures.bytes(DuePass.bytesBelow(replica, ahead.get().offset())),
+                                ahead.get().offset(),
+                                ahead.get().broker(),
+                                Figures.bytes(ahead.get().bytes())),
+                        "This broker's cleaner is switched off, has died or is busy with other partitions, or the broker was down. With --config server.properties, logdiff checks the cleaner's settings.",
+                        due.setting())
+                    .at(range.firstDirtyOffset()));
+  }
+
+  private Obstacle activeSegment() throws IOException {
+    return activeSegment(
+        active().baseOffset(),
+        active().sizeBytes(),
+        DuePass.firstTimestampMs(replica.segments().get(log.segments().size() - 1)),
+        config);
   }
 
   private Optional<Obstacle> stopped(Optional<PassResult> next) throws IOException {

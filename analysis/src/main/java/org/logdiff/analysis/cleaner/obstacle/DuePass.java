@@ -47,8 +47,9 @@ public record DuePass(
         : Optional.empty();
   }
 
-  private static Optional<DuePass> of(
-      Replica replica, int r, ReplicaConfig config, SegmentTimes times) throws IOException {
+  /** The one that was due first. */
+  static Optional<DuePass> of(Replica replica, int r, ReplicaConfig config, SegmentTimes times)
+      throws IOException {
     int first = FirstDirty.segment(replica);
     long cleanBytes = bytesBelow(replica, FirstDirty.offset(replica));
     long minLagMs = config.longValue(ConfigKey.MIN_COMPACTION_LAG_MS);
@@ -104,7 +105,7 @@ public record DuePass(
     return batch.next() == SpanKind.BATCH ? batch.maxTimestamp() : SegmentTimes.NO_TIMESTAMP;
   }
 
-  private static long bytesBelow(Replica replica, long offset) {
+  static long bytesBelow(Replica replica, long offset) {
     return replica.segments().stream()
         .filter(segment -> segment.baseOffset() < offset)
         .mapToLong(Segment::originalBytes)

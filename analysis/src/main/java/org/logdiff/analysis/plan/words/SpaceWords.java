@@ -227,6 +227,29 @@ final class SpaceWords {
                   TOOLS.alterBrokerConfig(
                       subject.action().broker().nodeId(), Relief.settingsFor(subject.targets())))
               .risk("A broker whose heap is too small for the buffer fails.");
+      case ENABLE_CLEANER ->
+          new AdviceBuilder(
+                  "Remove "
+                      + settingNames()
+                      + " from the properties file of "
+                      + broker
+                      + ", and restart the broker"
+                      + compacts())
+              .say(subject.checks(Precondition.values()))
+              .say(
+                  "Ask first why the cleaner was switched off, and compare the replicas: this broker may hold the last copy of a tombstone that another replica has missed.")
+              .risk(
+                  SUPERSEDED_ONLY
+                      + " Topics with cleanup.policy=compact,delete also lose their expired segments.");
+      case SPEED_UP_CLEANER ->
+          new AdviceBuilder(
+                  "Put " + settingNames() + " of " + broker + " back to the default" + compacts())
+              .say(subject.checks(Precondition.values()))
+              .say(
+                  "The change needs no restart. The cleaner then takes a larger share of the disk's throughput.",
+                  TOOLS.alterBrokerConfig(
+                      subject.action().broker().nodeId(), Relief.settingsFor(subject.targets())))
+              .risk(SUPERSEDED_ONLY);
       case DELETE_RECORDS -> deleteRecords();
       case ENABLE_DELETION ->
           setting(
@@ -308,6 +331,10 @@ final class SpaceWords {
             .say(subject.checks(Precondition.values()));
     remarks().forEach(advice::say);
     return advice;
+  }
+
+  private String settingNames() {
+    return String.join(" and ", Relief.settingsFor(subject.targets()).keySet());
   }
 
   private String expiredRecords() {
