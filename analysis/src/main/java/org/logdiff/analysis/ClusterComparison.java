@@ -17,8 +17,8 @@ import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.coverage.MissingReplicas;
 import org.logdiff.analysis.compare.coverage.NamedBrokers;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
-import org.logdiff.analysis.compare.finding.LikeliestAnswer;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
+import org.logdiff.analysis.compare.finding.RunAnswers;
 import org.logdiff.analysis.compare.job.Capacity;
 import org.logdiff.analysis.compare.job.JobRequest;
 import org.logdiff.analysis.compare.job.PartitionJob;
@@ -353,7 +353,7 @@ public final class ClusterComparison {
           draft -> witnesses.eventsOf(draft.topicPartition(), draft.topicId()),
           new ExhibitReader(view, resolver.logDirs(), request.exhibitBytes(), failures));
     }
-    LikeliestAnswer.addTo(drafts, request.statement(), request.brokerNames());
+    RunAnswers.addTo(drafts, request.statement(), request.brokerNames());
     Iterator<PartitionDraft> next = drafts.iterator();
     List<Outcome> outcomes = new ArrayList<>();
     for (Unfinished each : examined) {

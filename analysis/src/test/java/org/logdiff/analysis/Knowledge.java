@@ -7,5 +7,11 @@ enum Knowledge {
   /** No metadata log, or one that was trimmed. */
   NO_METADATA,
   /** Likewise, but the operator states what is true. */
-  STATEMENTS
+  STATEMENTS,
+  /** Likewise, but the operator gives whatever answer the plan's commands contain, true or not. */
+  SUGGESTIONS,
+  /** Likewise, but the operator answers just the printed questions, literally and truthfully. */
+  LITERAL_ANSWERS,
+  /** Likewise, but the operator forgets one event. No rule can make that harmless. */
+  ONE_FORGOTTEN
 }

@@ -46,7 +46,7 @@ class OpenAnswersTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"METADATA", "NO_METADATA", "STATEMENTS"})
   void aLostTombstoneOrAnAbortedOneThatMisledTheOthersCleaner(Knowledge knowledge) {
     assertOpen(
         knowledge,
@@ -71,7 +71,7 @@ class OpenAnswersTest {
 
   /** The older protocol leaves no trace of an end between two transactions. */
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"METADATA", "NO_METADATA", "STATEMENTS"})
   void aLostAbortOfTheValueOrOfATombstoneThatMisledTheOthersCleaner(Knowledge knowledge) {
     assertOpen(
         knowledge,
@@ -85,7 +85,7 @@ class OpenAnswersTest {
 
   /** The metadata shows the election, but not which keys were in the tail. */
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"METADATA", "NO_METADATA", "STATEMENTS"})
   void aLostTombstoneOrTheTailOfAnUncleanElectionThatIsKnown(Knowledge knowledge) {
     assertOpen(
         knowledge,
@@ -96,7 +96,7 @@ class OpenAnswersTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"METADATA", "NO_METADATA", "STATEMENTS"})
   void aTombstoneThatWentWithItsLostCommitOrATail(Knowledge knowledge) {
     assertOpen(
         knowledge,
@@ -113,7 +113,7 @@ class OpenAnswersTest {
    * same.
    */
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"METADATA", "NO_METADATA", "STATEMENTS"})
   void noLossOrALostAbortThatMakesUpForALostTombstone(Knowledge knowledge) {
     String both =
         """
@@ -139,7 +139,7 @@ class OpenAnswersTest {
    * way.
    */
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"METADATA", "NO_METADATA", "STATEMENTS"})
   void aLostTombstoneOrItsLostCommitOfWhichNothingIsLeft(Knowledge knowledge) {
     List<String> texts =
         texts(

@@ -235,6 +235,7 @@ final class Operator {
       case ABORT_TRANSACTION -> abort(target);
       case COMPARE -> bringAllBack();
       case COPY_AGAIN,
+          SAVE_VALUES,
           START_IN_ORDER,
           DECIDE,
           COMPARE_FIRST,

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,14 +143,20 @@ class OutagesTest {
             .anyMatch(
                 action ->
                     action.title().startsWith("Find out")
-                        && action.steps().get(0).text().endsWith("?")));
+                        && action.steps().stream()
+                                .filter(step -> step.text().contains("? See "))
+                                .count()
+                            == 3));
   }
 
   @Test
   void theAnswerDecidesAndIsNamed() {
     PartitionReport report = stating("brokers 4 | " + MISSED_TOMBSTONE + RESTARTS, true, "2");
     assertEquals(List.of("kafka1", "kafka3"), Trust.of(report).right());
-    assertTrue(premises(report).inWords().contains("only broker 2 had an outage"));
+    assertTrue(
+        premises(report)
+            .inWords()
+            .contains("only broker 2 was out of the ISR for long or got a new replica"));
     assertNull(premises(report).question());
   }
 
@@ -242,6 +249,30 @@ class OutagesTest {
     assertEquals(List.of("kafka1", "kafka2"), Trust.of(aided).right());
   }
 
+  /** Broker 4 was never down. It took the place of broker 2, and copied the log of broker 3. */
+  @Test
+  void aStatementMustNameAReplicaThatTheMetadataShowsAsAdded() {
+    String history =
+        "brokers 4 | p1: begin j=1 commit | k=1 | kill 3 | k=- a=1 | clean 1 | back 3 from 1 | lead 3 | reassign 2 4";
+    Map<String, byte[]> files =
+        new RealLife(History.history(history), SEED).files(Knowledge.METADATA);
+    try (MemoryDirectory directory = new MemoryDirectory(files, 0)) {
+      List<Path> logDirs =
+          Stream.of("kafka1", "kafka3", "kafka4").map(directory.path()::resolve).toList();
+      List<String> contradictions =
+          premises(
+                  ComparedHistory.compare(
+                          logDirs,
+                          new OperatorStatement(false, Optional.of(List.of(new Outage("3")))))
+                      .partitions()
+                      .get(0))
+              .contradictions();
+      assertEquals(1, contradictions.size(), contradictions::toString);
+      assertTrue(
+          contradictions.get(0).startsWith("kafka4 was a new replica"), contradictions::toString);
+    }
+  }
+
   /** Only bar-0 proves that broker 3 had an outage too. That also puts foo-0 in doubt. */
   @ParameterizedTest
   @CsvSource({"2, true", "3, false"})
@@ -280,7 +311,8 @@ class OutagesTest {
       assertEquals(
           isUsed
               ? List.of()
-              : List.of("in bar-0, kafka3 would have needed an outage, which --away does not name"),
+              : List.of(
+                  "in bar-0, the files prove that kafka3 was out of the ISR or fetched its replica from scratch, which --away does not name"),
           premises(foo).contradictions());
     }
   }

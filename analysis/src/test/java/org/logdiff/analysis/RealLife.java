@@ -60,6 +60,9 @@ final class RealLife {
   /** Copies of the metadata log, by the times at which they begin and end. */
   private final Map<List<OptionalLong>, Map<String, byte[]>> metadata = new HashMap<>();
 
+  /** The reports without the whole metadata log; several operators make the same statement. */
+  private final Map<OperatorStatement, ComparisonReport> compared = new HashMap<>();
+
   RealLife(History history, long seed) {
     this.life = history.witness();
     this.seed = seed;
@@ -118,12 +121,20 @@ final class RealLife {
   }
 
   ComparisonReport compare(Knowledge knowledge) {
-    return compare(knowledge, GivenConfig.NONE);
+    return knowledge == Knowledge.METADATA
+        ? compare(knowledge, GivenConfig.NONE)
+        : compared.computeIfAbsent(
+            statement(knowledge), statement -> compare(knowledge, statement, GivenConfig.NONE));
   }
 
   ComparisonReport compare(Knowledge knowledge, GivenConfig config) {
+    return compare(knowledge, statement(knowledge), config);
+  }
+
+  private ComparisonReport compare(
+      Knowledge knowledge, OperatorStatement statement, GivenConfig config) {
     try (MemoryDirectory directory = new MemoryDirectory(files(knowledge), aftermath().nowMs())) {
-      return ComparedHistory.compare(logDirs(directory.path()), statement(knowledge), config);
+      return ComparedHistory.compare(logDirs(directory.path()), statement, config);
     }
   }
 
@@ -181,13 +192,28 @@ final class RealLife {
     return OptionalLong.of(notes.get(last).atMs() + 1);
   }
 
+  OperatorStatement statement(Knowledge knowledge) {
+    return switch (knowledge) {
+      case METADATA, NO_METADATA -> OperatorStatement.NONE;
+      case STATEMENTS -> trueStatement();
+      case SUGGESTIONS -> questioned().runningWhatIsPrinted();
+      case LITERAL_ANSWERS -> questioned().answering(OptionalLong.empty());
+      case ONE_FORGOTTEN -> questioned().answering(OptionalLong.of(seed));
+    };
+  }
+
+  private QuestionedOperator questioned() {
+    return new QuestionedOperator(
+        life,
+        statement ->
+            compared.computeIfAbsent(
+                statement, any -> compare(Knowledge.NO_METADATA, statement, GivenConfig.NONE)));
+  }
+
   /**
    * Odd seeds give times. One seed of five names short absences too, which the operator need not.
    */
-  OperatorStatement statement(Knowledge knowledge) {
-    if (knowledge != Knowledge.STATEMENTS) {
-      return OperatorStatement.NONE;
-    }
+  private OperatorStatement trueStatement() {
     List<Outage> outages =
         (seed % 5 == 4 ? life.absences(0) : life.longAbsences())
             .stream()

@@ -64,7 +64,14 @@ final class RealLivesCampaign {
           System.out.println("Dead ends:");
           print(tally.deadEnds, knowledge, shrinksDeadEnds, RealLivesCampaign::isDeadEnd);
         });
-    System.exit(tallies.values().stream().allMatch(tally -> tally.failures.isEmpty()) ? 0 : 1);
+    System.exit(
+        tallies.entrySet().stream()
+                .allMatch(
+                    each ->
+                        each.getKey() == Knowledge.ONE_FORGOTTEN
+                            || each.getValue().failures.isEmpty())
+            ? 0
+            : 1);
   }
 
   private static Knowledge knowledge(String name) {

@@ -98,10 +98,10 @@ class MisleadingDirectoriesTest {
   }
 
   @Test
-  void theSuggestedAnswerMeansTheDirectory() throws IOException {
+  void theAnswerThatIsShownMeansTheDirectory() throws IOException {
     List<Path> brokers = copies(ZOOKEEPER, "0", "1");
     dropIds(brokers.subList(1, 2));
-    assertSays("--away 'directory \"1\"'", brokers);
+    assertSays("If the answers name just directory \"1\"", brokers);
     assertEquals("[\"0\"]", correctIfAway(brokers, "directory \"1\""));
   }
 

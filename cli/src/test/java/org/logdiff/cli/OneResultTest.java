@@ -89,7 +89,7 @@ class OneResultTest {
     Set<String> callers =
         new TreeSet<>(callersInAnalysis(BrokerNames.class, "stored|directories|asOption"));
     callers.remove("BrokerNames");
-    assertEquals(Set.of("NamedBrokers", "LikeliestAnswer"), callers);
+    assertEquals(Set.of("NamedBrokers", "RunAnswers"), callers);
   }
 
   @Test

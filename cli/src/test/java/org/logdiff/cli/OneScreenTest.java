@@ -50,7 +50,7 @@ class OneScreenTest {
     // A plan that ends with a question also says how to find the answer, and gives the command.
     // That command counts as one line, since its length depends on where the samples lie.
     long lines = text.lines().filter(line -> !line.endsWith(" \\")).count();
-    int question = text.contains("--cannot-answer") ? 5 : 0;
+    int question = text.contains("--cannot-answer") ? 11 : 0;
     assertTrue(lines <= (findings == 0 ? 5 : findings == 1 ? 30 + question : 60), text);
   }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,17 +37,15 @@ class QuestionInPlanTest {
     assertTrue(asking.stream().noneMatch(each -> each.at("/effect").asText().equals("destroys")));
     assertTrue(types(asking).stream().noneMatch(type -> type.startsWith("choose-")));
 
-    List<String> answer =
-        List.of(
-            asking.get(asking.size() - 1).findValue("instructions").findValues("commands").stream()
-                .filter(each -> !each.isEmpty())
-                .findFirst()
-                .orElseThrow()
-                .get(0)
-                .asText()
-                .split(" "));
-    assertEquals(List.of("logdiff", command), answer.subList(0, 2));
-    assertEquals("2", answer.get(answer.indexOf("--away") + 1));
+    List<String> printed = new ArrayList<>();
+    asking
+        .get(asking.size() - 1)
+        .findValue("instructions")
+        .findValues("commands")
+        .forEach(all -> all.forEach(each -> printed.add(each.asText())));
+    String last = printed.get(printed.size() - 1);
+    assertTrue(last.startsWith("logdiff " + command) && last.endsWith(" --away BROKERS"), last);
+    List<String> answer = List.of(last.replace("BROKERS", "2").split(" "));
     List<JsonNode> answered = actions(run(answer.subList(1, answer.size())));
     assertFalse(types(answered).contains("decide"));
     assertEquals(
@@ -76,8 +75,45 @@ class QuestionInPlanTest {
     copy(VANISHED_ABORT);
     String screen = run("compare");
     assertTrue(
-        screen.contains("logdiff compare " + String.join(" ", brokers) + " --away 2"), screen);
+        screen.contains("logdiff compare " + String.join(" ", brokers) + " --away BROKERS"),
+        screen);
     assertTrue(screen.contains("--cannot-answer"), screen);
+  }
+
+  @Test
+  void answersWithOppositeResultsAreBothShownAndNeitherIsRecommended() throws IOException {
+    copy(VANISHED_ABORT);
+    String screen = run("compare").replaceAll(" \\(kafka\\d\\)", "");
+    assertTrue(screen.contains("If the answers name just broker 2: broker 2 is wrong."), screen);
+    assertTrue(
+        screen.contains(
+            "If the answers name just broker 1 and broker 3: broker 1 and broker 3 are wrong."),
+        screen);
+    assertFalse(screen.matches("(?s).*--away \\d.*"), screen);
+  }
+
+  @Test
+  void aRebuildThatRestsOnAStatementSaysSoAndFirstExportsTheValues() throws IOException {
+    copy(VANISHED_ABORT);
+    String screen = run("compare", "--away", "2");
+    assertTrue(
+        screen.matches(
+            "(?s).*Export the values of foo-0 on broker 2.*Rebuild foo-0 on broker 2[^\n]*only if your statement is true.*"),
+        screen);
+    assertTrue(screen.contains("How sure: only as sure as your statement"), screen);
+
+    String export =
+        run("compare", "--away", "2", "--plan")
+            .replaceAll("(?s).*logdiff (export \"[^\n]*) --out.*", "$1");
+    String values =
+        run(List.of(export.replace("\"${BROKER_LOG_DIR:?}\"", brokers.get(1)).split(" ")));
+    Map<String, String> consumed = new TreeMap<>();
+    Files.readAllLines(
+            Samples.named(VANISHED_ABORT).directory().resolve("consume-kafka2-read_committed.tsv"))
+        .forEach(line -> consumed.put(line.split("\t")[2], line.split("\t")[3]));
+    consumed.values().removeIf("\\N"::equals);
+    assertEquals(consumed.size(), values.lines().count(), values);
+    consumed.values().forEach(value -> assertTrue(values.contains('"' + value + '"'), value));
   }
 
   @Test
@@ -93,7 +129,11 @@ class QuestionInPlanTest {
   void anAnswerThatTheFilesContradictIsReplaced() throws IOException {
     copy(VANISHED_ABORT);
     String screen = run("compare", "--away=1");
-    assertTrue(screen.contains(brokers.get(2) + " --away 2"), screen);
+    assertTrue(screen.contains(brokers.get(2) + " --away BROKERS"), screen);
+    assertTrue(
+        screen.contains(
+            "contradict it: if it were true, nothing could explain why the replicas differ."),
+        screen);
     assertFalse(screen.contains("--away=1"), screen);
   }
 
@@ -102,7 +142,7 @@ class QuestionInPlanTest {
     copy(VANISHED_ABORT);
     Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef0123");
     String plan = run("compare", "--redact", secret.toString(), "--plan");
-    assertTrue(plan.contains("logdiff DIR DIR... --away 2"), plan);
+    assertTrue(plan.contains("logdiff DIR DIR... --away BROKERS"), plan);
     assertFalse(plan.contains(folder.toString()), plan);
   }
 

@@ -271,4 +271,11 @@ public final class Assessment {
     return facts.comparison().settings().stream()
         .filter(setting -> setting.name().equals(key.kafkaName()));
   }
+
+  /**
+   * Whether the files alone leave the partition undecided, and the operator's statement was used.
+   */
+  public boolean restsOnStatement() {
+    return !facts.comparison().premises().stated().isEmpty();
+  }
 }

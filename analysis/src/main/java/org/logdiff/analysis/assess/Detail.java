@@ -49,6 +49,11 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
     KEY_IN_UNDECIDED_TRANSACTION,
     /** The conflicting replica is a copy of another partition, so it is the wrong one. */
     IS_OTHER_PARTITIONS_LOG,
+    /**
+     * The replica may have copied the loss from a leader, and need not have missed the record
+     * itself.
+     */
+    MAY_BE_COPIED,
     /** The broker builds the missing index by itself. */
     INDEX_IS_BUILT_AT_START,
     /** A start without the clean shutdown file costs no other partition anything. */

@@ -15,7 +15,9 @@ import org.logdiff.analysis.compare.finding.OpenQuestion;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.compare.finding.PartitionFindings;
 import org.logdiff.analysis.compare.finding.StatementCheck;
+import org.logdiff.analysis.compare.finding.TriedAnswers;
 import org.logdiff.analysis.compare.served.KeyComparison;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.DifferingKeys;
@@ -29,6 +31,8 @@ public final class PartitionComparison implements AutoCloseable {
   private final ParallelWalk walk;
   private final List<NotExamined> notes;
   private final ScanRequest request;
+  private ScanRequest scanned;
+  private List<NotExamined> scanNotes;
   private EvidenceScan scan;
   private PartitionEvidence evidence;
   private List<OutcomeDecisions.Decision> settled = List.of();
@@ -82,46 +86,110 @@ public final class PartitionComparison implements AutoCloseable {
   }
 
   private PartitionDraft judge(List<String> refutation) throws IOException {
-    ScanRequest asked = request;
-    PartitionDraft unaided = judge(asked.withoutStatement());
-    if (OpenQuestion.isOpen(unaided) && request.observations().history().isPresent()) {
-      PartitionDraft observed = judge(request.decidedByObservations().withoutStatement());
-      if (ObservationCheck.fit(unaided.findings(), observed.findings(), evidence)) {
-        asked = request.decidedByObservations();
-        unaided = observed;
+    PartitionDraft unaided = judgeByEvidence();
+    if (unaided.findings().stream().noneMatch(Trust::isShakenBy)) {
+      return with(unaided, new Premises(List.of(), refutation, question(unaided)));
+    }
+    StatementCheck check = new StatementCheck(evidence, unaided);
+    OperatorStatement statement =
+        refutation.isEmpty() ? request.statement() : OperatorStatement.NONE;
+    Premises.Question question = question(unaided);
+    List<OutcomeDecisions.Decision> settledUnaided = settled;
+    PartitionDraft draft = with(unaided, new Premises(List.of(), refutation, question));
+    if (!statement.isEmpty()) {
+      Attempt attempt = attempt(statement, check, unaided);
+      if (attempt.draft() == unaided) {
+        settled = settledUnaided;
+        draft.setPremises(new Premises(List.of(), attempt.contradictions(), question));
       } else {
-        unaided = judge(asked.withoutStatement());
+        draft =
+            with(
+                attempt.draft(),
+                new Premises(
+                    StatementCheck.stated(statement), List.of(), question(attempt.draft())));
       }
     }
-    Premises.Question question = new OpenQuestion(evidence, unaided).find().orElse(null);
-    if (request.statement().isEmpty()
-        || !refutation.isEmpty()
-        || unaided.findings().stream().noneMatch(Trust::isShakenBy)) {
-      return with(unaided, new Premises(List.of(), refutation, question));
-    }
-    List<OutcomeDecisions.Decision> settledUnaided = settled;
-    PartitionDraft aided = judge(asked);
-    StatementCheck check = new StatementCheck(evidence);
-    List<String> contradictions = check.contradictions(unaided, aided);
-    if (!contradictions.isEmpty() || !OpenQuestion.isOpen(unaided)) {
-      settled = settledUnaided;
-      return with(unaided, new Premises(List.of(), contradictions, question));
-    }
-    return with(
-        aided,
-        new Premises(
-            check.stated(), List.of(), new OpenQuestion(evidence, aided).find().orElse(null)));
+    List<OutcomeDecisions.Decision> settledAtLast = settled;
+    draft.setAnswers(
+        TriedAnswers.of(
+            draft,
+            check,
+            draft == unaided ? OperatorStatement.NONE : statement,
+            tried -> {
+              Attempt attempt = attempt(tried, check, unaided);
+              return attempt.contradictions().isEmpty()
+                  ? Optional.of(attempt.draft())
+                  : Optional.empty();
+            }));
+    settled = settledAtLast;
+    return draft;
   }
 
-  private PartitionDraft judge(ScanRequest asked) throws IOException {
+  /** By the files, and by the observations of earlier runs if the files leave it open. */
+  private PartitionDraft judgeByEvidence() throws IOException {
+    ScanRequest plain = request.with(OperatorStatement.NONE);
+    PartitionDraft unaided = scanAndJudge(plain);
+    if (!OpenQuestion.isOpen(unaided) || request.observations().history().isEmpty()) {
+      return unaided;
+    }
+    PartitionDraft observed = scanAndJudge(plain.decidedByObservations());
+    return ObservationCheck.fit(unaided.findings(), observed.findings(), evidence)
+        ? observed
+        : scanAndJudge(plain);
+  }
+
+  /**
+   * What follows from a statement.
+   *
+   * @param draft the unaided one if that is decided already, or if the statement is contradicted
+   */
+  private record Attempt(PartitionDraft draft, List<String> contradictions) {}
+
+  private Attempt attempt(OperatorStatement statement, StatementCheck check, PartitionDraft unaided)
+      throws IOException {
+    Optional<PartitionEvidence> stated = scan.under(statement);
+    if (stated.isPresent()) {
+      evidence = stated.get();
+    } else {
+      scan(scanned.with(statement));
+    }
+    List<String> contradictions = check.contradictions(evidence);
+    if (!contradictions.isEmpty() || !OpenQuestion.isOpen(unaided)) {
+      return new Attempt(unaided, contradictions);
+    }
+    PartitionDraft aided = diagnose();
+    contradictions = check.withoutCause(evidence, aided);
+    return new Attempt(contradictions.isEmpty() ? aided : unaided, contradictions);
+  }
+
+  private Premises.Question question(PartitionDraft draft) throws IOException {
+    return new OpenQuestion(evidence, draft).find().orElse(null);
+  }
+
+  private PartitionDraft scanAndJudge(ScanRequest asked) throws IOException {
+    scan(asked);
+    return diagnose();
+  }
+
+  private void scan(ScanRequest asked) throws IOException {
     close();
-    List<NotExamined> all = new ArrayList<>(notes);
-    scan = new EvidenceScan(asked, walk, all);
+    scanned = asked;
+    scanNotes = new ArrayList<>(notes);
+    scan = new EvidenceScan(asked, walk, scanNotes);
     evidence = scan.run();
+  }
+
+  private PartitionDraft diagnose() throws IOException {
     Optional<Diagnosis> diagnosis = Diagnosis.of(evidence);
     settled = diagnosis.map(found -> found.outcomes().all()).orElse(List.of());
-    return new PartitionFindings(evidence, scan.coordinator(), asked.outlooks(), all)
-        .draft(diagnosis, asked.listsTransactions());
+    int ofScan = scanNotes.size();
+    List<NotExamined> all = new ArrayList<>(scanNotes);
+    PartitionDraft draft =
+        new PartitionFindings(evidence, scan.coordinator(), scanned.outlooks(), all)
+            .draft(diagnosis, scanned.listsTransactions());
+    // Deleted segments are read only when a finding asks for them.
+    draft.addNotes(scanNotes.stream().skip(ofScan).filter(note -> !all.contains(note)).toList());
+    return draft;
   }
 
   private static PartitionDraft with(PartitionDraft draft, Premises premises) {

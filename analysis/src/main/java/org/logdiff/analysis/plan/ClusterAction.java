@@ -19,6 +19,7 @@ import static org.logdiff.analysis.plan.Precondition.START_SIMULATED;
 import static org.logdiff.analysis.plan.Precondition.WRITERS_STOPPED;
 
 import java.util.List;
+import org.logdiff.analysis.report.Effect;
 
 /** What is done to the replicas of partitions, mostly with Kafka's own tools. */
 public enum ClusterAction implements ActionType {
@@ -38,6 +39,8 @@ public enum ClusterAction implements ActionType {
   PAUSE_COMPACTION(Phase.PRESERVE, Effect.CHANGES),
   SAVE_COPIES(Phase.PRESERVE, Effect.NONE),
   EXPORT_RECORDS(Phase.EXPORT, Effect.NONE),
+  /** A rebuild rests on the operator's statement, and destroys the better data if that is false. */
+  SAVE_VALUES(Phase.EXPORT, Effect.NONE),
   CATCH_UP(Phase.CATCH_UP, Effect.CHANGES, START_SIMULATED),
   /** The rebuild would leave fewer in-sync replicas than min.insync.replicas. */
   WIDEN_ISR(Phase.CATCH_UP, Effect.CHANGES),

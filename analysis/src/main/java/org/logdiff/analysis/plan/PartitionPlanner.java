@@ -166,6 +166,9 @@ final class PartitionPlanner {
       actions
           .add(REBUILD_BY_REASSIGNMENT, replica, lacks)
           .requiring(Precondition.SOURCE_COMPARED, !hasSource);
+      if (assessment.restsOnStatement()) {
+        actions.add(ClusterAction.SAVE_VALUES, replica, lacks);
+      }
       if (!hasSource) {
         actions.add(COMPARE_FIRST, null, lacks);
       } else if (leavesTooFewInSync(replica)) {

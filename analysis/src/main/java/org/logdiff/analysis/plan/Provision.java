@@ -27,7 +27,6 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.Premises;
 
 /**
  * An instruction, a command or a warning that an action has only for some partitions. Each constant
@@ -55,6 +54,8 @@ public enum Provision {
   FOLLOWS_LIKELIEST_CAUSE(MOVE_LEADERSHIP),
   LIST_REPLICAS_BY_HAND(MOVE_LEADERSHIP, REBUILD_BY_REASSIGNMENT),
   CORRECT_REPLICA_ORDER(RESTORE_PREFERRED_LEADERS),
+  RESTS_ON_STATEMENT(
+      REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK, ClusterAction.WRITE_TOMBSTONES),
   /** No replica was read, so this is the warning of an outage, and each second counts. */
   PAUSE_AT_ONCE(PAUSE_COMPACTION),
   NOTE_DOWN_UNREAD_LAGS(PAUSE_COMPACTION),
@@ -62,10 +63,7 @@ public enum Provision {
   ASK_ABOUT_OUTAGES(DECIDE),
   ASK_ABOUT_ELECTIONS(DECIDE),
   FETCH_FROM_CONTROLLERS(DECIDE),
-  /** The files suggest no brokers for {@code --away}. */
-  NAME_BROKERS_AWAY(DECIDE),
-  /** Only elections are in question, and the files suggest that one was unclean. */
-  SUGGEST_CANNOT_ANSWER(DECIDE),
+
   LEAVE_COMPACTION_PAUSED(DECIDE),
   ACCEPT_MARKER_FINDINGS(CHOOSE_VALUES),
   PRODUCE_AGAIN(
@@ -139,10 +137,7 @@ public enum Provision {
       case ASK_ABOUT_ELECTIONS -> question("--no-unclean-election");
       case FETCH_FROM_CONTROLLERS ->
           partition(each -> each.question().orElseThrow().likeliest().mayControllersKnow());
-      case NAME_BROKERS_AWAY ->
-          all(action.has(ASK_ABOUT_OUTAGES) && likeliest(action).brokersAway().isEmpty());
-      case SUGGEST_CANNOT_ANSWER ->
-          all(!action.has(ASK_ABOUT_OUTAGES) && !likeliest(action).hadNoUncleanElection());
+      case RESTS_ON_STATEMENT -> partition(Assessment::restsOnStatement);
       case LEAVE_COMPACTION_PAUSED ->
           finding(each -> KindMeaning.of(each).isWorsenedByCompaction());
       case ACCEPT_MARKER_FINDINGS -> finding(each -> each.key() == null);
@@ -177,9 +172,5 @@ public enum Provision {
 
   private static Predicate<Target> question(String option) {
     return partition(each -> each.question().orElseThrow().options().contains(option));
-  }
-
-  private static Premises.Answer likeliest(Action action) {
-    return action.assessments().get(0).question().orElseThrow().likeliest();
   }
 }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import org.logdiff.format.Internal;
 
 /**
  * What the answer for a partition takes from the operator, and what it would still need.
@@ -30,13 +31,24 @@ public record Premises(List<String> stated, List<String> contradictions, Questio
       List<String> howToFindOut,
       List<String> options,
       boolean isDeclined,
-      Answer likeliest) {
+      Answer likeliest,
+      @Internal Inquiry inquiry) {
     public Question {
       howToFindOut = List.copyOf(howToFindOut);
       options = List.copyOf(options);
     }
 
-    /** Without an answer to suggest. */
+    /** About no period in particular. */
+    public Question(
+        String text,
+        List<String> howToFindOut,
+        List<String> options,
+        boolean isDeclined,
+        Answer likeliest) {
+      this(text, howToFindOut, options, isDeclined, likeliest, Inquiry.NONE);
+    }
+
+    /** Without a command line to repeat. */
     public Question(String text, List<String> howToFindOut, List<String> options) {
       this(text, howToFindOut, options, false, Answer.NONE);
     }
@@ -48,10 +60,32 @@ public record Premises(List<String> stated, List<String> contradictions, Questio
   }
 
   /**
-   * The answer that the whole run makes likeliest. The operator has yet to confirm it.
+   * The details of a question about the cluster's past.
    *
-   * @param brokersAway as {@code --away} takes them; empty if there are none to suggest
-   * @param hadNoUncleanElection whether {@code --no-unclean-election} is suggested
+   * @param sinceMs the answer must cover the time from then on; null for the topic's whole life
+   * @param isByProducerClock whether that time comes from a record's timestamp
+   * @param shortestOutageMs the lowest delete.retention.ms that the topic had; null if unknown
+   * @param outcomes what follows from some answers that the whole run allows, as sentences
+   */
+  @Internal
+  public record Inquiry(
+      Long sinceMs, boolean isByProducerClock, Long shortestOutageMs, List<String> outcomes) {
+    public static final Inquiry NONE = new Inquiry(null, false, null, List.of());
+
+    public Inquiry {
+      outcomes = List.copyOf(outcomes);
+    }
+
+    public Inquiry with(List<String> otherOutcomes) {
+      return new Inquiry(sinceMs, isByProducerClock, shortestOutageMs, otherOutcomes);
+    }
+  }
+
+  /**
+   * The part of the answering command that is known already. logdiff suggests no answer.
+   *
+   * @param brokersAway always empty
+   * @param hadNoUncleanElection always false
    * @param commandLine the arguments of the run, without any answer; empty if they are not known
    * @param stated the options of the operator's earlier answer that still hold
    * @param mayControllersKnow whether the evidence was fetched without the metadata log

@@ -65,7 +65,7 @@ public record Witnessed(
         .toList();
   }
 
-  private long shortestRetentionMs(Away away) {
+  public long shortestRetentionMs(Away away) {
     long shortestMs = history.config().deleteRetentionMs();
     for (ControllerNote note : controllerNotes) {
       if (note instanceof ControllerNote.TopicConfigured set
@@ -78,7 +78,7 @@ public record Witnessed(
     return shortestMs;
   }
 
-  private long untilMs(Away away) {
+  public long untilMs(Away away) {
     return away.untilMs().orElse(aftermath.nowMs());
   }
 
@@ -89,7 +89,8 @@ public record Witnessed(
             copying -> away.fromMs() <= copying.fromMs() && copying.fromMs() <= untilMs(away));
   }
 
-  private List<Away> absences() {
+  /** Of any length. */
+  public List<Away> absences() {
     List<Away> absences = new ArrayList<>();
     Map<Integer, Long> since = new TreeMap<>();
     for (ControllerNote note : controllerNotes) {

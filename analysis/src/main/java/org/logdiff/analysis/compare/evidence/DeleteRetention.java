@@ -82,4 +82,14 @@ public final class DeleteRetention {
   Shortest ever() {
     return between(Long.MIN_VALUE, Long.MAX_VALUE);
   }
+
+  /** The lowest value of all times; empty if a properties file may have set a lower one. */
+  public Optional<Long> certainLowestMs() {
+    return Optional.of(ever()).filter(Shortest::isCertain).map(Shortest::ms);
+  }
+
+  /** Whether an absence outlasted the value that is known, or else Kafka's default. */
+  public boolean isProbablyLong(ClusterWord.Absence absence) {
+    return !absence.isShorterThan(during(absence).ms());
+  }
 }

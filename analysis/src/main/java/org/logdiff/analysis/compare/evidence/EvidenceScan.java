@@ -20,6 +20,7 @@ import org.logdiff.analysis.compare.scan.SequenceScan;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.compare.scan.Suspect;
 import org.logdiff.analysis.compare.scan.Suspects;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.HashRange;
 import org.logdiff.analysis.replica.key.KeyHash;
@@ -41,6 +42,7 @@ import org.logdiff.analysis.transaction.ProducerProtocols;
 import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.transaction.VanishedTransaction;
 import org.logdiff.analysis.transaction.VanishedTransactions;
 import org.logdiff.format.message.InternalTopic;
 
@@ -64,6 +66,13 @@ public final class EvidenceScan implements AutoCloseable {
   private SecondOpinion word;
   private TransactionLedger ledger;
   private List<EndMissedByIndex> missedByIndex;
+  private PartitionEvidence gathered;
+  private List<KeyHistory> keyHistories;
+  private TakenForCommitted taken;
+
+  /** Each takes a pass over the logs, and every statement that is tried asks for the same. */
+  private final Map<Map<Long, List<OffsetRange>>, ProducerSequences> knownSequences =
+      new HashMap<>();
 
   /**
    * @param notes takes what could not be examined
@@ -82,11 +91,44 @@ public final class EvidenceScan implements AutoCloseable {
    */
   public PartitionEvidence run() throws IOException {
     try {
-      return gather();
+      gathered = gather();
+      return gathered;
     } finally {
       notedKeys.close();
       table.close();
     }
+  }
+
+  /**
+   * The evidence under another statement, without a new pass over the logs; after {@link #run}.
+   *
+   * @return empty if the statement can change which offsets of a diverged log count
+   */
+  public Optional<PartitionEvidence> under(OperatorStatement statement) {
+    if (statement.hadNoUncleanElection() != request.statement().hadNoUncleanElection()
+        && !gathered.lineage().partings().isEmpty()) {
+      return Optional.empty();
+    }
+    PartitionContext context = gathered.context().with(statement);
+    return Optional.of(
+        new PartitionEvidence(
+            context,
+            survey,
+            gathered.lineage(),
+            transactions,
+            gathered.missing(),
+            gathered.suspects(),
+            gathered
+                .details()
+                .map(
+                    all ->
+                        evaluated(
+                            context,
+                            all.gaps(),
+                            all.unseen(),
+                            all.transactionUse(),
+                            all.markerKeys(),
+                            all.vanished()))));
   }
 
   /** What the coordinators' logs say of the partition's transactions; after {@link #run}. */
@@ -268,16 +310,30 @@ public final class EvidenceScan implements AutoCloseable {
       ledger = ledger(deletedSegments.batches());
       transactions = transactions();
     }
-    Outages outages = new Outages(context.with(ranges), ledger, gaps, survey.events);
     TransactionUse use = transactionUse();
-    UnseenRecords unseen = new UnseenRecords(ledger, ranges, gaps, use);
-    TakenForCommitted taken = new TakenForCommitted(transactions, ranges, gaps, this::sequences);
+    taken = new TakenForCommitted(transactions, ranges, gaps, this::sequences);
+    keyHistories = sorted.stream().map(suspect -> histories.get(suspect.hash())).toList();
+    return evaluated(
+        context.with(ranges),
+        gaps,
+        new UnseenRecords(ledger, ranges, gaps, use),
+        use,
+        markerKeys,
+        VanishedTransactions.find(replicas, survey.byProducer, word::ask));
+  }
+
+  /** Adds the part of the details that depends on the brokers' outages. */
+  private PartitionEvidence.Details evaluated(
+      PartitionContext context,
+      RecordGaps gaps,
+      UnseenRecords unseen,
+      TransactionUse use,
+      MarkerKeys markerKeys,
+      List<VanishedTransaction> vanished) {
+    Outages outages = new Outages(context, ledger, gaps, survey.events);
     List<KeyEvaluation> keys =
-        sorted.stream()
-            .map(
-                suspect ->
-                    new KeyEvaluation(
-                        histories.get(suspect.hash()), ranges, ledger, unseen, outages, taken))
+        keyHistories.stream()
+            .map(history -> new KeyEvaluation(history, ranges, ledger, unseen, outages, taken))
             .toList();
     return new PartitionEvidence.Details(
         keys,
@@ -288,7 +344,7 @@ public final class EvidenceScan implements AutoCloseable {
         use,
         markerKeys,
         deletedSegments,
-        VanishedTransactions.find(replicas, survey.byProducer, word::ask),
+        vanished,
         this::sequences);
   }
 
@@ -329,12 +385,18 @@ public final class EvidenceScan implements AutoCloseable {
 
   /** What sequences say of gaps, by producer; no pass if there is nothing to ask. */
   private ProducerSequences sequences(Map<Long, OffsetRanges> gapsOf) throws IOException {
+    Map<Long, List<OffsetRange>> asked = new HashMap<>();
+    gapsOf.forEach((producerId, gaps) -> asked.put(producerId, gaps.toList()));
+    if (knownSequences.containsKey(asked)) {
+      return knownSequences.get(asked);
+    }
     ProducerSequences sequences = new ProducerSequences(replicas);
     if (!gapsOf.isEmpty()) {
       walk.walk(
           () -> new SequenceScan(gapsOf), sequences::take, request.progress().apply("sequences"));
     }
     sequences.finish();
+    knownSequences.put(asked, sequences);
     return sequences;
   }
 

@@ -275,15 +275,19 @@ public final class Outages {
       return observed().isPresent();
     }
 
-    /** A replica's absences in the metadata that were long enough for certain, and late enough. */
-    public List<ClusterWord.Absence> longAbsences(int replica) {
+    /**
+     * A replica's absences that were late enough, and were long enough for certain or were the
+     * catching up of a new replica.
+     */
+    public List<ClusterWord.Absence> provenAbsences(int replica) {
       return nodes(List.of(replica)).stream()
           .flatMap(node -> context.cluster().absences(node).stream())
+          .filter(ClusterWord.Absence::isOver)
           .filter(
               each ->
-                  each.isOver()
-                      && retention.during(each).isCertain()
-                      && lengthMs(each) >= retention.during(each).ms())
+                  each.isMadeAnew()
+                      || (retention.during(each).isCertain()
+                          && lengthMs(each) >= retention.during(each).ms()))
           .filter(each -> cleanable.mayBeReached(lowestOffset, each.untilMs()))
           .toList();
     }

@@ -189,6 +189,20 @@ public record PartitionContext(
     return ranges.stream().anyMatch(other -> other.end() > end);
   }
 
+  PartitionContext with(OperatorStatement other) {
+    return new PartitionContext(
+        partition,
+        topic,
+        topicId,
+        replicas,
+        ranges,
+        lastStableOffsets,
+        beyondStable,
+        cluster,
+        other,
+        observations);
+  }
+
   PartitionContext with(List<ReplicaRange> otherRanges) {
     return new PartitionContext(
         partition,

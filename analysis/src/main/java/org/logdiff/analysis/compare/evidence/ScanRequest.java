@@ -52,9 +52,9 @@ public record ScanRequest(
     Optional<TopicPartition> of(Replica replica) throws IOException;
   }
 
-  /** The same without what the operator says. */
-  public ScanRequest withoutStatement() {
-    return with(OperatorStatement.NONE, observations);
+  /** The same under another statement. */
+  public ScanRequest with(OperatorStatement stated) {
+    return with(stated, observations);
   }
 
   /** The same, but what earlier runs have observed rules causes out. */

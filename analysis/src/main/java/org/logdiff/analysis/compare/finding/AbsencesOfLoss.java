@@ -3,9 +3,14 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.DeleteRetention;
@@ -40,7 +45,22 @@ public final class AbsencesOfLoss {
 
   private final PartitionContext context;
 
-  AbsencesOfLoss(PartitionContext context) {
+  /** For each node, the offsets of the records about which it has a finding. */
+  private final Map<Integer, Set<Long>> losses = new HashMap<>();
+
+  AbsencesOfLoss(PartitionContext context, List<Finding> all) {
+    for (Replica replica : context.replicas()) {
+      replica
+          .nodeId()
+          .ifPresent(
+              node ->
+                  losses.put(
+                      node,
+                      all.stream()
+                          .filter(each -> replica.name().equals(each.replica()))
+                          .map(FindingOffsets::of)
+                          .collect(Collectors.toSet())));
+    }
     this.context = context;
   }
 
@@ -67,7 +87,53 @@ public final class AbsencesOfLoss {
             && finding.fault().event() == LifeEvent.AWAY
             && !absences.isEmpty()
             && absences.get(0).isMadeAnew();
-    return (isInherited ? finding.by(LifeEvent.MADE_ANEW) : finding).with(timeline, exhibits);
+    Detail detail =
+        finding
+            .detail()
+            .with(
+                Detail.Fact.MAY_BE_COPIED,
+                r >= 0 && (absences.isEmpty() || mayBeCopied(finding, r)));
+    return (isInherited ? finding.by(LifeEvent.MADE_ANEW) : finding)
+        .with(timeline, exhibits)
+        .withDetail(detail);
+  }
+
+  /**
+   * Whether the replica was out of the ISR under a leader that can have had the same loss. A
+   * rebuild in that time leaves no trace in the ISR.
+   */
+  private boolean mayBeCopied(Finding finding, int r) {
+    long electedMs = electedMs(finding, r);
+    for (ClusterWord.Absence own : possible(finding, r)) {
+      for (PartitionEvent event : context.cluster().leadership().events()) {
+        boolean isDuring =
+            event.timestampMs() >= own.fromMs()
+                && (!own.isOver() || event.timestampMs() < own.untilMs());
+        if (isDuring
+            && wasAwayForLong(event.leader(), electedMs, event.timestampMs())
+            && mayHaveLacked(event, finding)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** A leader that does not have the loss now cannot have had it, unless it was repaired since. */
+  private boolean mayHaveLacked(PartitionEvent led, Finding finding) {
+    return !losses.containsKey(led.leader())
+        || losses.get(led.leader()).contains(FindingOffsets.of(finding))
+        || context.cluster().absences(led.leader()).stream()
+            .anyMatch(later -> later.isMadeAnew() && later.fromMs() >= led.timestampMs());
+  }
+
+  private boolean wasAwayForLong(int node, long afterMs, long untilMs) {
+    DeleteRetention retention = context.cluster().deleteRetention();
+    return context.cluster().absences(node).stream()
+        .filter(
+            absence ->
+                absence.isOver() && absence.untilMs() > afterMs && absence.untilMs() <= untilMs)
+        .anyMatch(retention::isProbablyLong);
   }
 
   /** Whether timestamps date it before its partition or its leader epoch began, as in a mirror. */

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.compare.finding;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,21 +12,20 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.plan.PastFact;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Premises.Answer;
 import org.logdiff.analysis.report.Premises.Question;
 import org.logdiff.analysis.report.Reading;
 
 /** The one question that would decide who is right, where no replica is called right. */
 public final class OpenQuestion {
-  private static final String HOW_ELECTIONS =
-      "The controllers count unclean elections in the metric UncleanLeaderElectionsPerSec. unclean.leader.election.enable=false proves nothing: it may have been changed, and a manual election ignores it.";
-  private static final String HOW_OUTAGES =
-      "A broker has had an outage if it was out of the ISR for delete.retention.ms or longer, or if it fetched its replica from scratch: after a reassignment, on a new disk, or because its directory was removed. See the metric UnderReplicatedPartitions and \"Shrinking ISR\" in the brokers' logs.";
-
+  private static final String ABOUT_SETTING =
+      "unclean.leader.election.enable=false does not answer this: it may have been changed, and a manual election ignores it.";
   private static final Question FOR_OWNER =
       new Question(
           "What should the keys of the findings hold?",
@@ -74,7 +74,7 @@ public final class OpenQuestion {
   }
 
   /** Empty if nothing is open, or if it takes other files and not an answer. */
-  public Optional<Question> find() {
+  public Optional<Question> find() throws IOException {
     if (!isOpen(draft)) {
       return Optional.empty();
     }
@@ -98,19 +98,15 @@ public final class OpenQuestion {
         && draft.replicasThatAre(ReplicaState.CORRECT).isEmpty();
   }
 
-  private Question ofPast(boolean asksElections, boolean asksOutages) {
+  private Question ofPast(boolean asksElections, boolean asksOutages) throws IOException {
     List<String> how = new ArrayList<>();
     List<String> options = new ArrayList<>();
     if (asksOutages) {
-      how.add(
-          HOW_OUTAGES + " Name them all with --away, as in --away 2, with times if you know them.");
       options.add("--away");
     }
     if (asksElections) {
-      how.add(
-          HOW_ELECTIONS
-              + " If there was none, and no leader lost data, say so with --no-unclean-election.");
       options.add("--no-unclean-election");
+      how.add(ABOUT_SETTING);
     }
     if (context.cluster().isOnZooKeeper()) {
       how.add(
@@ -121,22 +117,30 @@ public final class OpenQuestion {
               ? "On KRaft, fetching with --bootstrap-controller HOST:PORT makes this question unnecessary, if the metadata log reaches back that far. It needs the ClusterAction permission on the cluster."
               : "On KRaft, __cluster_metadata-0 of any broker makes this question unnecessary, if it reaches back that far: give it with the log dirs.");
     }
+    Premises.Inquiry inquiry = QuestionPeriod.of(evidence, lowestOffset);
     String text =
-        !asksOutages
-            ? "was there an unclean leader election?"
-            : asksElections
-                ? "which brokers had an outage, and was there an unclean leader election?"
-                : "which brokers had an outage?";
+        PastFact.takenBy(options).stream()
+            .map(fact -> fact.question(inquiry) + " " + fact.whereToLook())
+            .collect(
+                Collectors.joining(
+                    " ",
+                    "The answers must hold "
+                        + PastFact.period(inquiry)
+                        + ", which is before offset "
+                        + lowestOffset
+                        + " was written. ",
+                    ""));
     boolean mayControllersKnow =
         isFetched()
             && !context.cluster().isOnZooKeeper()
             && context.cluster().leadership().events().isEmpty();
     return new Question(
-        "Since offset " + lowestOffset + " was written, " + text,
+        text,
         how,
         options,
         false,
-        new Answer(List.of(), false, List.of(), List.of(), mayControllersKnow));
+        new Answer(List.of(), false, List.of(), List.of(), mayControllersKnow),
+        inquiry);
   }
 
   private boolean isFetched() {
@@ -150,7 +154,7 @@ public final class OpenQuestion {
         || !context.cluster().leadership().uncleanElectionsAfter(epoch).isEmpty();
   }
 
-  /** Not if the metadata has each replica that is in doubt away for long enough. */
+  /** Not if the evidence proves an outage of each replica that is in doubt. */
   private boolean mayOutagesDecide() {
     Set<String> inDoubt =
         Stream.concat(
@@ -173,7 +177,7 @@ public final class OpenQuestion {
                         .anyMatch(
                             r ->
                                 inDoubt.contains(context.name(r))
-                                    && miss.longAbsences(r).isEmpty()));
+                                    && miss.provenAbsences(r).isEmpty()));
   }
 
   private boolean has(FindingKind kind) {

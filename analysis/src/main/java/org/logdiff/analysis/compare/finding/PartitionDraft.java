@@ -40,6 +40,7 @@ public final class PartitionDraft implements Cloneable {
 
   private List<Finding> findings = List.of();
   private List<NotExamined> notExamined = List.of();
+  private TriedAnswers answers = TriedAnswers.NONE;
   private Premises premises = Premises.NONE;
   private DifferingKeys differingKeys = DifferingKeys.NONE;
   private List<MetadataCopy> quorum = List.of();
@@ -156,6 +157,15 @@ public final class PartitionDraft implements Cloneable {
 
   public void addNotes(List<NotExamined> further) {
     notExamined = Stream.concat(notExamined.stream(), further.stream()).toList();
+  }
+
+  /** What the partition makes of the answers that an operator can give. */
+  TriedAnswers answers() {
+    return answers;
+  }
+
+  public void setAnswers(TriedAnswers answers) {
+    this.answers = answers;
   }
 
   public void setPremises(Premises premises) {

@@ -89,11 +89,12 @@ public final class PartitionFindings {
             coordinator);
     List<Finding> findings = ofLogs(open);
     if (diagnosis.isPresent()) {
-      AbsencesOfLoss absences = new AbsencesOfLoss(context);
+
       List<Finding> losses =
           new ArrayList<>(new MarkerFindings(evidence, diagnosis.get(), notes).findings());
       losses.addAll(
           new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
+      AbsencesOfLoss absences = new AbsencesOfLoss(context, losses);
       for (Finding loss : losses) {
         findings.add(withChoice(withObservations(withAssumption(absences.addedTo(loss)))));
       }

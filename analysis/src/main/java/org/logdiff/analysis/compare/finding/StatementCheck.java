@@ -2,48 +2,95 @@ package org.logdiff.analysis.compare.finding;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.compare.evidence.Outages;
+import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
-import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.Words;
 
-/** Holds what the operator has stated against the metadata, and against what was found. */
+/** Holds a statement of the operator against the evidence. Evidence always wins. */
 public final class StatementCheck {
   private static final Set<LifeEvent> OF_OUTAGE =
       EnumSet.of(LifeEvent.AWAY, LifeEvent.MADE_ANEW, LifeEvent.MISLED_CLEANER);
 
-  private final PartitionContext context;
-  private final Optional<Outages> outages;
+  /** A statement can be false about any broker, so this names none. */
+  private static final String NO_CAUSE =
+      "if it were true, nothing could explain why the replicas differ";
 
   /**
-   * @param evidence gathered with the statement
+   * A replica was out of the ISR for long, or fetched its log from scratch, whatever anybody
+   * states.
+   *
+   * @param offset above which the replica can have missed something because of that
+   * @param proof as a clause
    */
-  public StatementCheck(PartitionEvidence evidence) {
-    context = evidence.context();
-    outages = evidence.details().map(PartitionEvidence.Details::outages);
+  private record ProvenOutage(int replica, long offset, String proof) {}
+
+  private final PartitionDraft unaided;
+  private final List<ProvenOutage> provenOutages = new ArrayList<>();
+  private final Optional<String> uncleanElection;
+  private final List<String> brokersAway;
+
+  /**
+   * @param evidence gathered without any statement
+   * @param unaided the answer by that evidence
+   */
+  public StatementCheck(PartitionEvidence evidence, PartitionDraft unaided) {
+    this.unaided = unaided;
+    PartitionContext context = evidence.context();
+    long lowest = FindingOffsets.lowest(unaided);
+    List<String> wrong = unaided.replicasThatAre(ReplicaState.WRONG);
+    for (int r = 0; r < context.replicas().size(); r++) {
+      String name = context.name(r);
+      if (evidence.details().isPresent()) {
+        for (ClusterWord.Absence absence : evidence.outages().above(lowest).provenAbsences(r)) {
+          provenOutages.add(new ProvenOutage(r, lowest, absence.text()));
+        }
+      }
+      for (Finding finding : unaided.findings()) {
+        if (name.equals(finding.replica())
+            && wrong.contains(name)
+            && isOfOutage(finding)
+            && Trust.needsHealing(finding)) {
+          provenOutages.add(
+              new ProvenOutage(
+                  r,
+                  FindingOffsets.of(finding),
+                  "the files prove that "
+                      + name
+                      + " was out of the ISR or fetched its replica from scratch"));
+        }
+      }
+    }
+    brokersAway =
+        provenOutages.stream()
+            .map(each -> TriedAnswers.idOrName(unaided.replicas().get(each.replica())))
+            .distinct()
+            .toList();
+    uncleanElection = uncleanElection(context, lowest);
   }
 
   /** As clauses. */
-  public List<String> stated() {
+  public static List<String> stated(OperatorStatement statement) {
     List<String> stated = new ArrayList<>();
-    if (context.statement().hadNoUncleanElection()) {
+    if (statement.hadNoUncleanElection()) {
       stated.add("there was no unclean election and no leader lost data");
     }
-    context.statement().outages().map(StatementCheck::inWords).ifPresent(stated::add);
+    statement.outages().map(StatementCheck::inWords).ifPresent(stated::add);
     return stated;
   }
 
@@ -54,82 +101,73 @@ public final class StatementCheck {
             .distinct()
             .toList();
     boolean hasTimes = all.stream().anyMatch(outage -> outage.untilMs() != Long.MAX_VALUE);
-    return brokers.isEmpty()
-        ? "no broker had an outage"
-        : "only "
-            + Words.and(brokers)
-            + (brokers.size() == 1 ? " had an outage" : " had outages")
-            + (hasTimes ? ", at the times given" : "");
+    return (brokers.isEmpty() ? "no broker" : "only " + Words.and(brokers))
+        + (brokers.size() > 1 ? " were" : " was")
+        + " out of the ISR for long or got a new replica"
+        + (hasTimes && !brokers.isEmpty() ? ", at the times given" : "");
+  }
+
+  /** The brokers that every true {@code --away} names, as that option takes them. */
+  List<String> brokersAway() {
+    return brokersAway;
+  }
+
+  boolean showsUncleanElection() {
+    return uncleanElection.isPresent();
   }
 
   /**
-   * As clauses; empty if the statement can be true.
+   * The facts that a statement denies, as clauses.
    *
-   * @param unaided the answer by the files alone
+   * @param stated gathered with that statement
+   */
+  public List<String> contradictions(PartitionEvidence stated) {
+    Map<Integer, String> byReplica = new TreeMap<>();
+    provenOutages.stream()
+        .filter(outage -> isStatedInSync(stated, outage.replica(), outage.offset()))
+        .forEach(
+            outage ->
+                byReplica.putIfAbsent(
+                    outage.replica(), outage.proof() + ", which --away does not name"));
+    return Stream.concat(
+            uncleanElection
+                .filter(any -> stated.context().statement().hadNoUncleanElection())
+                .stream(),
+            byReplica.values().stream())
+        .toList();
+  }
+
+  /**
+   * A statement may choose among the causes that the files allow. It is contradicted if it leaves a
+   * loss without any cause, or only with an outage that it denies.
+   *
    * @param aided the answer with the statement
    */
-  public List<String> contradictions(PartitionDraft unaided, PartitionDraft aided) {
-    long lowest = FindingOffsets.lowest(unaided);
-    List<Finding> blamed = takingAnOutage(unaided, aided);
-    List<String> all = new ArrayList<>();
-    if (context.statement().hadNoUncleanElection()) {
-      ofElections(unaided, lowest).ifPresent(all::add);
-    }
-    for (int r = 0; r < context.replicas().size(); r++) {
-      ofOutages(r, lowest, blamed).ifPresent(all::add);
-    }
-    return all.isEmpty() ? withoutCause(unaided, aided) : all;
-  }
-
-  /** A statement may choose among the causes that the files allow, and not leave none at all. */
-  private List<String> withoutCause(PartitionDraft unaided, PartitionDraft aided) {
-    Set<String> suspected = new HashSet<>();
-    for (Finding finding : unaided.findings()) {
-      suspected.add(finding.replica());
-      finding.readings().stream()
-          .filter(this::isLeft)
-          .map(Reading::replica)
-          .forEach(suspected::add);
-    }
-    unaided.notExamined().forEach(note -> suspected.add(note.replica()));
-    return aided.findings().stream()
-        .filter(finding -> finding.kind() == FindingKind.UNEXPLAINED_LOSS)
-        .map(Finding::replica)
-        .filter(replica -> !suspected.contains(replica))
-        .distinct()
-        .map(replica -> "if it were true, nothing could explain what " + replica + " lacks")
-        .toList();
-  }
-
-  private boolean isLeft(Reading reading) {
-    return !context.statement().hadNoUncleanElection()
-        || reading.faults().stream().noneMatch(fault -> fault.event() == LifeEvent.TAIL_CUT_OFF);
-  }
-
-  /** What the files alone leave no doubt of, and what follows from the statement. */
-  private static List<Finding> takingAnOutage(PartitionDraft unaided, PartitionDraft aided) {
-    List<String> wrong = unaided.replicasThatAre(ReplicaState.WRONG);
+  public List<String> withoutCause(PartitionEvidence stated, PartitionDraft aided) {
     Set<String> known =
         unaided.findings().stream().map(Finding::fingerprint).collect(Collectors.toSet());
-    return Stream.concat(
-            unaided.findings().stream()
-                .filter(
-                    finding ->
-                        isOfOutage(finding)
-                            && finding.replica() != null
-                            && wrong.contains(finding.replica())),
-            aided.findings().stream()
-                .filter(finding -> isOfOutage(finding) || !known.contains(finding.fingerprint())))
-        .filter(Trust::needsHealing)
-        .toList();
+    List<String> names = aided.replicas().stream().map(ReplicaSummary::name).toList();
+    for (Finding finding : aided.findings()) {
+      boolean isNew = !known.contains(finding.fingerprint());
+      boolean needsDeniedOutage =
+          (isNew || isOfOutage(finding))
+              && Trust.needsHealing(finding)
+              && finding.replica() != null
+              && isStatedInSync(
+                  stated, names.indexOf(finding.replica()), FindingOffsets.of(finding));
+      if (needsDeniedOutage || (isNew && finding.kind() == FindingKind.UNEXPLAINED_LOSS)) {
+        return List.of(NO_CAUSE);
+      }
+    }
+    return List.of();
   }
 
-  private Optional<String> ofElections(PartitionDraft unaided, long lowest) {
+  private Optional<String> uncleanElection(PartitionContext context, long lowest) {
     return context.cluster().leadership().uncleanElectionsAfter(context.epochAt(lowest)).stream()
         .findFirst()
         .map(
             election ->
-                "the metadata has an unclean election in leader epoch " + election.leaderEpoch())
+                "leader epoch " + election.leaderEpoch() + " began with an unclean election")
         .or(
             () ->
                 unaided.findings().stream()
@@ -138,37 +176,16 @@ public final class StatementCheck {
                     .map(finding -> "the logs diverge at records that were committed"));
   }
 
-  private Optional<String> ofOutages(int r, long lowest, List<Finding> blamed) {
-    Optional<String> noted =
-        outages.stream()
-            .map(all -> all.above(lowest))
-            .filter(miss -> miss.isStatedInSync(r))
-            .flatMap(miss -> miss.longAbsences(r).stream())
-            .findFirst()
-            .map(absence -> absence.text() + ", which --away does not name");
-    boolean lacksSomething =
-        blamed.stream()
-            .anyMatch(
-                finding ->
-                    context.name(r).equals(finding.replica())
-                        && isStatedInSync(r, FindingOffsets.of(finding)));
-    return noted.or(
-        () ->
-            lacksSomething
-                ? Optional.of(
-                    context.name(r) + " would have needed an outage, which --away does not name")
-                : Optional.empty());
-  }
-
   private static boolean isOfOutage(Finding finding) {
     return finding.fault() != null
         && OF_OUTAGE.contains(finding.fault().event())
         && !MissedKinds.isMissedOrReopened(finding);
   }
 
-  private boolean isStatedInSync(int r, long offset) {
-    return outages
-        .map(all -> all.above(offset).isStatedInSync(r))
-        .orElseGet(() -> context.statedOutages(r).filter(List::isEmpty).isPresent());
+  private static boolean isStatedInSync(PartitionEvidence stated, int r, long offset) {
+    return stated
+        .details()
+        .map(details -> details.outages().above(offset).isStatedInSync(r))
+        .orElseGet(() -> stated.context().statedOutages(r).filter(List::isEmpty).isPresent());
   }
 }

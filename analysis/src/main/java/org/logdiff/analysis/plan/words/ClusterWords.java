@@ -75,6 +75,7 @@ record ClusterWords(Subject subject) {
                   .on(Nodes.REPLICAS)
                   .build();
       case EXPORT_RECORDS -> exportRecords();
+      case SAVE_VALUES -> new RebuildWords(subject).saveValues();
       case CATCH_UP -> catchUp();
       case WIDEN_ISR ->
           new AdviceBuilder("Get another replica of " + subject.partitions() + " into the ISR")
@@ -88,7 +89,11 @@ record ClusterWords(Subject subject) {
       case START_BROKER -> start();
       case REPLACE_VOTER -> new NodeWords(subject).replaceVoter();
       case WRITE_TOMBSTONES ->
-          new AdviceBuilder("Write the lost tombstones of " + subject.partitions() + " again")
+          new AdviceBuilder(
+                  "Write the lost tombstones of "
+                      + subject.partitions()
+                      + " again"
+                      + subject.reservation())
               .say(
                   "Kafka has no conditional write. "
                       + subject.checks(WRITERS_STOPPED)

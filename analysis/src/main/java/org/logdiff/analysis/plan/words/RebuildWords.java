@@ -35,6 +35,7 @@ import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
@@ -50,6 +51,10 @@ record RebuildWords(Subject subject) {
     String file = "leaders.json";
     boolean isToOne = next.size() == 1 && isKnown;
     List<String> away = Subject.names(subject.brokers(target -> target.leaders().awaited()));
+    // A broker can be wrong in one partition and the only correct one in another.
+    boolean hasSameWrong =
+        subject.targets().stream()
+            .allMatch(target -> target.assessment().lacking().size() == wrong.size());
     String title =
         (away.isEmpty()
                 ? "Move"
@@ -58,7 +63,10 @@ record RebuildWords(Subject subject) {
             + subject.partitionsByName()
             + (isToOne
                 ? " to " + (away.isEmpty() ? next.get(0).name() : "it")
-                : " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there"));
+                : hasSameWrong
+                    ? " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there")
+                    : " away from the wrong replica of each partition"
+                        + (isKnown ? "" : ", if it is there"));
     return new AdviceBuilder(title)
         .say(present())
         .sayIf(
@@ -146,7 +154,8 @@ record RebuildWords(Subject subject) {
             title()
                 + ": reassign "
                 + subject.one("it", "them")
-                + " away from that broker, and back")
+                + " away from that broker, and back"
+                + subject.reservation())
         .say(
             subject.checks(
                 COPIES_SAVED,
@@ -174,7 +183,8 @@ record RebuildWords(Subject subject) {
         .say(
             "To limit the rate of copying, run the script of --plan-script with --throttle BYTES_PER_SECOND. It removes the throttle afterwards.")
         .risk(
-            "Meanwhile there is one replica fewer. The broker deletes its old log, and copies all that the leader has, faults too.");
+            "Meanwhile there is one replica fewer. The broker deletes its old log, and copies all that the leader has, faults too."
+                + ifStatementIsFalse());
   }
 
   Advice onDisk() {
@@ -183,7 +193,8 @@ record RebuildWords(Subject subject) {
             title()
                 + ": while it is stopped, move "
                 + subject.one("that partition's directory", "those partitions' directories")
-                + " out of the log dir, then start it")
+                + " out of the log dir, then start it"
+                + subject.reservation())
         .say(
             subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
         .say(
@@ -215,7 +226,45 @@ record RebuildWords(Subject subject) {
         .say("Start " + broker + ", and wait until it is back in the ISR." + bytes())
         .asking(START, WAIT_UNTIL_IN_ISR)
         .risk(
-            "Meanwhile there is one replica fewer. The broker copies all that the leader has, faults too. Keep what was moved away.");
+            "Meanwhile there is one replica fewer. The broker copies all that the leader has, faults too. Keep what was moved away."
+                + ifStatementIsFalse());
+  }
+
+  private String ifStatementIsFalse() {
+    return subject.has(Provision.RESTS_ON_STATEMENT)
+        ? " The files do not prove that this replica of "
+            + subject.partitions(Provision.RESTS_ON_STATEMENT)
+            + " is wrong. If your statement is false, it may be the only correct one."
+        : "";
+  }
+
+  Advice saveValues() {
+    Integer node = subject.action().broker().nodeId();
+    return new AdviceBuilder(
+            "Export the values of "
+                + subject.partitions()
+                + " on "
+                + subject.broker()
+                + " (logdiff export), in case your statement is false")
+        .say(
+            "Read them from its log dir, or from the backup. Each file gets the latest value of every key, as this replica serves it.",
+            subject.targets().stream()
+                .map(
+                    target ->
+                        ClusterWords.export(target)
+                            .and("--latest")
+                            .and(
+                                "--out "
+                                    + Shell.path(
+                                        target.partition()
+                                            + (node == null ? "" : ".broker-" + node)
+                                            + ".values.jsonl")))
+                .toList())
+        .say(
+            subject.targets().stream().allMatch(target -> target.assessment().isInternal())
+                ? "Keep the files. Never produce records to Kafka's internal topics."
+                : "Keep the files. If the statement turns out to be false, the application's owner can produce these values again, as docs/reference/export.md shows.")
+        .build();
   }
 
   private String bytes() {

@@ -220,4 +220,9 @@ record Subject(Action action, List<Action> alike) {
   Stream<Hazard> hazards() {
     return findings().stream().flatMap(finding -> Stream.ofNullable(finding.detail().hazard()));
   }
+
+  /** The end of a title whose step destroys good data if the operator's statement is false. */
+  String reservation() {
+    return has(Provision.RESTS_ON_STATEMENT) ? " (only if your statement is true)" : "";
+  }
 }

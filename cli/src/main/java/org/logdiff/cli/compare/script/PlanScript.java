@@ -255,6 +255,8 @@ public final class PlanScript {
                   action.targets(),
                   partition -> lags(partition.lagsBeforePause()));
           case SAVE_COPIES -> call("save_copies", action).with(text);
+          case SAVE_VALUES ->
+              broker == null ? null : call("save_values " + broker, action).with(text);
           case COMPARE -> call("compare", action).with(text);
           case CATCH_UP -> broker == null ? null : call("catch_up " + broker, action);
           case START_BROKER ->

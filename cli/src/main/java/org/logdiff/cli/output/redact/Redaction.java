@@ -254,7 +254,19 @@ public final class Redaction {
 
   private Premises of(Premises premises) {
     return new Premises(
-        texts(premises.stated()), texts(premises.contradictions()), premises.question());
+        texts(premises.stated()),
+        texts(premises.contradictions()),
+        premises.question() == null ? null : of(premises.question()));
+  }
+
+  private Premises.Question of(Premises.Question question) {
+    return new Premises.Question(
+        question.text(),
+        question.howToFindOut(),
+        question.options(),
+        question.isDeclined(),
+        question.likeliest(),
+        question.inquiry().with(texts(question.inquiry().outcomes())));
   }
 
   private PartitionBackground of(PartitionBackground background) {

@@ -198,6 +198,19 @@ public final class Causes {
     List<String> where = PlacedFinding.partitions(open);
     Optional<String> choice =
         grave.stream().map(MissedKinds.choiceAmong(grave)).flatMap(Optional::stream).findFirst();
+    List<String> stated =
+        PlacedFinding.partitions(
+            causes.stream()
+                .filter(Causes::isGrave)
+                .flatMap(cause -> cause.findings().stream())
+                .filter(
+                    placed -> placed.assessment() != null && placed.assessment().restsOnStatement())
+                .toList());
+    if (open.isEmpty() && !stated.isEmpty()) {
+      return Optional.of(
+          "only as sure as your statement; the files alone fit more than one cause"
+              + (isInOnePartition() ? "" : " in " + Phrases.partitions(stated)));
+    }
     if (open.isEmpty() && choice.isPresent()) {
       return Optional.of(
           "the files show which replica is wrong, but not "

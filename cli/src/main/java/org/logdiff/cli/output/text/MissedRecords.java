@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
@@ -279,11 +280,23 @@ final class MissedRecords implements Cause {
     if (!events.equals(EnumSet.of(LifeEvent.AWAY))) {
       return outages.map(times -> broker + " was out of the ISR " + times + ".").orElse("");
     }
-    return "The leader compacted "
-        + it
-        + " away while "
-        + broker
-        + outages.map(times -> " was out of the ISR " + times + ".").orElse(" was down or behind.");
+    String missed =
+        " compacted "
+            + it
+            + " away while "
+            + broker
+            + " was out of the ISR"
+            + outages.map(times -> " " + times).orElse("");
+    return findings.stream()
+            .anyMatch(placed -> placed.finding().detail().has(Detail.Fact.MAY_BE_COPIED))
+        ? "Either the leader"
+            + missed
+            + ", or "
+            + broker
+            + " copied its replica from a broker that had missed "
+            + it
+            + "."
+        : "The leader" + missed + ".";
   }
 
   private String untilReturn() {

@@ -24,8 +24,9 @@ select_partitions() {
 }
 
 # back_up FILE: fetches whole copies of all replicas of the partitions. Fails unless it got all.
+# Sets backup to the directory.
 back_up() {
-  local selection backup
+  local selection
   select_partitions "$1"
   backup=$(mktemp -d "${BACKUP_DIR:-$(dirname "$0")}/backup.XXXXXX") || return
   say "Fetching all replicas into $backup."

@@ -64,6 +64,29 @@ save_copies() {
   check_copies_saved
 }
 
+# save_values BROKER: exports the latest values of that broker's replicas from the backup.
+save_values() {
+  local topic partition file
+  if ! has_logdiff; then
+    by_hand_while_paused
+  elif ! "$acts"; then
+    say "It would export the values of $(names "$work/rows") on broker $1 into the backup."
+  else
+    while read -r topic partition; do
+      if [ ! -d "${backup:-}/broker-$1/$topic-$partition" ]; then
+        back_up "$work/rows" || true
+      fi
+      file=$backup/$topic-$partition.broker-$1.values.jsonl
+      say "Exporting the values of $topic-$partition on broker $1 to $file."
+      # Status 3 says that some records cannot be accounted for, which is the fault under repair.
+      "$LOGDIFF" export "$backup/broker-$1" -p "$topic-$partition" --latest --out "$file" </dev/null || [ -s "$file" ] || {
+        by_hand_while_paused
+        return
+      }
+    done <<<"$(<"$work/rows")"
+  fi
+}
+
 check_copies_saved() {
   is_done saved || [ -e "$work/saved" ] || confirm 'Are copies of all these replicas saved?'
   mark_done saved

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -20,7 +19,16 @@ import org.logdiff.brokers.server.Server;
  */
 final class PlanFollower {
   /** The options that answer a plan's question. The likeliest answer is true in every drill. */
-  private static final Pattern ANSWER = Pattern.compile("( --no-unclean-election| --away \\S+)+");
+
+  /**
+   * The true answers to a plan's question: mishaps happen to broker 1, and no election is unclean.
+   */
+  private static final Map<String, String> ANSWERS =
+      Map.of(
+          " --away BROKERS",
+          " --away 1 --no-unclean-election",
+          " ANSWER",
+          " --no-unclean-election");
 
   private final Scene scene;
   private final Cluster cluster;
@@ -190,10 +198,12 @@ final class PlanFollower {
       if (command.contains(" --known ")) {
         operator.mute(command.replaceFirst(".* --known ", ""));
       }
-      Matcher answer = ANSWER.matcher(command);
-      if (answer.find()) {
-        operator.answer(answer.group());
-      }
+      ANSWERS.forEach(
+          (placeholder, answer) -> {
+            if (command.endsWith(placeholder)) {
+              operator.answer(answer);
+            }
+          });
       // A question repeats the operator's own command, which is for the step's broker.
       JsonNode nodes =
           find(operations, "simulate-start").map(Step.Operation::nodes).orElse(instruction.hosts());
