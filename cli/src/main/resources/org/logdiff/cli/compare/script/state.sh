@@ -45,26 +45,55 @@ state_root() { say "${XDG_STATE_HOME:-${HOME:-.}/.local/state}/logdiff"; }
 # kill -0 alone fails for a process of another user too.
 has_process() { kill -0 "$1" 2>/dev/null || [ -d "/proc/$1" ] || ps -p "$1" >/dev/null 2>&1; }
 
+# A process id means something only on one host, and in one container of that host.
+this_place() {
+  local place
+  place="${HOSTNAME:-host}-$(readlink /proc/self/ns/pid 2>/dev/null || true)"
+  say "${place//[^A-Za-z0-9-]/}"
+}
+
+# may_run PLACE PID: whether another script can still be running. Nothing here can show that a script
+# in another place has ended. Release 0.2.0 notes no place.
+may_run() {
+  [ "${1:-$(this_place)}" != "$(this_place)" ] || { [ "$2" != $$ ] && has_process "$2"; }
+}
+
+# process_name PLACE PID
+process_name() {
+  if [ "${1:-$(this_place)}" = "$(this_place)" ]; then
+    say "process $2"
+  else
+    say "process $2 of another host or container ($1)"
+  fi
+}
+
 # take_lock DIRECTORY: two scripts that both found the lock stale would remove each other's new lock.
-# So each first leaves a claim under its own process id, and goes on only if it sees no other claim.
+# So each first leaves a claim under its own name, and goes on only if it sees no other claim.
 take_lock() {
-  local claim other
-  : >"$1/claim.$$" || stop "$1 cannot be written. Set STATE_DIR to a directory that can."
+  local own claim other place
+  own=$1/claim.$(this_place).$$
+  : >"$own" || stop "$1 cannot be written. Set STATE_DIR to a directory that can."
   for claim in "$1"/claim.*; do
+    [ "$claim" != "$own" ] || continue
     other=${claim##*.}
-    if [ "$other" != $$ ] && has_process "$other"; then
-      rm -f "$1/claim.$$"
-      stop "process $other is starting a repair of this cluster. If it is not, remove $claim."
+    place=${claim#"$1"/claim}
+    place=${place%.*}
+    if may_run "${place#.}" "$other"; then
+      rm -f "$own"
+      stop "$(process_name "${place#.}" "$other") is starting a repair of this cluster. If it is not, remove $claim."
     fi
-    [ "$other" = $$ ] || rm -f "$claim"
+    rm -f "$claim"
   done
   other=$(cat "$1/lock" 2>/dev/null || true)
-  if [ -n "$other" ] && ! has_process "$other"; then rm -f "$1/lock"; fi
+  place=$(awk -v pid="$other" '$1 == pid { print $2 }' "$1/lock.place" 2>/dev/null || true)
+  if [ -n "$other" ] && ! may_run "$place" "$other"; then rm -f "$1/lock"; fi
   if ! (set -C && say $$ >"$1/lock") 2>/dev/null; then
-    rm -f "$1/claim.$$"
-    stop "process $other repairs this cluster already. If it does not, remove $1/lock."
+    rm -f "$own"
+    stop "$(process_name "$place" "$other") repairs this cluster already. If it does not, remove $1/lock."
   fi
-  rm -f "$1/claim.$$"
+  rm -f "$1/lock.place"
+  say "$$ $(this_place)" >"$1/lock.place"
+  rm -f "$own"
 }
 
 # Without --execute the steps work on a copy. Two runs at a time would take each other's rebuild for

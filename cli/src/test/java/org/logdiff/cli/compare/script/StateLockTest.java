@@ -2,6 +2,7 @@ package org.logdiff.cli.compare.script;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,6 +65,31 @@ class StateLockTest {
     assertEquals("refused", next(start("")));
     assertEquals(first.pid() + "\n", Files.readString(folder.resolve("kept/lock")));
     first.getOutputStream().close();
+  }
+
+  /** The process id of the killed repair is free here, as that of another container usually is. */
+  @Test
+  void aRepairOnAnotherHostOrInAnotherContainerIsNotTakenForDead() throws Exception {
+    String lock = Files.readString(folder.resolve("kept/lock"));
+    assertEquals("refused", next(start("HOSTNAME=other\n")));
+    assertEquals("refused", next(start("readlink() { echo 'pid:[1]'; }\n")));
+    assertEquals(lock, Files.readString(folder.resolve("kept/lock")));
+  }
+
+  @Test
+  void aClaimOfAnotherContainerStays() throws Exception {
+    Files.delete(folder.resolve("kept/lock"));
+    Path claim = Files.createFile(folder.resolve("kept/claim.other-pid1.999999999"));
+    assertEquals("refused", next(start("")));
+    assertTrue(Files.exists(claim));
+  }
+
+  @Test
+  void aStaleLockOfTheReleasedScriptIsTakenOver() throws Exception {
+    Files.delete(folder.resolve("kept/lock.place"));
+    Process repair = start("");
+    assertEquals("locked", next(repair));
+    repair.getOutputStream().close();
   }
 
   private Process start(String before) throws IOException {
