@@ -47,8 +47,9 @@ public final class CleanedDirectories implements CleaningReplay.Outputs, AutoClo
       if (Files.exists(target) && (!Files.isDirectory(target) || !isEmpty(target))) {
         return "will not write " + wanted.get() + ": it already exists and is not empty";
       }
-      if (!Files.isWritable(Files.exists(target) ? target : target.getParent())) {
-        return "cannot write " + wanted.get() + ": permission denied";
+      Optional<String> why = OutputFile.whyNotWritable(target);
+      if (why.isPresent()) {
+        return "cannot write " + wanted.get() + ": " + why.get();
       }
       return null;
     } catch (InvalidPathException e) {

@@ -3,6 +3,7 @@ package org.logdiff.cli.file;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -10,6 +11,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.logdiff.cli.console.Utf8Writer;
 import org.logdiff.live.file.DurableFiles;
@@ -71,10 +73,28 @@ public final class OutputFile {
     if (reason != null) {
       return "will not write " + given + ": " + reason;
     }
-    if (!Files.isWritable(Files.exists(target) ? target : target.getParent())) {
-      return "cannot write " + given + ": permission denied";
+    return whyNotWritable(target).map(why -> "cannot write " + given + ": " + why).orElse(null);
+  }
+
+  /** Of a file or directory, or of its parent if it does not exist yet. Empty if it is writable. */
+  public static Optional<String> whyNotWritable(Path target) {
+    Path existing = Files.exists(target) ? target : target.getParent();
+    try {
+      existing.getFileSystem().provider().checkAccess(existing, AccessMode.WRITE);
+      return Optional.empty();
+    } catch (IOException e) {
+      // Linux checks the permissions of a read-only bind mount first, but no permission would help.
+      return Optional.of(
+          isOnReadOnlyFileSystem(existing) ? "the file system is read-only" : reason(e));
     }
-    return null;
+  }
+
+  private static boolean isOnReadOnlyFileSystem(Path path) {
+    try {
+      return Files.getFileStore(path).isReadOnly();
+    } catch (IOException e) {
+      return false; // the first error says enough
+    }
   }
 
   /**
