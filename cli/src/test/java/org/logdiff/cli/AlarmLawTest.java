@@ -32,7 +32,8 @@ import org.logdiff.samples.Effort;
  * file. Two laws hold:
  *
  * <ul>
- *   <li>While a loss that any run has found remains, the metrics of no run are green.
+ *   <li>While a loss that any run has found remains, the metrics of no run are green. That includes
+ *       the log that a stopped broker has kept at a reassignment.
  *   <li>Once the losses of a partition are repaired, one comparison of it ends its findings. A
  *       stuck transaction that only an observation has seen can need {@code --known}, because
  *       nothing tells how it should have ended.
@@ -52,16 +53,26 @@ class AlarmLawTest {
   /**
    * A value whose tombstone or ABORT marker is gone from all replicas.
    *
+   * @param broker that has missed the tombstone or marker
    * @param producerId of the aborted transaction; null for a deleted value
    */
   private record Loss(
-      ProtocolMock.Partition log, String topic, String key, long offset, Long producerId) {
+      ProtocolMock.Partition log,
+      String topic,
+      String key,
+      long offset,
+      Long producerId,
+      int broker) {
     String kind() {
       return producerId == null ? "tombstone" : "marker";
     }
 
     long holders() {
       return log.replicas().stream().filter(node -> log.has(node, offset)).count();
+    }
+
+    boolean isOnUnassignedBroker() {
+      return !log.replicas().contains(broker) && log.has(broker, offset);
     }
   }
 
@@ -77,10 +88,14 @@ class AlarmLawTest {
         if (seed % 4 < 2) { // a few lives may not come to that by chance
           life.beginWithSpreadLoss(seed % 4 == 1);
         }
+        if (seed % 4 == 2) {
+          life.beginWithLossOnStoppedBroker();
+        }
         life.live();
       }
     }
     System.out.println("Runs that were checked: " + checked);
+    assertTrue(checked.containsKey("with a loss on an unassigned broker"), checked::toString);
     for (String kind : List.of("tombstone", "marker")) {
       assertTrue(
           checked.containsKey("with a lost " + kind + " on all replicas"), checked::toString);
@@ -112,6 +127,30 @@ class AlarmLawTest {
       compare();
     }
 
+    void beginWithLossOnStoppedBroker() throws IOException {
+      lose("orders", false);
+      compare();
+      takeFromStoppedBroker(losses.get(0));
+    }
+
+    /** Broker 1 is the bootstrap server, but a stopped broker of the mock still answers as one. */
+    private void takeFromStoppedBroker(Loss loss) throws IOException {
+      List<Integer> before = loss.log.replicas();
+      if (isBrokerDown || before.size() < 2 || !before.contains(loss.broker)) {
+        return;
+      }
+      events.add("stop %d, and take %s from it".formatted(loss.broker, loss.topic));
+      isBrokerDown = true;
+      cluster.brokers.stop(loss.broker);
+      loss.log.reassign(before.stream().filter(node -> node != loss.broker).toList());
+      compare();
+      observe();
+      if (random.nextBoolean()) {
+        events.add("give it back");
+        loss.log.reassign(before);
+      }
+    }
+
     void live() throws IOException {
       for (int i = 0; i < EVENTS; i++) {
         next(TOPICS.get(random.nextInt(TOPICS.size())));
@@ -131,7 +170,7 @@ class AlarmLawTest {
 
     private void next(String topic) throws IOException {
       ProtocolMock.Partition log = logOf(topic);
-      switch (random.nextInt(24)) {
+      switch (random.nextInt(26)) {
         case 0, 1, 2 -> lose(topic, random.nextBoolean());
         case 3 -> toggleOutage();
         case 4, 5 -> reassign(topic);
@@ -159,6 +198,11 @@ class AlarmLawTest {
                 .filter(each -> each.holders() > 0)
                 .reduce((first, last) -> last)
                 .ifPresent(this::spread);
+        case 23, 24 -> {
+          if (!losses.isEmpty()) {
+            takeFromStoppedBroker(any(losses));
+          }
+        }
         default -> restore();
       }
     }
@@ -190,7 +234,7 @@ class AlarmLawTest {
       }
       int node = any(log.replicas());
       Long producerId = isOfMarker ? Long.valueOf(events.size()) : null;
-      Loss loss = new Loss(log, topic, "key-" + events.size(), log.endOffset(), producerId);
+      Loss loss = new Loss(log, topic, "key-" + events.size(), log.endOffset(), producerId, node);
       events.add(
           "broker "
               + node
@@ -394,7 +438,10 @@ class AlarmLawTest {
     }
 
     private List<Loss> remaining() {
-      return losses.stream().filter(each -> found.contains(each) && each.holders() > 0).toList();
+      return losses.stream()
+          .filter(
+              each -> found.contains(each) && (each.holders() > 0 || each.isOnUnassignedBroker()))
+          .toList();
     }
 
     private Run check(String command, Run run, String prefix) {
@@ -410,6 +457,9 @@ class AlarmLawTest {
                         + (each.holders() == each.log.replicas().size() ? " on all replicas" : ""))
             .distinct()
             .forEach(what -> checked.merge("with a lost " + what, 1, Integer::sum));
+      }
+      if (remaining().stream().anyMatch(Loss::isOnUnassignedBroker)) {
+        checked.merge("with a loss on an unassigned broker", 1, Integer::sum);
       }
       checked.merge("in all", 1, Integer::sum);
       return run;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.brokers.capture.ProtocolMock;
 import org.logdiff.cli.WatchedCluster.Run;
@@ -88,6 +89,123 @@ class LastingFindingsTest {
   void removingTheWrongReplicaEndsIt() throws IOException {
     log.reassign(List.of(1));
     assertEquals(0, expect(0, cluster.compare()).gauge(ERRORS));
+  }
+
+  @Test
+  void aWrongReplicaThatIsTakenFromAStoppedBrokerCountsUntilItIsRepaired() throws IOException {
+    cluster.brokers.stop(2);
+    log.reassign(List.of(1, 3));
+    Run removed = expect(1, cluster.compare(), "is not known to have deleted its log");
+    assertEquals(1, removed.gauge("logdiff_wrong_partitions.*broker=\"2\",topic=\"orders\""));
+    expect(1, cluster.watch(), "start the broker before you assign the partition");
+    log.reassign(List.of(1, 3, 2));
+    expect(1, cluster.compare("--partition=orders-0"));
+    cluster.brokers.startAll();
+    expect(1, cluster.compare(), "missed a tombstone");
+    log.reassign(List.of(1, 3));
+    log.reassign(ALL);
+    expect(0, cluster.compare());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true", "false, false", "true, true", "true, false"})
+  void aBrokerThatStartsWithoutTheAssignmentGivesUpItsLogOnlyOnKraft(
+      boolean isOnZooKeeper, boolean mayListLogs) throws IOException {
+    if (isOnZooKeeper) {
+      cluster.brokers.useZooKeeper();
+    }
+    if (!mayListLogs) {
+      cluster.brokers.refuseSizes();
+    }
+    cluster.brokers.stop(2);
+    cluster.watch();
+    log.reassign(List.of(1, 3));
+    assertEquals(1, cluster.compare().gauge(ERRORS));
+    cluster.brokers.startAll();
+    assertEquals(isOnZooKeeper ? 1 : 0, cluster.compare().gauge(ERRORS));
+
+    log.reassign(ALL);
+    cluster.watch();
+    log.reassign(List.of(1, 3));
+    assertEquals(0, cluster.compare().gauge(ERRORS));
+  }
+
+  @Test
+  void theRepairOfACopyDoesNotEndTheFindingOfAStoppedBroker() throws IOException {
+    log.elect(2);
+    log.reassign(List.of(2, 3));
+    log.reassign(ALL);
+    cluster.brokers.stop(2);
+    assertEquals(1, expect(1, cluster.compare("--partition=orders-0")).gauge(ERRORS));
+    log.reassign(List.of(3));
+    log.reassign(List.of(3, 1));
+    Run run = cluster.compare("--partition=orders-0");
+    assertEquals(
+        List.of(1L, 1L), List.of(run.gauge(ERRORS), run.gauge("logdiff_wrong_partitions")));
+  }
+
+  @Test
+  void aTopicThatIsCreatedAgainWithFewerPartitionsHidesNone() throws IOException {
+    cluster.brokers.createTopic("orders", 1).partitions().get(0).append("kept", "v");
+    assertEquals(0, expect(0, cluster.watch()).gauge("logdiff_risk_hidden_partitions"));
+    assertEquals(2, expect(0, cluster.compare()).gauge("logdiff_state_partitions"));
+  }
+
+  @Test
+  void theOutageOfANewTopicIsNoOlderThanTheTopic() throws IOException {
+    cluster.brokers.deleteTopic("orders");
+    cluster.watch();
+    for (String topic : List.of("fresh", "users")) {
+      ProtocolMock.Partition fresh = cluster.brokers.createTopic(topic, 1).partitions().get(0);
+      fresh.append("kept", "v");
+      fresh.setIsr(1, 3);
+      expect(0, cluster.watch(), "of 24 hours. It cannot miss anything before");
+      fresh.setIsr(1, 2, 3);
+      expect(0, cluster.watch(), "Nothing is at risk");
+    }
+  }
+
+  @Test
+  void aTopicThatWasOnlyExcludedIsNotNew() throws IOException {
+    cluster.brokers.deleteTopic("orders");
+    ProtocolMock.Partition old = cluster.brokers.createTopic("old", 1).partitions().get(0);
+    old.append("kept", "v");
+    old.setIsr(1, 3);
+    expect(0, cluster.watch("--exclude-topic=old"));
+    expect(3, cluster.watch(), "no run saw it leave");
+    old.setIsr(1, 2, 3);
+    expect(3, cluster.watch(), "the length of the outage is not known");
+  }
+
+  @Test
+  void aStoppedBrokerThatIsAssignedAgainHasAnOutageOfUnknownLength() throws IOException {
+    cluster.brokers.stop(3);
+    ProtocolMock.Partition other = cluster.orders.partitions().get(1);
+    other.reassign(List.of(1, 2));
+    cluster.watch();
+    other.reassign(ALL);
+    assertEquals(1, cluster.watch().gauge("logdiff_risk_outages.*start-unknown"));
+  }
+
+  @Test
+  void theSeriesThatNameTopicsAreBounded() throws IOException {
+    for (int i = 0; i < 14; i++) {
+      ProtocolMock.Partition more = cluster.brokers.createTopic("more-" + i, 1).partitions().get(0);
+      more.append("deleted", "v", 2);
+      more.skipOffset();
+      more.append("later", "v");
+    }
+    Run run = cluster.compare();
+    assertEquals(
+        11,
+        run.metrics().lines().filter(line -> line.startsWith("logdiff_wrong_partitions{")).count());
+    assertEquals(1, run.gauge("logdiff_wrong_partitions.*topic=\"orders\""));
+    assertEquals(5, run.gauge("logdiff_wrong_partitions.*topic=\"\\(other\\)\""));
+    cluster.orders.settings().put("delete.retention.ms", "3600000");
+    cluster.brokers.stop(3);
+    Run outage = cluster.watch();
+    assertEquals(16, outage.gauge("logdiff_risk_endangered_topics"));
+    assertEquals(16, outage.gauge("logdiff_risk_endangered_topics.*broker=\"3\",topic=\"orders\""));
   }
 
   @Test

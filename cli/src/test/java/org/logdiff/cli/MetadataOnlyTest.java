@@ -59,7 +59,7 @@ class MetadataOnlyTest {
     assertSays(
         run,
         1,
-        "Broker 2 has been out of the ISR of 41 compacted partitions for 18 of 24 hours. Start it, or pause compaction.",
+        "Broker 2 has been out of the ISR of 41 compacted partitions for 18 of 24 hours. Start broker 2, or pause compaction.",
         "--entity-name orders --add-config min.compaction.lag.ms=100000000060000,");
     long secondsLeft = run.json().at("/outages/0/secondsLeft").asLong();
     assertTrue(secondsLeft <= 6 * 3600 && secondsLeft > 5 * 3600, "" + secondsLeft);

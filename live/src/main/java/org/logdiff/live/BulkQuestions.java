@@ -31,6 +31,14 @@ interface BulkQuestions extends AutoCloseable {
    */
   Set<String> unknownTopics(int node, Map<String, String> idsByName) throws Refusal;
 
+  /**
+   * The partitions of which a broker has a log, whether or not they are assigned to it. All of them
+   * count while one of its log dirs is offline.
+   */
+  Set<TopicPartition> logsAmong(int node, Collection<TopicPartition> partitions) throws Refusal;
+
+  boolean isOnZooKeeper(int node) throws Refusal;
+
   /** Only the named settings, and without the topics whose settings may not be read. */
   Map<String, FetchManifest.Settings> settings(
       int node, Collection<String> topics, List<String> names) throws Refusal;

@@ -720,6 +720,11 @@ public final class ClusterFetch implements AutoCloseable {
     return metadataBytes;
   }
 
+  /** All that was fetched, with the evidence and the second reads. */
+  public long fetchedBytes() {
+    return copies().fetchedBytes();
+  }
+
   public ScratchSpace scratch() {
     return scratch;
   }

@@ -145,6 +145,54 @@ public final class ClusterObserver implements AutoCloseable {
     return answers == 0 ? Set.of() : deleted;
   }
 
+  /**
+   * The log of a partition on a broker that is no longer assigned to it.
+   *
+   * @param wasInSync whether the broker was in the ISR shortly before it was taken out
+   */
+  public record LeftLog(TopicPartition partition, boolean wasInSync) {}
+
+  /** The partitions whose log a broker is known to have deleted. Only that broker can say so. */
+  public List<TopicPartition> goneAmong(int node, List<LeftLog> logs, Observation observation) {
+    if (!observation.runningBrokers().contains(node)) {
+      return List.of();
+    }
+    List<TopicPartition> names = logs.stream().map(LeftLog::partition).toList();
+    try {
+      Set<TopicPartition> kept;
+      try {
+        kept = brokers.logsAmong(node, names);
+      } catch (Refusal e) {
+        if (e.kind() != Refusal.Kind.NOT_AUTHORIZED) {
+          throw e;
+        }
+        kept = perhapsKept(node, logs);
+      }
+      return names.stream().filter(Predicate.not(kept::contains)).toList();
+    } catch (Refusal e) {
+      return List.of(); // the next observation asks again
+    }
+  }
+
+  /**
+   * For a client that may not list the logs. On KRaft, a broker gives up each log that its metadata
+   * does not assign to it, also at its start ({@code LogManager.isStrayKraftReplica}). On
+   * ZooKeeper, it is told only once, and keeps the log if it is down then ({@code
+   * KafkaController.stopRemovedReplicasOfReassignedPartition}; both Kafka 3.9.1).
+   */
+  private Set<TopicPartition> perhapsKept(int node, List<LeftLog> logs) throws Refusal {
+    boolean isOnZooKeeper = brokers.isOnZooKeeper(node);
+    Set<TopicPartition> unassigned =
+        brokers.describeAllOn(node).partitions().stream()
+            .filter(each -> !each.replicas().contains(node))
+            .map(Brokers.Partition::name)
+            .collect(Collectors.toSet());
+    return logs.stream()
+        .filter(log -> !unassigned.contains(log.partition()) || (isOnZooKeeper && !log.wasInSync()))
+        .map(LeftLog::partition)
+        .collect(Collectors.toSet());
+  }
+
   /** The brokers are chosen at random, so that no single one decides run after run. */
   private void addFurtherViews(
       Brokers.Cluster first,

@@ -12,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
@@ -22,6 +24,7 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.DescribeProducersRequest;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
@@ -103,6 +106,26 @@ final class KafkaBulkWire implements BulkQuestions {
     return response.brokers().isEmpty()
         ? List.of()
         : response.topics().stream().filter(each -> each.errorCode() == error.code()).toList();
+  }
+
+  /** {@code ReplicaManager.describeLogDirs} lists the logs that are loaded (Kafka 3.9.1). */
+  @Override
+  public Set<TopicPartition> logsAmong(int node, Collection<TopicPartition> partitions)
+      throws Refusal {
+    DescribeLogDirsResponseData response = wire.logDirs(node, partitions);
+    return response.results().stream().allMatch(each -> each.errorCode() == Errors.NONE.code())
+        ? KafkaWire.sizes(response).keySet()
+        : Set.copyOf(partitions);
+  }
+
+  /** Only a controller on ZooKeeper sends LeaderAndIsr requests, so only its brokers offer them. */
+  @Override
+  public boolean isOnZooKeeper(int node) throws Refusal {
+    ApiVersionsResponseData response =
+        (ApiVersionsResponseData)
+            wire.send(
+                node, ApiKeys.API_VERSIONS, 0, 3, v -> new ApiVersionsRequest.Builder().build(v));
+    return response.apiKeys().find(ApiKeys.LEADER_AND_ISR.id) != null;
   }
 
   @Override

@@ -544,6 +544,11 @@ final class KafkaWire implements Brokers {
   @Override
   public Map<TopicPartition, Long> sizes(int node, Collection<TopicPartition> partitions)
       throws Refusal {
+    return sizes(logDirs(node, partitions));
+  }
+
+  DescribeLogDirsResponseData logDirs(int node, Collection<TopicPartition> partitions)
+      throws Refusal {
     DescribeLogDirsRequestData request = new DescribeLogDirsRequestData();
     partitions.stream()
         .collect(
@@ -570,6 +575,10 @@ final class KafkaWire implements Brokers {
         response.results().isEmpty() && response.errorCode() == Errors.NONE.code()
             ? Errors.CLUSTER_AUTHORIZATION_FAILED.code()
             : response.errorCode());
+    return response;
+  }
+
+  static Map<TopicPartition, Long> sizes(DescribeLogDirsResponseData response) {
     Map<TopicPartition, Long> sizes = new HashMap<>();
     for (DescribeLogDirsResponseData.DescribeLogDirsResult logDir : response.results()) {
       for (DescribeLogDirsResponseData.DescribeLogDirsTopic topic : logDir.topics()) {

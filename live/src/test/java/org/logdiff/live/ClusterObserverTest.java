@@ -81,6 +81,14 @@ class ClusterObserverTest implements BulkQuestions {
   }
 
   /** Broker 2 is the bootstrap server, and always believes that the ISR is complete. */
+  @Test
+  void aBrokerWhoseOwnMetadataStillAssignsAReplicaHasNotDeletedIt() throws IOException {
+    ClusterObserver observer = new ClusterObserver(this, () -> 1);
+    Observation now = observer.observe(PartitionSelection.ALL, GivenConfig.NONE);
+    assertEquals(
+        List.of(), observer.goneAmong(2, List.of(new ClusterObserver.LeftLog(FOO, true)), now));
+  }
+
   @Override
   public Brokers.Cluster describeAll() {
     return describeAllOn(2);
@@ -108,6 +116,17 @@ class ClusterObserverTest implements BulkQuestions {
   @Override
   public Set<String> unknownTopics(int node, Map<String, String> idsByName) {
     return node == 2 ? idsByName.keySet() : Set.of("deleted");
+  }
+
+  @Override
+  public Set<TopicPartition> logsAmong(int node, Collection<TopicPartition> partitions)
+      throws Refusal {
+    throw new Refusal(Refusal.Kind.NOT_AUTHORIZED, "refuses to list its logs");
+  }
+
+  @Override
+  public boolean isOnZooKeeper(int node) {
+    return false;
   }
 
   @Override

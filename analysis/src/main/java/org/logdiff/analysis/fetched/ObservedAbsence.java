@@ -34,6 +34,20 @@ public record ObservedAbsence(
     return endedMs.isPresent();
   }
 
+  /** The same absence, with a time before which it cannot have begun. */
+  public ObservedAbsence notBefore(long atMs) {
+    return new ObservedAbsence(
+        node,
+        OptionalLong.of(atMs),
+        firstMs,
+        lastMs,
+        endedMs,
+        deleteRetentionMs,
+        compactedUntilMs,
+        isNewReplica,
+        wasIdle);
+  }
+
   /** The earliest time at which the replica can have left the ISR, as far as that is known. */
   public long sinceMs() {
     return earliestMs.orElse(firstMs);

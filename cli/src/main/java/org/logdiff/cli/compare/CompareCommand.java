@@ -38,6 +38,7 @@ import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.EvidenceOptions;
+import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.KnownOption;
 import org.logdiff.cli.option.MonitoringOptions;
 import org.logdiff.cli.option.OutputOptions;
@@ -49,6 +50,7 @@ import org.logdiff.cli.option.StateOption;
 import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.monitoring.ComparisonOutcome;
 import org.logdiff.cli.output.monitoring.MarkdownSummary;
 import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.redact.Redaction;
@@ -107,6 +109,9 @@ public final class CompareCommand extends ConsoleCommand {
   @Mixin private StateOption state;
 
   @Mixin private ScheduleOptions schedule;
+
+  @Option(names = ComparisonOutcome.OPTION, hidden = true)
+  private String outcomeFile;
 
   @Option(
       names = "--ignore-ids",
@@ -235,15 +240,21 @@ public final class CompareCommand extends ConsoleCommand {
           fetched.compare(stream, run.request(), pages::needsReplicasOf);
       Optional<ShownState> remembered =
           run.finish(result.report(), fingerprints, !redact.redacts());
-      return tell(
-          fetched.fetch().addedTo(request),
-          run.withStoredOutcomes(console.view(), result),
-          remembered,
-          fingerprints,
-          privacy,
-          keys,
-          start,
-          detail);
+      int status =
+          tell(
+              fetched.fetch().addedTo(request),
+              run.withStoredOutcomes(console.view(), result),
+              remembered,
+              fingerprints,
+              privacy,
+              keys,
+              start,
+              detail);
+      FormOptions.writeTo(
+          outcomeFile,
+          console,
+          ComparisonOutcome.of(result.report(), fetched.fetch().fetchedBytes())::write);
+      return status;
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }

@@ -3,6 +3,7 @@ package org.logdiff.cli.console;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Remembers enough of a run to report its failure to monitoring: the last complaints, and the exit
@@ -13,6 +14,7 @@ public final class RunLog {
 
   private final Deque<String> complaints = new ArrayDeque<>();
   private Integer monitoredStatus;
+  private Object answer;
 
   /** Notes a reason why the run may fail. */
   public synchronized void complained(String message) {
@@ -25,6 +27,16 @@ public final class RunLog {
   /** The last complaints, oldest first. */
   public synchronized List<String> complaints() {
     return List.copyOf(complaints);
+  }
+
+  /** Keeps the run's answer as data, for a caller in this process. */
+  public synchronized void answered(Object value) {
+    answer = value;
+  }
+
+  /** Empty if the run has failed, or has an answer of another type. */
+  public synchronized <T> Optional<T> answer(Class<T> type) {
+    return Optional.ofNullable(answer).filter(type::isInstance).map(type::cast);
   }
 
   /** Notes that the command has written its result for monitoring, with this exit status. */

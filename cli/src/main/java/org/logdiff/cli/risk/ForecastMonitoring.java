@@ -4,10 +4,13 @@ import static org.logdiff.cli.output.monitoring.Metrics.label;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.cli.command.ExitStatus;
@@ -19,10 +22,11 @@ import org.logdiff.cli.output.text.RememberedText;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.OpenTransactions.Transaction;
 import org.logdiff.live.state.OutageForecast;
+import org.logdiff.live.state.OutageForecast.Outage;
 import org.logdiff.live.state.StateSummary;
 
 /** The result of {@code risk --metadata-only} for Prometheus, a chat or a pipeline. */
-final class ForecastMonitoring {
+public final class ForecastMonitoring {
   private ForecastMonitoring() {}
 
   private record Line(Answer answer, String text) {}
@@ -104,11 +108,32 @@ final class ForecastMonitoring {
     return lines.stream().anyMatch(line -> line.answer() == answer);
   }
 
-  static MonitoringOptions.Measured measured(OutageForecast forecast) {
+  public static MonitoringOptions.Measured measured(OutageForecast forecast) {
     return new MonitoringOptions.Measured(
         summary(forecast),
         metrics -> addGauges(forecast, metrics),
         ExitStatus.of(forecast.answer()).code());
+  }
+
+  /** One series for each broker, however many topics the cluster has. */
+  private static Map<String, Long> endangeredTopics(OutageForecast forecast) {
+    String cluster =
+        label("cluster_id", Objects.requireNonNullElse(forecast.observation().clusterId(), ""));
+    Map<String, Long> series = new TreeMap<>();
+    forecast.outages().stream()
+        .filter(each -> each.stage().isCountingDown())
+        .sorted(Comparator.comparingLong(Outage::leftMs).thenComparing(Outage::partition))
+        .collect(Collectors.groupingBy(each -> each.absence().node()))
+        .forEach(
+            (node, own) ->
+                series.put(
+                    String.join(
+                        ",",
+                        cluster,
+                        label("broker", node.toString()),
+                        label("topic", own.get(0).partition().topic())),
+                    own.stream().map(each -> each.partition().topic()).distinct().count()));
+    return series;
   }
 
   /** The gauges beside those that every run of {@code risk} has. */
@@ -148,6 +173,10 @@ final class ForecastMonitoring {
         "seconds_left",
         "Until compaction can remove a tombstone or marker that a broker out of the ISR lacks.",
         secondsLeft);
+    metrics.gauge(
+        "endangered_topics",
+        "Topics whose time runs for this broker. The label names the one with the least time left.",
+        endangeredTopics(forecast));
     metrics.gauge("outages", "Replicas that are or were out of the ISR, by stage.", outages);
     metrics.gauge(
         "stuck_transactions", "Open on this broker's replica, and ended on another.", stuck);

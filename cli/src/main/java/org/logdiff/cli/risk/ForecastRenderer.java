@@ -94,12 +94,7 @@ final class ForecastRenderer {
         Phrases.count(
             forecast.compactedPartitions(), "compacted partition", "compacted partitions");
     if (first.isPresent() && first.get().stage().answer() == Answer.AT_RISK) {
-      long leftMs = first.get().first().leftMs();
-      return "AT RISK: "
-          + (leftMs > 0 ? "in " + Times.span(leftMs) + ", compaction can" : "compaction can now")
-          + " remove tombstones and transaction markers that broker "
-          + first.get().node()
-          + " has not received.";
+      return "AT RISK: " + first.get().warning(forecast.observation().atMs());
     }
     if (!forecast.stuck().isEmpty()) {
       return "AT RISK: "

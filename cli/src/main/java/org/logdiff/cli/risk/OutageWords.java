@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.fetched.ObservedAbsence;
 import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.live.state.OutageForecast;
@@ -18,13 +19,14 @@ import org.logdiff.live.state.OutageForecast.Stage;
  *
  * @param outages the most urgent first
  */
-record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunning, long nowMs) {
+public record OutageWords(
+    int node, Stage stage, List<Outage> outages, boolean isRunning, long nowMs) {
   private static final long MINUTE_MS = 60_000;
   private static final long HOUR_MS = 60 * MINUTE_MS;
   private static final long DAY_MS = 24 * HOUR_MS;
 
   /** The most urgent first. */
-  static List<OutageWords> of(OutageForecast forecast) {
+  public static List<OutageWords> of(OutageForecast forecast) {
     Map<Stage, Map<Integer, List<Outage>>> groups =
         forecast.outages().stream()
             .collect(
@@ -49,12 +51,48 @@ record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunnin
         .toList();
   }
 
-  Outage first() {
+  public Outage first() {
     return outages.get(0);
+  }
+
+  /** What is at risk, and from when, as seen at some time since the observation. */
+  public String warning(long atMs) {
+    long leftMs = leftMs(atMs);
+    return (leftMs > 0 ? "in " + Times.span(leftMs) + ", compaction can" : "compaction can now")
+        + " remove tombstones and transaction markers that broker "
+        + node
+        + " has not received.";
+  }
+
+  /** Of the most urgent partition, at some time since the observation. */
+  public long leftMs(long atMs) {
+    return first().leftMs() - Math.max(0, atMs - nowMs);
   }
 
   /** What has happened, and what to do about it. */
   String text() {
+    return stage.answer() == Answer.NOT_AT_RISK || stage == Stage.RETURNED
+        ? fact()
+        : fact() + " " + action();
+  }
+
+  /** What to do, in sentences that follow {@link #fact}. */
+  public String action() {
+    return switch (stage) {
+      case OVERDUE ->
+          "Pause compaction now. "
+              + (isRunning
+                  ? "Then compare the replicas."
+                  : "Before you start the broker, run logdiff start with its log dirs and --bootstrap-server.");
+      case DUE, START_UNKNOWN -> remedy() + ", or pause compaction.";
+      case EARLY, PAUSED -> remedy() + ".";
+      case PAUSED_LATE, TOO_SHORT -> "When the broker is back in the ISR, compare the replicas.";
+      case RETURNED -> "Compare the replicas.";
+    };
+  }
+
+  /** What has happened. */
+  public String fact() {
     ObservedAbsence absence = first().absence();
     String out = "Broker " + node + " has been out of the ISR of " + partitions();
     String kept =
@@ -71,26 +109,21 @@ record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunnin
               + Times.span(nowMs - absence.sinceMs())
               + ", which is longer than "
               + kept
-              + ". It may already have missed tombstones or transaction markers. Pause compaction now. "
-              + (isRunning
-                  ? "Then compare the replicas."
-                  : "Before you start the broker, run logdiff start with its log dirs and --bootstrap-server.");
-      case DUE -> out + " for " + bound() + share() + ". " + remedy() + ", or pause compaction.";
+              + ". It may already have missed tombstones or transaction markers.";
+      case DUE -> out + " for " + bound() + share() + ".";
       case START_UNKNOWN ->
           out
               + " since "
               + Times.readable(absence.firstMs())
               + " or earlier; no run saw it leave. It can miss tombstones and transaction markers once it has been out for "
               + kept
-              + ". "
-              + remedy()
-              + ", or pause compaction.";
+              + ".";
       case PAUSED_LATE ->
           out
               + " since "
               + Times.readable(absence.firstMs())
               + (absence.earliestMs().isEmpty() ? " or earlier" : "")
-              + ". Compaction is paused, but the pause may have come too late. When the broker is back in the ISR, compare the replicas.";
+              + ". Compaction is paused, but the pause may have come too late.";
       case RETURNED ->
           "Broker "
               + node
@@ -98,8 +131,9 @@ record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunnin
               + partitions()
               + " until "
               + Times.readable(absence.endedMs().orElseThrow())
-              + ", possibly for longer than "
-              + kept
+              + (absence.earliestMs().isEmpty()
+                  ? "; no run saw it leave, so the length of the outage is not known"
+                  : ", possibly for longer than " + kept)
               + ". It may have missed tombstones or transaction markers, and no run has compared its replicas since.";
       case EARLY ->
           out
@@ -126,11 +160,11 @@ record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunnin
   }
 
   /** Those that mute all these outages. */
-  List<String> fingerprints() {
+  public List<String> fingerprints() {
     return outages.stream().map(Outage::fingerprint).distinct().toList();
   }
 
-  String names() {
+  public String names() {
     return Phrases.partitions(outages.stream().map(each -> each.partition().toString()).toList());
   }
 
@@ -147,10 +181,10 @@ record OutageWords(int node, Stage stage, List<Outage> outages, boolean isRunnin
 
   private String remedy() {
     return !isRunning
-        ? "Start it"
+        ? "Start broker " + node
         : first().absence().isNewReplica()
-            ? "Let its new replicas catch up faster"
-            : "It is running: find out why it does not catch up";
+            ? "Let the new replicas of broker " + node + " catch up faster"
+            : "Broker " + node + " is running: find out why it does not catch up";
   }
 
   /** The time is counted from the last observation in the ISR, which can be long before it left. */

@@ -246,7 +246,12 @@ public final class RiskCommand extends ConsoleCommand {
       return refuse(Unreadable.why(e));
     }
     OutageForecast forecast = OutageForecast.of(watched, scope, fingerprints);
+    OutageForecast whole =
+        scope.equals(Scope.ALL)
+            ? forecast
+            : OutageForecast.ofWholeState(watched, scope, fingerprints);
     Result<OutageForecast> result = ForecastResults.of(forecast);
+    console.log().answered(new ForecastAnswer(whole, result.plan()));
     ExitStatus status = ExitStatus.of(forecast.answer());
     boolean written =
         output.write(
@@ -264,11 +269,7 @@ public final class RiskCommand extends ConsoleCommand {
             console,
             () -> ForecastMonitoring.summary(forecast),
             status.code(),
-            () ->
-                ForecastMonitoring.measured(
-                    scope.equals(Scope.ALL)
-                        ? forecast
-                        : OutageForecast.ofWholeState(watched, scope, fingerprints)));
+            () -> ForecastMonitoring.measured(whole));
     return status.and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 

@@ -3,9 +3,14 @@ package org.logdiff.cli.watch;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.output.monitoring.ComparisonOutcome;
 
-/** Runs the comparisons of one kind, one after the other, and keeps their record. */
+/**
+ * Runs the comparisons of one kind, one after the other, and keeps their record. The thread of a
+ * signal may stop it while the rounds go on.
+ */
 final class Comparer {
   private final ComparisonKind kind;
   private final Runs runs;
@@ -14,6 +19,8 @@ final class Comparer {
   private final Runnable onExit;
   private ComparisonRecord record;
   private ComparisonProcess process;
+  private OptionalLong account = OptionalLong.empty();
+  private boolean isStopped;
 
   Comparer(
       ComparisonKind kind, Runs runs, WatchDirectory directory, WatchLog log, Runnable onExit) {
@@ -29,19 +36,25 @@ final class Comparer {
     return kind;
   }
 
-  ComparisonRecord record() {
+  synchronized ComparisonRecord record() {
     return record;
   }
 
-  boolean isRunning() {
+  synchronized boolean isRunning() {
     return process != null;
   }
 
   /**
    * The stored record says that the comparison has failed until it ends otherwise. So one that
    * takes the whole container down is not begun again at each restart.
+   *
+   * @param account to which its bytes are charged; see {@link ComparisonRecord#charged}
    */
-  void start(List<String> arguments, String what, long nowMs) {
+  synchronized void start(List<String> arguments, String what, OptionalLong account, long nowMs) {
+    if (isStopped) {
+      return;
+    }
+    this.account = account;
     record = record.started(nowMs);
     directory.write(
         kind, record.failed(nowMs, "logdiff watch was killed while it ran"), log::complain);
@@ -54,7 +67,7 @@ final class Comparer {
   }
 
   /** Takes the outcome of a comparison that has ended, and ends one that hangs. */
-  void check(long stallLimitMs) throws InterruptedException {
+  synchronized void check(long stallLimitMs) throws InterruptedException {
     if (process != null && process.isRunning()) {
       process.endIfStalled(stallLimitMs);
     }
@@ -67,10 +80,12 @@ final class Comparer {
   }
 
   private boolean takeResult() {
-    Optional<ComparisonRecord.Result> result = process.result(System.currentTimeMillis());
+    Optional<ComparisonOutcome> result = process.outcome();
     if (result.isPresent()) {
-      keep(record.finished(result.get()));
-      log.say("The " + kind.id() + " comparison has ended.", result.get().text());
+      ComparisonRecord finished =
+          record.finished(new ComparisonRecord.Result(System.currentTimeMillis(), result.get()));
+      keep(account.isPresent() ? finished.charged(account.getAsLong()) : finished);
+      log.say("The " + kind.id() + " comparison has ended.", process.text());
       process.complaints().forEach(log::complain);
     }
     return result.isPresent();
@@ -82,19 +97,19 @@ final class Comparer {
   }
 
   /** For when nothing is left of what the failed comparisons were meant to do. */
-  void forgetFailures() {
+  synchronized void forgetFailures() {
     if (record.isUnfinished()) {
       keep(record.withoutFailures());
     }
   }
 
   /** The next start of {@code watch} continues a comparison that this interrupts. */
-  void stop() throws InterruptedException {
+  synchronized void stop() throws InterruptedException {
+    isStopped = true;
     if (process != null) {
+      keep(record); // first, because a scheduler's SIGKILL can come while the process is ended
       process.end();
-      if (!takeResult()) {
-        keep(record);
-      }
+      takeResult();
       process = null;
     }
   }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.logdiff.cli.output.monitoring.ComparisonOutcome;
 import org.logdiff.cli.output.text.Times;
 
 /**
@@ -25,7 +26,7 @@ final class ComparisonProcess {
   private final Process process;
   private final Path text;
   private final Path messages;
-  private final Path metrics;
+  private final Path outcome;
   private long messageBytes;
   private long progressNanos = System.nanoTime();
   private String whyEnded;
@@ -42,11 +43,10 @@ final class ComparisonProcess {
       throws IOException {
     text = directory.file(kind, "txt");
     messages = directory.file(kind, "log");
-    // Not *.prom, which a node exporter would publish a second time.
-    metrics = directory.file(kind, "metrics");
-    Files.deleteIfExists(metrics);
+    outcome = directory.file(kind, "outcome");
+    Files.deleteIfExists(outcome);
     List<String> all = new ArrayList<>(arguments);
-    all.add("--metrics=" + metrics);
+    all.add(ComparisonOutcome.OPTION + "=" + outcome);
     all.add("--report=" + directory.report(kind));
     process =
         new ProcessBuilder(runs.inOwnProcess(all))
@@ -91,14 +91,20 @@ final class ComparisonProcess {
   }
 
   /** Of a process that has ended; empty if it has failed. Status 2 can come with a result. */
-  Optional<ComparisonRecord.Result> result(long nowMs) {
+  Optional<ComparisonOutcome> outcome() {
     try {
-      String written = Files.readString(metrics);
-      return Exposition.of(written).has("logdiff_partitions")
-          ? Optional.of(new ComparisonRecord.Result(nowMs, written, beginning(text)))
-          : Optional.empty();
+      return Optional.of(ComparisonOutcome.read(outcome));
     } catch (IOException e) {
       return Optional.empty();
+    }
+  }
+
+  /** The report, as it was printed. */
+  String text() {
+    try {
+      return beginning(text);
+    } catch (IOException e) {
+      return "";
     }
   }
 

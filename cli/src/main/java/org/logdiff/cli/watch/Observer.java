@@ -3,40 +3,49 @@ package org.logdiff.cli.watch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.risk.ForecastAnswer;
+import org.logdiff.cli.risk.OutageWords;
+import org.logdiff.live.state.OutageForecast;
 
 /** Runs {@code risk --metadata-only} in this process, where it costs no start of a JVM. */
-record Observer(Runs runs, List<String> arguments, Path metricsFile) {
+record Observer(Runs runs, List<String> arguments) {
   /**
-   * @param text the report; empty if the run has no result
-   * @param metrics only those of the run's ending, or none, if it has no result
+   * @param text the report; empty if the run has failed
+   * @param answer empty if the run has failed
    */
   record Observed(
       long startedAtMs,
       long endedAtMs,
-      int exitStatus,
       String text,
       List<String> complaints,
-      Exposition metrics) {
-    boolean hasResult() {
-      return metrics.has("logdiff_risk_observed_partitions");
+      Optional<ForecastAnswer> answer) {
+    Optional<OutageForecast> forecast() {
+      return answer.map(ForecastAnswer::forecast);
+    }
+
+    ExitStatus status() {
+      return forecast().map(each -> ExitStatus.of(each.answer())).orElse(ExitStatus.NOT_DONE);
     }
 
     /** What is worth a new entry in the log if it changes. The time left always changes. */
     List<Object> news() {
+      return List.of(status(), complaints, forecast().map(Observed::newsOf));
+    }
+
+    private static List<Object> newsOf(OutageForecast forecast) {
       return List.of(
-          exitStatus,
-          complaints,
-          metrics.series("logdiff_risk_outages"),
-          metrics.series("logdiff_risk_stuck_transactions"),
-          metrics.series("logdiff_risk_paused_topics"));
+          OutageWords.of(forecast).stream()
+              .map(each -> each.node() + " " + each.stage() + " " + each.outages().size())
+              .sorted()
+              .toList(),
+          forecast.stuck().stream().map(OutageForecast.Stuck::fingerprints).toList(),
+          forecast.pausedTopics());
     }
   }
 
@@ -46,22 +55,15 @@ record Observer(Runs runs, List<String> arguments, Path metricsFile) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     Console console =
         new Console(text, OutputStream.nullOutputStream(), false, false, true, Map.of());
-    List<String> all = new ArrayList<>(arguments);
-    all.add("--metrics=" + metricsFile);
-    int status = runs.inThisProcess(console, all);
-    Exposition metrics;
-    try {
-      metrics = Exposition.of(Files.readString(metricsFile));
-      Files.delete(metricsFile); // or it would pass for the result of the next run
-    } catch (IOException e) {
-      metrics = Exposition.EMPTY; // the run has complained that it cannot write the file
-    }
+    int status = runs.inThisProcess(console, arguments);
     return new Observed(
         startedAtMs,
         System.currentTimeMillis(),
-        status,
         text.toString(UTF_8),
         console.log().complaints(),
-        metrics);
+        console
+            .log()
+            .answer(ForecastAnswer.class)
+            .filter(any -> status != ExitStatus.NOT_DONE.code()));
   }
 }

@@ -3,6 +3,7 @@ package org.logdiff.cli.watch;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.logdiff.format.TopicPartition;
@@ -10,14 +11,15 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The arguments of the runs, which get the options of {@code watch} as they were typed. */
-record RunArguments(ParseResult given, String runName) {
+record RunArguments(ParseResult given) {
   /** With more, the command line and the name of the run in the state file get too long. */
-  private static final int MOST_NAMED_PARTITIONS = 500;
+  static final int MOST_NAMED_PARTITIONS = 500;
 
   private static final Set<String> OWN =
       Set.of(
           "--listen",
           "--run-name",
+          "--external-url",
           "--observe-every",
           "--compare-every",
           "--compare-at",
@@ -38,14 +40,11 @@ record RunArguments(ParseResult given, String runName) {
   List<String> observation() {
     List<String> words = new ArrayList<>(List.of("risk", "--metadata-only"));
     words.addAll(options(name -> !OF_COMPARISON_ONLY.contains(name)));
-    words.add("--run-name=" + runName);
     return words;
   }
 
   List<String> comparison() {
-    List<String> words = options(name -> true);
-    words.add("--run-name=" + runName);
-    return words;
+    return options(name -> true);
   }
 
   /** Without names, a comparison takes the partitions that had an outage first by itself. */
@@ -55,8 +54,25 @@ record RunArguments(ParseResult given, String runName) {
     }
     List<String> words = options(name -> !SELECTION.contains(name));
     partitions.forEach(each -> words.add("--partition=" + each));
-    words.add("--run-name=" + runName);
     return words;
+  }
+
+  /** The same with a smaller budget, if there is one. */
+  List<String> comparisonOf(Collection<TopicPartition> partitions, OptionalLong budgetBytes) {
+    List<String> words = comparisonOf(partitions);
+    words.removeIf(word -> word.startsWith("--budget="));
+    budgetBytes.ifPresent(bytes -> words.add("--budget=" + bytes));
+    return words;
+  }
+
+  /** What a person repeats to ask the same cluster for its transactions. */
+  List<String> ofTransactions() {
+    return options(
+        Set.of("--bootstrap-server", "--command-config", "--class-path", "--state")::contains);
+  }
+
+  String bootstrapServer() {
+    return given.matchedOptionValue("--bootstrap-server", "");
   }
 
   /** What a person repeats to compare one partition with the same state file. */

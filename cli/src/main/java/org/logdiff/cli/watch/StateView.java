@@ -1,35 +1,48 @@
 package org.logdiff.cli.watch;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.logdiff.live.Scope;
 import org.logdiff.live.state.ClusterState;
+import org.logdiff.live.state.ErrorHistory;
 import org.logdiff.live.state.FollowUps;
+import org.logdiff.live.state.ReplicaTable;
 import org.logdiff.live.state.StateFile;
+import org.logdiff.live.state.StateSchedule;
 import org.logdiff.live.state.StateSummary;
 import picocli.CommandLine.ParameterException;
 
 /** What the state file says of the watched partitions at one time. */
-record StateView(StateSummary summary, FollowUps followUps) {
+record StateView(
+    StateSummary summary,
+    ReplicaTable replicas,
+    List<ErrorHistory.Ended> endedErrors,
+    FollowUps followUps) {
   /**
    * @param known reads the fingerprints of {@code --known} again
    */
-  record Source(StateFile file, Scope scope, long maxAgeMs, Supplier<Set<String>> known) {
+  record Source(
+      StateFile file, Scope scope, StateSchedule.Limits limits, Supplier<Set<String>> known) {
     /**
-     * Empty if there is no file yet. {@link FollowUps#of} explains the times.
+     * Empty if there is no file yet.
      *
      * @throws IOException if the file is refused
      */
-    Optional<StateView> read(long nowMs, long seenSinceMs, long repeatBeforeMs) throws IOException {
+    Optional<StateView> read(long nowMs, FollowUps.Times times) throws IOException {
       Optional<ClusterState> content = file.read();
       Set<String> muted = muted();
       return content.map(
-          state ->
-              new StateView(
-                  StateSummary.of(state, scope, maxAgeMs, muted, nowMs),
-                  FollowUps.of(state, scope, muted, seenSinceMs, repeatBeforeMs)));
+          state -> {
+            StateSummary summary = StateSummary.of(state, scope, limits.maxAgeMs(), muted, nowMs);
+            return new StateView(
+                summary,
+                ReplicaTable.of(state, summary),
+                state.endedErrors(),
+                FollowUps.of(state, scope, muted, times));
+          });
     }
 
     private Set<String> muted() {

@@ -2,154 +2,129 @@ package org.logdiff.cli.watch;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
-import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.html.PageHead;
 import org.logdiff.cli.output.json.Names;
-import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.output.text.RememberedText;
 import org.logdiff.cli.output.text.Times;
-import org.logdiff.cli.watch.Observer.Observed;
+import org.logdiff.cli.watch.Concern.Step;
 import org.logdiff.cli.watch.WatchStatus.Comparisons;
-import org.logdiff.live.state.Standing;
-import org.logdiff.live.state.StateSummary;
 
-/** The page {@code /}: what the state file says now, and what the last runs have printed. */
+/** The page {@code /}: one verdict and what to do about it, and then the tables behind it. */
 final class StatusPage {
-  private static final int MOST_FINDINGS = 50;
-  private static final int MOST_NAMED = 10;
-
   private final WatchStatus status;
+  private final long nowMs;
   private final HtmlWriter html;
 
-  private StatusPage(WatchStatus status, HtmlWriter html) {
+  private StatusPage(WatchStatus status, long nowMs, HtmlWriter html) {
     this.status = status;
+    this.nowMs = nowMs;
     this.html = html;
   }
 
-  /**
-   * @param options with which a comparison reaches the same cluster and state file
-   */
-  static String of(WatchStatus status, List<String> options) throws IOException {
+  static String of(WatchStatus status, long nowMs) throws IOException {
     StringBuilder text = new StringBuilder();
-    new StatusPage(status, new HtmlWriter(text, BrokerNames.BY_DIRECTORY)).write(options);
+    new StatusPage(status, nowMs, new HtmlWriter(text, BrokerNames.BY_DIRECTORY)).write();
     return text.toString();
   }
 
-  private void write(List<String> options) throws IOException {
-    String title = "logdiff watch: " + status.runName();
+  private void write() throws IOException {
+    List<Concern> concerns = Concerns.of(status, nowMs);
+    Concern verdict = concerns.get(0);
     html.doctype();
-    PageHead.write(html.begin("html", "lang", "en"), title);
-    html.begin("body").begin("header").element("h1", title).endLine().begin("main");
-    state(options);
-    observation();
-    for (Comparisons each : status.comparisons()) {
-      comparisons(each);
+    PageHead.writeOfStatus(
+        html.begin("html", "lang", "en"), status.setup().runName() + ": " + verdict.sentence());
+    html.begin("body").begin("header", "id", "verdict", "class", Names.hyphenated(verdict.level()));
+    html.element("h1", verdict.sentence()).element("p", subtitle(), "class", "kind").endLine();
+    html.begin("main");
+    for (int i = 0; i < concerns.size(); i++) {
+      concern(concerns.get(i), i == 0);
     }
-    // Relative links work behind a proxy too.
-    html.begin("p").element("a", "Metrics", "href", "." + WatchServer.METRICS).endLine();
+    StatusTables tables = new StatusTables(html, nowMs);
+    if (status.state().isPresent()) {
+      tables.topics(status.state().get());
+    }
+    if (status.forecast().isPresent()) {
+      tables.outages(status.forecast().get());
+    }
+    if (status.state().isPresent()) {
+      tables.history(status.state().get());
+    }
+    runs();
     html.endLine().endLine().endLine();
   }
 
-  private void state(List<String> options) throws IOException {
-    html.element("h2", "All partitions");
-    if (!status.stateProblem().isEmpty()) {
-      html.element("p", "This list is out of date, because " + status.stateProblem() + ".");
+  private String subtitle() {
+    return "logdiff watch: cluster "
+        + status.setup().runName()
+        + (status.clusterId().isEmpty() ? "" : " (" + status.clusterId() + ")")
+        + " at "
+        + Times.readable(nowMs)
+        + "."
+        + status
+            .forecast()
+            .map(
+                each ->
+                    " Last observed "
+                        + Times.span(Math.max(0, nowMs - each.observation().atMs()))
+                        + " ago.")
+            .orElse("");
+  }
+
+  /** The headline of the first concern is the page's verdict. */
+  private void concern(Concern concern, boolean isFirst) throws IOException {
+    html.begin("div", "class", "concern " + Names.hyphenated(concern.level()));
+    if (!isFirst) {
+      html.element("h2", concern.sentence());
     }
-    if (status.state().isEmpty()) {
-      html.element("p", "No partition has been observed yet.");
-      return;
+    for (String fact : concern.facts()) {
+      html.element("p", fact);
     }
-    StateSummary state = status.state().get();
-    html.begin("ul");
-    for (Standing standing : Standing.values()) {
-      List<String> names = state.partitions().get(standing).stream().map(Object::toString).toList();
-      if (!names.isEmpty()) {
-        html.element(
-            "li",
-            Names.hyphenated(standing)
-                + ": "
-                + (standing == Standing.CONSISTENT
-                    ? Phrases.count(names.size(), "partition", "partitions")
-                    : Phrases.partitions(names)));
+    html.begin("div", "class", "plan").element("h3", "What to do");
+    for (Step each : concern.actions()) {
+      html.element("p", each.text());
+      for (Command command : each.commands()) {
+        html.element("pre", command.text(), "class", "command");
       }
     }
-    html.endLine();
-    if (!state.findings().isEmpty()) {
-      findings(state.findings(), options);
-    }
+    html.end().endLine();
   }
 
-  private void findings(List<StateSummary.Remembered> all, List<String> options)
-      throws IOException {
-    html.element("h3", "Findings").begin("ul");
-    for (StateSummary.Remembered each : all.subList(0, Math.min(MOST_FINDINGS, all.size()))) {
-      html.element("li", RememberedText.line(each, true));
+  /** Relative links work behind a proxy too. */
+  private void runs() throws IOException {
+    html.begin("section", "id", "runs").element("h2", "Comparisons").begin("ul");
+    for (Comparisons each : status.comparisons()) {
+      html.begin("li");
+      comparisons(each);
+      html.endLine();
     }
-    html.endLine();
-    if (all.size() > MOST_FINDINGS) {
-      html.note((all.size() - MOST_FINDINGS) + " more are not listed.");
-    }
-    List<String> partitions =
-        all.stream().map(each -> "--partition=" + each.partition()).distinct().toList();
-    html.element(
-        "p",
-        "For the proof and a script that repairs "
-            + (partitions.size() > MOST_NAMED ? "the first " + MOST_NAMED + " partitions" : "them")
-            + ", run:");
-    html.element(
-        "pre",
-        "logdiff %s %s --plan-script=plan.sh"
-            .formatted(
-                words(options),
-                words(partitions.subList(0, Math.min(MOST_NAMED, partitions.size())))));
-  }
-
-  private static String words(List<String> words) {
-    return words.stream().map(Shell::word).collect(Collectors.joining(" "));
-  }
-
-  private void observation() throws IOException {
-    html.element("h2", "The last observation");
-    if (status.observed().isEmpty()) {
-      html.element("p", "The first one has not ended yet.");
-      return;
-    }
-    Observed last = status.observed().get();
-    if (!last.hasResult()) {
-      html.element("p", "It failed at " + Times.readable(last.endedAtMs()) + ":");
-      html.lines("pre", last.complaints());
-    }
-    if (status.lastWithResult().isPresent()) {
-      Observed good = status.lastWithResult().get();
-      html.element("p", "The result of " + Times.readable(good.endedAtMs()) + ":");
-      html.lines("pre", good.text().lines().toList());
-    }
+    html.end().begin("p", "class", "note");
+    html.text(
+        "A report shows the replicas as they were when they were compared. The commands on this page are for the directory ");
+    html.element("code", System.getProperty("user.dir")).text(". ");
+    html.element("a", "Metrics", "href", "." + WatchServer.METRICS).end().endLine();
   }
 
   private void comparisons(Comparisons of) throws IOException {
     ComparisonRecord record = of.record();
-    html.element("h2", "The last " + of.kind().id() + " comparison");
-    if (of.isRunning()) {
-      html.element("p", "One has been running since " + Times.readable(record.startedAtMs()) + ".");
-    } else if (of.kind() == ComparisonKind.SCHEDULED) {
-      html.element("p", "The next one is due at " + Times.readable(status.nextScheduledMs()) + ".");
-    } else if (record.startedAtMs() == ComparisonRecord.NEVER) {
-      html.element("p", "None has been needed yet.");
+    String kind = of.kind().id() + " comparison";
+    if (record.hasResult()) {
+      html.text("The last " + kind + " ended at " + Times.readable(record.result().atMs()) + " (");
+      html.element("a", "its report", "href", "." + WatchServer.addressOfReport(of.kind()))
+          .text(").");
+    } else {
+      html.text("No " + kind + " has ended with a result yet.");
     }
     if (record.failuresInARow() > 0) {
-      html.element(
-          "p",
-          "The attempt of %s failed: %s."
+      html.text(
+          " The attempt of %s failed: %s."
               .formatted(Times.readable(record.endedAtMs()), record.problem()));
     }
-    if (of.hasResult()) {
-      html.begin("p").text("The result of " + Times.readable(record.result().atMs()) + " (");
-      html.element("a", "the whole report", "href", "." + WatchServer.addressOfReport(of.kind()));
-      html.text("):").endLine();
-      html.lines("pre", record.result().text().lines().toList());
+    if (of.isRunning()) {
+      html.text(" One has been running since " + Times.readable(record.startedAtMs()) + ".");
+    } else if (of.kind() == ComparisonKind.SCHEDULED) {
+      html.text(" The next one is due at " + Times.readable(status.nextScheduledMs()) + ".");
     }
   }
 }

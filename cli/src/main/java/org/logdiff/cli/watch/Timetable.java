@@ -13,6 +13,7 @@ record Timetable(
   private static final int OBSERVATIONS_BEFORE_RETRY = 5;
   private static final int OBSERVATIONS_BEFORE_UNHEALTHY = 10;
   private static final long SHORTEST_UNHEALTHY_MS = 600_000;
+  private static final long LONGEST_OBSERVATION_MS = 120_000;
 
   /**
    * The scheduled comparison waits for a whole ISR for this part of its interval: 2 of 24 hours.
@@ -62,6 +63,11 @@ record Timetable(
     return nowMs
         - Math.max(
             compareEveryMs / PARTS_OF_REPEATING, PARTS_OF_REPEATING * durationMs(lastFollowUp));
+  }
+
+  /** An observation that takes so long leaves the page out of date. */
+  long lateAfterMs() {
+    return observeEveryMs + LONGEST_OBSERVATION_MS;
   }
 
   /** For how long the observations may stand before the process should be restarted. */

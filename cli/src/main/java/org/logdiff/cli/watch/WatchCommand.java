@@ -50,8 +50,10 @@ public final class WatchCommand extends ConsoleCommand {
   private static final List<String> READ_BY_EACH_RUN =
       List.of("--command-config", "--controller-config", "--known", "--config");
 
-  /** Schedulers wait 30 seconds after SIGTERM, and a broker that is down can take longer. */
-  private static final Duration LONGEST_STOP = Duration.ofSeconds(15);
+  /**
+   * For an observation after SIGTERM. Schedulers wait 30 seconds, and a silent broker takes longer.
+   */
+  private static final Duration LONGEST_STOP = Duration.ofSeconds(5);
 
   @Mixin private ClusterOptions cluster;
 
@@ -73,6 +75,12 @@ public final class WatchCommand extends ConsoleCommand {
       description =
           "The value of the label 'run' in all metrics. Default: the name of the state file, without .state.")
   private String runName;
+
+  @Option(
+      names = "--external-url",
+      paramLabel = "URL",
+      description = "The address under which people reach the status page. The alerts link to it.")
+  private String externalUrl;
 
   @Mixin private TimetableOptions times;
 
@@ -127,9 +135,12 @@ public final class WatchCommand extends ConsoleCommand {
         new StateView.Source(
             state.given(command, cluster, List.of()).orElseThrow(),
             new Scope(partitions.given(command), state.excludedGlobs()),
-            schedule.given(command, true).maxAgeMs(),
+            schedule.given(command, true),
             () -> known.given(command, remark -> {}));
-    return new Watcher(timetable, arguments(), source, runs, stateFile(), log);
+    WatchStatus.Setup setup =
+        new WatchStatus.Setup(
+            runName(), externalUrl(), arguments(), timetable, System.currentTimeMillis());
+    return new Watcher(setup, source, runs, stateFile(), log);
   }
 
   private Path stateFile() {
@@ -137,9 +148,20 @@ public final class WatchCommand extends ConsoleCommand {
   }
 
   private RunArguments arguments() {
+    return new RunArguments(spec.commandLine().getParseResult());
+  }
+
+  private String externalUrl() {
+    if (externalUrl != null && !externalUrl.matches("https?://[^\\s/@]+(/\\S*)?")) {
+      throw problem(
+          "--external-url needs an address without a login, such as https://logdiff.example.org/");
+    }
+    return Objects.requireNonNullElse(externalUrl, "");
+  }
+
+  private String runName() {
     String ofFile = String.valueOf(stateFile().getFileName()).replaceFirst("(?<=.)\\.state$", "");
-    return new RunArguments(
-        spec.commandLine().getParseResult(), Objects.requireNonNullElse(runName, ofFile));
+    return Objects.requireNonNullElse(runName, ofFile);
   }
 
   /** A mistake in an option ends the command now, and does not fail each run from now on. */

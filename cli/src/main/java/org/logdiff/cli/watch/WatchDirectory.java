@@ -1,7 +1,9 @@
 package org.logdiff.cli.watch;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -10,7 +12,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.output.monitoring.ComparisonOutcome;
 
 /**
  * The directory {@code STATE_FILE.watch}, with the last reports and the times of the comparisons.
@@ -69,10 +74,6 @@ final class WatchDirectory implements AutoCloseable {
     return path.resolve(kind.id() + "." + extension);
   }
 
-  Path metricsOfObservation() {
-    return path.resolve("observation.metrics");
-  }
-
   Path report(ComparisonKind kind) {
     return file(kind, "html");
   }
@@ -81,9 +82,12 @@ final class WatchDirectory implements AutoCloseable {
     Path file = file(kind, "json");
     if (Files.exists(file)) {
       try {
-        ComparisonRecord stored = JSON.readValue(file.toFile(), ComparisonRecord.class);
-        if (stored != null) {
-          return stored;
+        JsonNode stored = JSON.readTree(file.toFile());
+        if (stored.path("result") instanceof ObjectNode result && !result.has("outcome")) {
+          result.set("outcome", JSON.valueToTree(outcomeIn(result.path("metrics").asText())));
+        }
+        if (stored.isObject()) {
+          return JSON.treeToValue(stored, ComparisonRecord.class);
         }
       } catch (IOException e) {
         complaints.accept(
@@ -91,6 +95,17 @@ final class WatchDirectory implements AutoCloseable {
       }
     }
     return ComparisonRecord.NONE;
+  }
+
+  /** Release 0.2.0 has stored the text of a comparison's metrics in place of its outcome. */
+  private static ComparisonOutcome outcomeIn(String metrics) {
+    return new ComparisonOutcome(
+        gauge(metrics, "logdiff_failures"), gauge(metrics, "logdiff_replicas_not_compared"), 0);
+  }
+
+  private static long gauge(String metrics, String name) {
+    Matcher series = Pattern.compile("(?m)^" + name + "\\{.* (\\d{1,18})$").matcher(metrics);
+    return series.find() ? Long.parseLong(series.group(1)) : 0;
   }
 
   void write(ComparisonKind kind, ComparisonRecord record, Consumer<String> complaints) {

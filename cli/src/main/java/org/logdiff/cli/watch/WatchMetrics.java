@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
-import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.cli.option.MonitoringOptions;
+import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.monitoring.Metrics;
+import org.logdiff.cli.risk.ForecastMonitoring;
 import org.logdiff.cli.watch.Observer.Observed;
 import org.logdiff.cli.watch.WatchStatus.Comparisons;
-import org.logdiff.live.state.StateSummary;
 
 /**
  * The page {@code /metrics}. The findings come from the state file and not from the last
@@ -18,73 +20,82 @@ import org.logdiff.live.state.StateSummary;
  * them.
  */
 final class WatchMetrics {
-  private WatchMetrics() {}
+  private final WatchStatus status;
+  private final String run;
+  private final StringBuilder text = new StringBuilder();
 
-  static String of(WatchStatus status) throws IOException {
-    return ofComparisons(status).with(ofObservations(status)).with(ofWatch(status)).toString();
+  private WatchMetrics(WatchStatus status) {
+    this.status = status;
+    run = status.setup().runName();
+  }
+
+  static String of(WatchStatus status, long nowMs) throws IOException {
+    WatchMetrics metrics = new WatchMetrics(status);
+    metrics.ofComparisons();
+    if (status.observed().isPresent()) {
+      metrics.ofObservations(status.observed().get());
+    }
+    metrics.ofWatch(Concerns.of(status, nowMs).get(0).level());
+    return metrics.text.toString();
+  }
+
+  private void ofComparisons() throws IOException {
+    Metrics metrics = Metrics.ofComparison(status.clusterId(), run, text);
+    ComparisonRecord scheduled = status.scheduled().record();
+    if (scheduled.endedAtMs() != ComparisonRecord.NEVER) {
+      metrics.ending(status.exitStatus().code(), Instant.ofEpochMilli(scheduled.endedAtMs()));
+      metrics.failures(status.failures());
+    }
+    if (scheduled.hasResult()) {
+      metrics.replicasNotCompared(scheduled.result().outcome().replicasNotCompared());
+    }
+    if (status.summary().isPresent()) {
+      metrics.state(status.summary().get());
+    }
   }
 
   /** A warning does not end because the cluster has stopped answering. */
-  private static Exposition ofObservations(WatchStatus status) throws IOException {
-    if (status.observed().isEmpty()) {
-      return Exposition.EMPTY;
+  private void ofObservations(Observed last) throws IOException {
+    Instant ended = Instant.ofEpochMilli(last.endedAtMs());
+    if (status.forecast().isEmpty()) {
+      new Metrics(text, "logdiff_risk_", label("run", run)).ending(last.status().code(), ended);
+      return;
     }
-    Observed last = status.observed().get();
-    StringBuilder ending = new StringBuilder();
-    new Metrics(ending, "logdiff_risk_", label("run", status.runName()))
-        .ending(last.exitStatus(), Instant.ofEpochMilli(last.endedAtMs()));
-    return status
-        .lastWithResult()
-        .map(Observed::metrics)
-        .orElse(Exposition.EMPTY)
-        .with(Exposition.of(ending.toString()));
+    MonitoringOptions.Measured measured = ForecastMonitoring.measured(status.forecast().get());
+    Metrics.write(
+        measured.summary(),
+        measured.more(),
+        BrokerNames.BY_DIRECTORY,
+        run,
+        last.status().code(),
+        ended,
+        text);
   }
 
-  private static Exposition ofComparisons(WatchStatus status) throws IOException {
-    Exposition latest =
-        Exposition.of(status.latest().map(each -> each.record().result().metrics()).orElse(""));
-    StringBuilder now = new StringBuilder();
-    if (status.state().isPresent()) {
-      Metrics.write(status.state().get(), status.runName(), now);
+  private void ofWatch(Concern.Level verdict) throws IOException {
+    String cluster = label("cluster_id", status.clusterId()) + ",";
+    Map<String, Integer> levels = new TreeMap<>();
+    for (Concern.Level each : Concern.Level.values()) {
+      levels.put(cluster + label("status", Names.hyphenated(each)), each == verdict ? 1 : 0);
     }
-    ComparisonRecord scheduled = status.scheduled().record();
-    if (scheduled.endedAtMs() != ComparisonRecord.NEVER) {
-      String clusterId = status.state().map(StateSummary::clusterId).orElse("");
-      Metrics metrics = Metrics.ofComparison(clusterId, status.runName(), now);
-      long failures =
-          latest.sum("logdiff_failures")
-              + (scheduled.failuresInARow() > 0 ? 1 : 0)
-              + (status.stateProblem().isEmpty() ? 0 : 1);
-      metrics.ending(
-          status
-              .state()
-              .filter(state -> state.total() > 0)
-              .map(state -> ExitStatus.of(state.verdict()))
-              .orElse(ExitStatus.UNDETERMINED)
-              .and(failures > 0 ? ExitStatus.NOT_DONE : ExitStatus.CLEAN)
-              .code(),
-          Instant.ofEpochMilli(scheduled.endedAtMs()));
-      metrics.failures(failures);
-    }
-    return latest.with(Exposition.of(now.toString()));
-  }
-
-  private static Exposition ofWatch(WatchStatus status) throws IOException {
     Map<String, Integer> running = new TreeMap<>();
     Map<String, Integer> failed = new TreeMap<>();
     for (Comparisons each : status.comparisons()) {
       running.put(label("kind", each.kind().id()), each.isRunning() ? 1 : 0);
       failed.put(label("kind", each.kind().id()), each.record().failuresInARow());
     }
-    StringBuilder text = new StringBuilder();
-    Metrics metrics = new Metrics(text, "logdiff_watch_", label("run", status.runName()));
+    Metrics metrics = new Metrics(text, "logdiff_watch_", label("run", run));
+    metrics.gauge(
+        "info",
+        "Always 1. The labels have the cluster's id and the address of the status page.",
+        Map.of(cluster + label("url", status.setup().externalUrl()), 1));
+    metrics.gauge("status", "1 for the verdict of the status page.", levels);
     metrics.gauge(
         "start_timestamp_seconds",
         "When this process began.",
-        Map.of("", status.startedAtMs() / 1000));
+        Map.of("", status.setup().startedAtMs() / 1000));
     metrics.gauge("running_comparisons", "1 while a comparison of this kind runs.", running);
     metrics.gauge(
         "failed_comparisons", "Comparisons in a row that ended without a result.", failed);
-    return Exposition.of(text.toString());
   }
 }

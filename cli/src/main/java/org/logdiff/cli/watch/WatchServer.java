@@ -21,6 +21,9 @@ final class WatchServer implements AutoCloseable {
   static final String HEALTH = "/healthz";
   static final String REPORT = "/report";
 
+  /** The page has no script, so the browser loads it again. */
+  private static final String REFRESH_SECONDS = "15";
+
   private static final int THREADS = 8;
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final String HTML = "text/html; charset=utf-8";
@@ -32,11 +35,6 @@ final class WatchServer implements AutoCloseable {
     System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "60");
     System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "100");
   }
-
-  /**
-   * @param latest the kind of the comparison that ended last; empty before the first result
-   */
-  record Pages(String metrics, String status, Optional<ComparisonKind> latest) {}
 
   private final String host;
   private final HttpServer server;
@@ -80,11 +78,13 @@ final class WatchServer implements AutoCloseable {
       }
       String path = Objects.toString(exchange.getRequestURI().getPath());
       switch (path) {
-        case "/" -> send(exchange, HttpURLConnection.HTTP_OK, HTML, watcher.pages().status());
-        case METRICS ->
-            send(exchange, HttpURLConnection.HTTP_OK, EXPOSITION, watcher.pages().metrics());
+        case "/" -> {
+          exchange.getResponseHeaders().set("Refresh", REFRESH_SECONDS);
+          send(exchange, HttpURLConnection.HTTP_OK, HTML, watcher.page());
+        }
+        case METRICS -> send(exchange, HttpURLConnection.HTTP_OK, EXPOSITION, watcher.metrics());
         case HEALTH -> health(exchange);
-        case REPORT -> report(exchange, watcher.pages().latest());
+        case REPORT -> report(exchange, watcher.status().latest());
         default -> other(exchange, path);
       }
     }

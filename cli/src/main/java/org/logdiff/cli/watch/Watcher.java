@@ -3,23 +3,26 @@ package org.logdiff.cli.watch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.risk.ForecastAnswer;
 import org.logdiff.cli.watch.Observer.Observed;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.FollowUps;
-import org.logdiff.live.state.StateSummary;
 
 /**
  * The loop of {@code watch}. Each round observes the cluster, reads the state file, starts the
- * comparisons that are due, and renews the pages. One thread does all of that.
+ * comparisons that are due, and renews the status. One thread does all of that.
  */
 final class Watcher implements AutoCloseable {
+  private final WatchStatus.Setup setup;
   private final Timetable timetable;
   private final RunArguments arguments;
   private final StateView.Source stateFile;
@@ -28,7 +31,7 @@ final class Watcher implements AutoCloseable {
   private final Observer observer;
   private final Comparer scheduled;
   private final Comparer followUps;
-  private final long startedAtMs = System.currentTimeMillis();
+
   private final Semaphore wakeUps = new Semaphore(0);
 
   /** The events for which a follow-up has run, whatever it could make of them. */
@@ -41,36 +44,43 @@ final class Watcher implements AutoCloseable {
   private boolean isScheduledOwed;
 
   private Optional<Observed> observed = Optional.empty();
-  private Optional<Observed> lastWithResult = Optional.empty();
-  private Optional<StateSummary> state = Optional.empty();
+  private Optional<ForecastAnswer> answer = Optional.empty();
+  private int awaitingFollowUp;
+  private Optional<StateView> state = Optional.empty();
   private String stateProblem = "";
-  private volatile WatchServer.Pages pages;
+  private volatile WatchStatus status;
   private volatile long aliveNanos = System.nanoTime();
   private volatile boolean isStopping;
 
   Watcher(
-      Timetable timetable,
-      RunArguments arguments,
-      StateView.Source stateFile,
-      Runs runs,
-      Path statePath,
-      WatchLog log)
+      WatchStatus.Setup setup, StateView.Source stateFile, Runs runs, Path statePath, WatchLog log)
       throws IOException {
-    this.timetable = timetable;
-    this.arguments = arguments;
+    this.setup = setup;
+    timetable = setup.timetable();
+    arguments = setup.arguments();
     this.stateFile = stateFile;
     this.log = log;
     // The first scrape after a restart has the findings already, even if no broker answers.
-    state = stateFile.read(startedAtMs, startedAtMs, startedAtMs).map(StateView::summary);
+    long nowMs = setup.startedAtMs();
+    state = stateFile.read(nowMs, new FollowUps.Times(nowMs, nowMs, nowMs));
     directory = WatchDirectory.beside(statePath);
-    observer = new Observer(runs, arguments.observation(), directory.metricsOfObservation());
+    observer = new Observer(runs, arguments.observation());
     scheduled = new Comparer(ComparisonKind.SCHEDULED, runs, directory, log, wakeUps::release);
     followUps = new Comparer(ComparisonKind.FOLLOW_UP, runs, directory, log, wakeUps::release);
     publish();
   }
 
-  WatchServer.Pages pages() {
-    return pages;
+  WatchStatus status() {
+    return status;
+  }
+
+  /** Made for each request, so that the countdowns go on while an observation hangs. */
+  String page() throws IOException {
+    return StatusPage.of(status, System.currentTimeMillis());
+  }
+
+  String metrics() throws IOException {
+    return WatchMetrics.of(status, System.currentTimeMillis());
   }
 
   Path report(ComparisonKind kind) {
@@ -82,14 +92,19 @@ final class Watcher implements AutoCloseable {
         < timetable.unhealthyAfterMs();
   }
 
-  /** May be called by any thread. */
-  void stop() {
+  /**
+   * Ends the comparisons that are running, without waiting for an observation that a silent broker
+   * blocks. May be called by any thread.
+   */
+  void stop() throws InterruptedException {
     isStopping = true;
     wakeUps.release();
+    scheduled.stop();
+    followUps.stop();
   }
 
   /** Returns after {@link #stop}. The end of a comparison begins the next round early. */
-  void run() throws IOException, InterruptedException {
+  void run() throws InterruptedException {
     while (!isStopping) {
       long nextNanos =
           System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timetable.observeEveryMs());
@@ -101,23 +116,21 @@ final class Watcher implements AutoCloseable {
     }
   }
 
-  /** Ends the comparisons that are running. */
   @Override
   public void close() throws IOException {
     try (directory) {
-      scheduled.stop();
-      followUps.stop();
+      stop();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // they end with this process
     }
   }
 
-  void round() throws IOException, InterruptedException {
+  void round() throws InterruptedException {
     scheduled.check(timetable.stallLimitMs());
     followUps.check(timetable.stallLimitMs());
     Observed now = observe();
     Optional<FollowUps> needed = readState(now.startedAtMs());
-    if (needed.isPresent() && now.hasResult() && !isStopping) {
+    if (needed.isPresent() && now.forecast().isPresent() && !isStopping) {
       startWhatIsDue(needed.get());
     }
     publish();
@@ -126,15 +139,13 @@ final class Watcher implements AutoCloseable {
   private Observed observe() {
     Observed now = observer.observe();
     if (!observed.map(Observed::news).equals(Optional.of(now.news()))) {
-      if (now.hasResult()) {
+      if (now.forecast().isPresent()) {
         log.say("The observation says:", now.text());
       }
       now.complaints().forEach(log::complain);
     }
     observed = Optional.of(now);
-    if (now.hasResult()) {
-      lastWithResult = observed;
-    }
+    answer = now.answer().or(() -> answer);
     return now;
   }
 
@@ -143,8 +154,13 @@ final class Watcher implements AutoCloseable {
     long nowMs = System.currentTimeMillis();
     try {
       Optional<StateView> view =
-          stateFile.read(nowMs, seenSinceMs, timetable.repeatBeforeMs(followUps.record(), nowMs));
-      state = view.map(StateView::summary).or(() -> state);
+          stateFile.read(
+              nowMs,
+              new FollowUps.Times(
+                  seenSinceMs,
+                  timetable.repeatBeforeMs(followUps.record(), nowMs),
+                  scheduled.record().startedAtMs()));
+      state = view.or(() -> state);
       stateProblem = "";
       return view.map(StateView::followUps);
     } catch (IOException e) {
@@ -159,49 +175,73 @@ final class Watcher implements AutoCloseable {
         && ((isScheduledOwed && needed.areAllInSync())
             || timetable.isScheduledDue(scheduled.record(), needed.areAllInSync(), nowMs))) {
       isScheduledOwed = !needed.areAllInSync();
-      scheduled.start(arguments.comparison(), "", nowMs);
-      leftToScheduled = needed.due();
+      scheduled.start(arguments.comparison(), "", OptionalLong.empty(), nowMs);
+      leftToScheduled = needed.all();
     }
-    followedUp.keySet().retainAll(needed.due().keySet());
-    if (followUps.isRunning()) {
-      return;
-    }
-    if (needed.due().isEmpty()) {
+    Set<TopicPartition> due = needed.all().keySet();
+    followedUp.keySet().retainAll(due);
+    if (!followUps.isRunning() && due.isEmpty()) {
       followUps.forgetFailures();
-    } else if (followUps.record().isUnfinished()) {
+    } else if (!followUps.isRunning() && followUps.record().isUnfinished()) {
       followedUp.clear();
     }
-    SortedMap<TopicPartition, Long> waiting = new TreeMap<>(needed.due());
+    OptionalLong leftBytes = leftForMaintenance();
+    SortedMap<TopicPartition, Long> urgent = waitingAmong(needed.urgent());
+    SortedMap<TopicPartition, Long> changed =
+        leftBytes.orElse(1) > 0 ? waitingAmong(needed.changed()) : new TreeMap<>();
+    awaitingFollowUp = urgent.size() + changed.size();
+    if (awaitingFollowUp == 0
+        || followUps.isRunning()
+        || !timetable.mayFollowUp(followUps.record(), nowMs)) {
+      return;
+    }
+    if (urgent.isEmpty()) {
+      while (changed.size() > RunArguments.MOST_NAMED_PARTITIONS) {
+        changed.remove(changed.lastKey());
+      }
+      followUp(
+          changed,
+          arguments.comparisonOf(changed.keySet(), leftBytes),
+          OptionalLong.of(scheduled.record().startedAtMs()),
+          nowMs);
+    } else {
+      followUp(urgent, arguments.comparisonOf(urgent.keySet()), OptionalLong.empty(), nowMs);
+    }
+  }
+
+  /** Between two scheduled comparisons, maintenance may cost one more budget. Empty without one. */
+  private OptionalLong leftForMaintenance() {
+    long spentBytes = followUps.record().spentBytesSince(scheduled.record().startedAtMs());
+    return stateFile.limits().budgetBytes().stream().map(bytes -> bytes - spentBytes).findFirst();
+  }
+
+  private SortedMap<TopicPartition, Long> waitingAmong(SortedMap<TopicPartition, Long> due) {
+    SortedMap<TopicPartition, Long> waiting = new TreeMap<>(due);
     waiting.entrySet().removeAll(followedUp.entrySet());
     if (scheduled.isRunning()) {
       waiting.entrySet().removeAll(leftToScheduled.entrySet());
     }
-    if (!waiting.isEmpty() && timetable.mayFollowUp(followUps.record(), nowMs)) {
-      followedUp.putAll(waiting);
-      followUps.start(
-          arguments.comparisonOf(waiting.keySet()),
-          ", for " + Phrases.partitions(waiting.keySet().stream().map(Object::toString).toList()),
-          nowMs);
-    }
+    return waiting;
   }
 
-  private void publish() throws IOException {
-    long nowMs = System.currentTimeMillis();
-    WatchStatus status =
+  private void followUp(
+      Map<TopicPartition, Long> events, List<String> words, OptionalLong account, long nowMs) {
+    followedUp.putAll(events);
+    awaitingFollowUp -= events.size();
+    followUps.start(words, ", for " + Concerns.names(events.keySet()), account, nowMs);
+  }
+
+  private void publish() {
+    status =
         new WatchStatus(
-            arguments.runName(),
-            startedAtMs,
+            setup,
             observed,
-            lastWithResult,
+            answer,
             state,
             stateProblem,
             WatchStatus.Comparisons.of(scheduled),
             WatchStatus.Comparisons.of(followUps),
-            timetable.nextScheduledMs(scheduled.record(), nowMs));
-    pages =
-        new WatchServer.Pages(
-            WatchMetrics.of(status),
-            StatusPage.of(status, arguments.ofCluster()),
-            status.latest().map(WatchStatus.Comparisons::kind));
+            awaitingFollowUp,
+            timetable.nextScheduledMs(scheduled.record(), System.currentTimeMillis()));
   }
 }

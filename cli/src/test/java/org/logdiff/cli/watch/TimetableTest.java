@@ -20,7 +20,7 @@ class TimetableTest {
   private static ComparisonRecord finished(long startMs, long endMs) {
     return ComparisonRecord.NONE
         .started(startMs)
-        .finished(new ComparisonRecord.Result(endMs, "", ""));
+        .finished(new ComparisonRecord.Result(endMs, ComparisonRecord.NONE.result().outcome()));
   }
 
   /** The rule LogdiffHasNotRun allows 36 hours, and the budget is meant for a day. */

@@ -1,5 +1,6 @@
 package org.logdiff.cli.watch;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -25,10 +26,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.brokers.capture.ProtocolMock;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.WatchedCluster;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.output.text.Times;
 import org.logdiff.samples.Effort;
 import picocli.CommandLine;
 
@@ -190,7 +193,7 @@ class WatcherTest implements Runs {
     assertEquals(1, value(ERRORS));
     assertEquals(1, value("logdiff_failures"));
     assertTrue(log.err().contains(said), log::err);
-    assertTrue(watcher.pages().status().contains(said));
+    assertTrue(watcher.page().contains(said));
 
     cluster.orders.partitions().get(1).setIsr(1, 3);
     watcher.round();
@@ -263,8 +266,201 @@ class WatcherTest implements Runs {
     cluster.orders.partitions().get(0).reassign(List.of(2));
     cluster.compare();
     watcher.round();
-    String findings = watcher.pages().status().replaceAll("(?s)The last observation.*", "");
-    assertTrue(findings.matches("(?s).*fingerprint .*Every replica now has.*"), findings);
+    assertVerdict(
+        "wrong", "an error has spread to all replicas of orders-0", "a rebuild repairs nothing");
+  }
+
+  @Test
+  void thePageAndTheMetricsFollowALossFromTheWarningToTheRepair() throws Exception {
+    start("--external-url=https://logdiff.example.org/orders/");
+    assertVerdict("undetermined", "the first observation has not ended");
+    settle();
+    assertVerdict("healthy", "OK: the replicas of 3 partitions are consistent", "3 in the ISR");
+    assertEquals(
+        1, value("logdiff_watch_info.*\"cluster-a\",url=\"https://logdiff.example.org/orders/\""));
+
+    cluster.brokers.stop(2);
+    watcher.round();
+    assertVerdict(
+        "healthy",
+        "no warning is due yet",
+        "Start broker 2",
+        "3 of 3 out of the ISR",
+        "23 h 59 min left");
+    cluster.idleFor(Duration.ofHours(18));
+    watcher.round();
+    assertVerdict("at-risk", "AT RISK: in 5 h 59 min", "kafka-configs.sh", "5 h 59 min left");
+    assertTrue(
+        StatusPage.of(watcher.status(), System.currentTimeMillis() + 3_600_000)
+            .contains("AT RISK: in 4 h 59 min"));
+
+    cluster.idleFor(Duration.ofHours(7));
+    cluster.loseTombstone(0);
+    cluster.brokers.startAll();
+    roundsUntil(() -> value(ERRORS) > 0);
+    settle();
+    assertVerdict(
+        "wrong",
+        "orders-0 has an unrepaired error on broker 2",
+        "No replica with an error is the leader",
+        "--partition=orders-0 --plan-script=plan.sh",
+        "1 with errors");
+    long firstSeconds = value("logdiff_wrong_since_timestamp_seconds");
+
+    cluster.idleFor(Duration.ofHours(2));
+    cluster.orders.partitions().get(0).elect(2);
+    cluster.compare();
+    watcher.round();
+    assertVerdict("wrong", "Consumers read a replica with an error now");
+    assertEquals(firstSeconds - 7_200, value("logdiff_wrong_since_timestamp_seconds"));
+
+    repair();
+    cluster.compare("--partition=orders-0");
+    settle();
+    assertVerdict(
+        "healthy", "ended at", "lost-tombstone", Times.readable((firstSeconds - 7_200) * 1000));
+    assertFalse(watcher.page().contains("INCONSISTENT"), watcher.page());
+    assertEquals(0, value("logdiff_partitions.*\"inconsistent\""));
+    assertEquals(3, value("logdiff_partitions.*\"consistent\""));
+    assertEquals(0, value("logdiff_wrong_partitions"));
+  }
+
+  @Test
+  void aPageWithoutObservationsIsNotGreen() throws Exception {
+    Path known = Files.writeString(folder.resolve("known"), "# nothing yet\n");
+    start("--known=" + known);
+    settle();
+    long laterMs = System.currentTimeMillis() + 600_000;
+    assertTrue(
+        StatusPage.of(watcher.status(), laterMs)
+            .contains("<h1>NOT WATCHING: no observation has ended"));
+    assertTrue(WatchMetrics.of(watcher.status(), laterMs).contains("status=\"blind\"} 1"));
+    Files.delete(known);
+    watcher.round();
+    assertVerdict("blind", "the last observation of the cluster failed", "there is no " + known);
+  }
+
+  @Test
+  void aWrongReplicaOnAStoppedBrokerIsComparedAsSoonAsItIsBack() throws Exception {
+    startWithLoss();
+    ProtocolMock.Partition wrong = cluster.orders.partitions().get(0);
+    cluster.brokers.stop(2);
+    wrong.reassign(List.of(1, 3));
+    roundsUntil(() -> comparisons.size() == 2);
+    settle();
+    assertVerdict("wrong", "broker 2 may still have a wrong log of orders-0");
+    wrong.reassign(List.of(1, 3, 2));
+    cluster.brokers.startAll();
+    roundsUntil(() -> comparisons.size() == 3);
+    settle();
+    assertVerdict("wrong", "orders-0 has an unrepaired error on broker 2");
+
+    cluster.brokers.stop(2);
+    wrong.reassign(List.of(1, 3));
+    roundsUntil(() -> comparisons.size() == 4);
+    settle();
+    cluster.brokers.startAll();
+    roundsUntil(() -> value(ERRORS) == 0);
+  }
+
+  @Test
+  void maintenanceIsFollowedUpUntilOneMoreBudgetIsSpent() throws Exception {
+    start("--budget=10k");
+    settle();
+    cluster.brokers.createTopic("fresh", 1).partitions().get(0).append("kept", "v");
+    List.of(2, 3, 1).forEach(cluster.orders.partitions().get(1)::elect);
+    watcher.round();
+    assertEquals(1, value("logdiff_outdated_partitions.*unexplained-election"));
+    assertVerdict(
+        "undetermined",
+        "elections that are not known to have been clean: orders-1",
+        "Never compared: fresh-0");
+    settle();
+    assertEquals(0, value("logdiff_exit_status"));
+    assertEquals(
+        List.of("--partition=fresh-0", "--partition=orders-1", "--budget=10240"),
+        comparisons.get(1).stream()
+            .filter(word -> word.matches("--(partition|budget).*"))
+            .toList());
+
+    watcher.close();
+    start("--budget=10k");
+    for (ProtocolMock.Partition each : cluster.orders.partitions()) {
+      each.reassign(List.of(1, 2));
+      watcher.round();
+    }
+    cluster.orders.partitions().forEach(each -> each.reassign(List.of(1, 2, 3)));
+    roundsUntil(() -> comparisons.size() == 3);
+    settle();
+    settle();
+    assertEquals(3, comparisons.size());
+    assertEquals(1, value("logdiff_outdated_partitions.*new-replica"));
+    assertVerdict(
+        "undetermined", "a reassignment that added a replica", "wait for the scheduled comparison");
+  }
+
+  @Test
+  void aFollowUpDoesNotResetTheFailuresOfTheScheduledComparison() throws Exception {
+    start("--partition=orders-0", "--partition=absent-0");
+    settle();
+    assertEquals(1, value("logdiff_failures"));
+    List.of(2, 3, 1).forEach(cluster.orders.partitions().get(0)::elect);
+    roundsUntil(() -> comparisons.size() == 2);
+    settle();
+    assertEquals(1, value("logdiff_failures"));
+    assertEquals(2, value("logdiff_exit_status"));
+  }
+
+  /** The process exits without a further round if a silent broker blocks the observation. */
+  @Test
+  void aStopDoesNotWaitForTheRoundToRecordTheInterruption() throws Exception {
+    mishaps.add("exec cat");
+    start();
+    watcher.round();
+    watcher.stop();
+    String stored = Files.readString(folder.resolve("orders.state.watch/scheduled.json"));
+    assertTrue(stored.contains("\"failuresInARow\":0") && !stored.contains("killed"), stored);
+    watcher.round();
+    assertEquals(1, comparisons.size());
+  }
+
+  /**
+   * Release 0.2.0 wrote them on this mock: a scheduled comparison with one failure, and a follow-up
+   * that found a loss. Its metrics have wrongly lost that failure.
+   */
+  @Test
+  void theFilesOfTheReleasedWatchOpen() throws Exception {
+    Path released = Path.of(getClass().getResource("/released/watch-1").toURI());
+    Files.copy(released.resolve("orders.state"), folder.resolve("orders.state"));
+    Path directory = Files.createDirectory(folder.resolve("orders.state.watch"));
+    for (String name : List.of("scheduled.json", "follow-up.json")) {
+      Files.copy(released.resolve(name), directory.resolve(name));
+    }
+    start();
+    assertEquals("", log.err());
+    assertVerdict(
+        "wrong",
+        "orders-1 has an unrepaired error on broker 2",
+        "The last follow-up comparison ended");
+    Files.readAllLines(released.resolve("metrics.prom")).stream()
+        .filter(line -> line.matches("logdiff_(failures|findings|last_run|exit_status|replicas).*"))
+        .map(line -> line.startsWith("logdiff_failures") ? line.replaceFirst("0$", "1") : line)
+        .forEach(line -> assertTrue(metrics().contains(line + "\n"), line + metrics()));
+    Files.readAllLines(released.resolve("metrics.prom")).stream()
+        .filter(line -> line.startsWith("# TYPE") && !line.contains("_risk_"))
+        .forEach(line -> assertTrue(metrics().contains(line), line));
+  }
+
+  private void assertVerdict(String level, String... phrases) throws IOException {
+    String page = watcher.page();
+    assertTrue(page.contains("id=\"verdict\" class=\"" + level + "\""), page);
+    assertEquals(1, value("logdiff_watch_status.*\"" + level + "\""));
+    assertEquals(1, value("logdiff_watch_status"));
+    for (String phrase : phrases) {
+      assertTrue(
+          page.contains(phrase),
+          () -> phrase + " is not in " + page.replaceAll("(?s)<style.*</style>", ""));
+    }
   }
 
   @Test
@@ -299,6 +495,7 @@ class WatcherTest implements Runs {
     "--command-config=absent, there is no absent",
     "--known=absent, there is no absent",
     "--threads=0, at least 1",
+    "--external-url=logdiff:9404, needs an address",
     "--show-keys, Unknown option"
   })
   void aMistakeEndsTheCommandAtOnce(String option, String complaint) {
@@ -370,7 +567,7 @@ class WatcherTest implements Runs {
   }
 
   private String metrics() {
-    return watcher.pages().metrics();
+    return assertDoesNotThrow(watcher::metrics);
   }
 
   /** The sum of the series whose line begins with this pattern. */

@@ -44,7 +44,7 @@ record Choice(
     StoredVerdict verdict = state.verdict();
     boolean mayWorkNow =
         verdict.decidedAtMs() < verdict.triedAtMs()
-            && state.history().absences().stream()
+            && state.absences().stream()
                 .anyMatch(each -> each.endedMs().orElse(Long.MIN_VALUE) > verdict.triedAtMs());
     return mayWorkNow ? verdict.decidedAtMs() : verdict.triedAtMs();
   }

@@ -21,6 +21,7 @@ import org.logdiff.live.state.StoredVerdict.StoredFindings;
  * @param found by the new comparison
  * @param recurrences by fingerprint, for the stored findings that were looked for
  * @param replicas the node ids of the assigned replicas
+ * @param unread those of them that were neither fetched nor given as directories
  * @param hasAllReplicas whether each of them was read
  * @param areAllFetched whether each was read from its broker, and so searched for symptoms
  * @param isDecided whether they were compared with a verdict other than undetermined
@@ -31,19 +32,31 @@ record Clearance(
     List<StoredFindings> found,
     Map<String, Recurrence> recurrences,
     List<Integer> replicas,
+    Set<Integer> unread,
     boolean hasAllReplicas,
     boolean areAllFetched,
     boolean isDecided) {
   /** Two observations that are nearer than this are taken to have missed no two reassignments. */
-  private static final long QUICKEST_REASSIGNMENTS_MS = 120_000;
+  static final long QUICKEST_REASSIGNMENTS_MS = 120_000;
 
   /** Those that stay beside the new findings. */
   List<StoredFindings> remaining() {
     return stored.stream()
         .filter(
             old -> found.stream().noneMatch(each -> each.fingerprint().equals(old.fingerprint())))
-        .flatMap(old -> (old.canBeCopied() ? afterLoss(old) : afterOther(old)).stream())
+        .flatMap(old -> after(old).stream())
         .toList();
+  }
+
+  private Optional<StoredFindings> after(StoredFindings old) {
+    Optional<StoredFindings> next = old.canBeCopied() ? afterLoss(old) : afterOther(old);
+    boolean isOutOfSight =
+        old.isLeftOnBroker(replicas)
+            || (old.severity() == Severity.ERROR && old.node().stream().anyMatch(unread::contains));
+    // The other replicas say nothing about the symptoms that the blamed one has.
+    return isOutOfSight
+        ? Optional.of(old.with(old.symptoms(), next.map(StoredFindings::doubt).orElse(Doubt.NONE)))
+        : next;
   }
 
   private boolean isOnlyReplicaRead() {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.ClusterObserver.LeftLog;
 import org.logdiff.live.Observation;
 import org.logdiff.live.state.PartitionState.Presence;
 
@@ -38,6 +39,9 @@ public final class ClusterState {
   /** The times of the last runs of {@code risk --metadata-only}, in order. */
   final List<Long> watchTimesMs = new ArrayList<>();
 
+  final ErrorHistory errorHistory = new ErrorHistory();
+  ShownTopics shownTopics = ShownTopics.UNKNOWN;
+
   /**
    * A state that remembers nothing.
    *
@@ -49,6 +53,11 @@ public final class ClusterState {
 
   String clusterId() {
     return clusterId;
+  }
+
+  /** The last errors that have ended, the latest first. */
+  public List<ErrorHistory.Ended> endedErrors() {
+    return List.copyOf(errorHistory.ended);
   }
 
   Cadence cadence() {
@@ -81,8 +90,61 @@ public final class ClusterState {
     partitions.replaceAll(
         (name, state) ->
             topics.contains(name.topic()) && isMissed(state, atMs)
-                ? state.with(Presence.DELETED)
+                ? deleted(name, state, atMs)
                 : state);
+  }
+
+  private PartitionState deleted(TopicPartition name, PartitionState state, long atMs) {
+    if (state.presence() != Presence.DELETED) {
+      errorHistory.topicDeleted(name, state.verdict(), atMs);
+    }
+    return state.with(Presence.DELETED);
+  }
+
+  /**
+   * By node id, the partitions of which an unassigned broker may still have a log with an error.
+   */
+  Map<Integer, List<LeftLog>> leftLogs() {
+    Map<Integer, List<LeftLog>> byNode = new TreeMap<>();
+    partitions.forEach(
+        (name, state) -> {
+          if (state.presence() != Presence.DELETED && state.presence() != Presence.HIDDEN) {
+            for (int node : state.brokersWithLeftLogs()) {
+              byNode
+                  .computeIfAbsent(node, any -> new ArrayList<>())
+                  .add(new LeftLog(name, wasRemovedWhileInSync(state.history().periods(), node)));
+            }
+          }
+        });
+    return byNode;
+  }
+
+  private static boolean wasRemovedWhileInSync(List<ObservedPeriod> periods, int node) {
+    for (int i = periods.size() - 2; i >= 0; i--) {
+      ObservedPeriod before = periods.get(i);
+      if (before.replicas().contains(node)) {
+        return before.isr().contains(node)
+            && periods.get(i + 1).firstMs() - before.lastMs()
+                <= Clearance.QUICKEST_REASSIGNMENTS_MS;
+      }
+    }
+    return false;
+  }
+
+  /** The findings stay until a comparison has shown that no other replica has copied the fault. */
+  void markLogGone(TopicPartition partition, int node, long atMs) {
+    change(
+        partition,
+        state ->
+            state.with(
+                state
+                    .verdict()
+                    .withEach(
+                        each ->
+                            each.isLeftOnBroker(state.history().last().replicas())
+                                    && each.node().getAsInt() == node
+                                ? each.withTimes(each.firstFoundAtMs(), atMs)
+                                : each)));
   }
 
   void watchedAt(long atMs) {
@@ -103,7 +165,12 @@ public final class ClusterState {
   }
 
   void change(TopicPartition partition, UnaryOperator<PartitionState> change) {
-    partitions.computeIfPresent(partition, (name, state) -> change.apply(state));
+    partitions.computeIfPresent(
+        partition,
+        (name, before) -> {
+          PartitionState after = change.apply(before);
+          return after.with(errorHistory.changed(name, before.verdict(), after.verdict()));
+        });
   }
 
   /** Adds an observation to the history of its selected partitions, and of all that are known. */
@@ -128,13 +195,15 @@ public final class ClusterState {
         }
       }
     }
+    Map<String, Observation.Partition> ofTopics = new HashMap<>();
+    Stream.concat(observation.partitions().stream(), observation.others().stream())
+        .forEach(each -> ofTopics.putIfAbsent(each.name().topic(), each));
     partitions.replaceAll(
         (name, state) ->
-            !shown.contains(name)
-                    && observation.selection().takes(name)
-                    && isMissed(state, observation.atMs())
-                ? state.with(Presence.HIDDEN)
+            !shown.contains(name) && isMissed(state, observation.atMs())
+                ? missing(name, state, ofTopics.get(name.topic()), observation)
                 : state);
+    shownTopics = ShownTopics.of(observation);
     partitions
         .values()
         .removeIf(
@@ -142,6 +211,26 @@ public final class ClusterState {
                 observation.atMs() - state.history().last().lastMs() > FORGET_AFTER_MS
                     && (state.presence() == Presence.DELETED
                         || !state.verdict().hasErrors(Set.of())));
+  }
+
+  /**
+   * An ACL hides all partitions of a topic or none, and no topic loses a partition. So a partition
+   * that is missing from a topic was one of an earlier topic with that name, or else the metadata
+   * is outdated.
+   *
+   * @param sibling another partition of the topic; null if the observation has none
+   */
+  private PartitionState missing(
+      TopicPartition name,
+      PartitionState state,
+      Observation.Partition sibling,
+      Observation observation) {
+    if (sibling == null) {
+      return observation.selection().takes(name) ? state.with(Presence.HIDDEN) : state;
+    }
+    return sibling.topicId() != null && state.history().isOfTopic(sibling.topicId())
+        ? state
+        : deleted(name, state, observation.atMs());
   }
 
   /** Whether it matters that an observation at some time lacks a partition. */
@@ -171,11 +260,14 @@ public final class ClusterState {
       Map<Integer, Long> runningSince,
       Cadence cadence) {
     PartitionState before = partitions.get(seen.name());
+    long emptyAtMs = shownTopics.lack(seen.name()) ? shownTopics.atMs : StoredVerdict.NEVER;
     if (before != null && !isSameLog(before, seen)) {
       long elapsedMs = observation.atMs() - before.history().last().lastMs();
       if (elapsedMs <= 0 && elapsedMs > -MOST_DELAY_MS) {
         return; // a late observation of the earlier topic with that name
       }
+      emptyAtMs = Math.max(emptyAtMs, before.history().last().lastMs());
+      deleted(seen.name(), before, observation.atMs());
       before = null;
     }
     boolean hasEarlierLeaderRun =
@@ -195,6 +287,9 @@ public final class ClusterState {
             seen.highWatermark(),
             hasEarlierLeaderRun);
     PartitionState next = next(before, seen.topicId(), now);
+    if (before == null && !next.absentReplicas().isEmpty() && emptyAtMs <= observation.atMs()) {
+      next = next.emptyAt(seen.highWatermark() == 0 ? observation.atMs() : emptyAtMs);
+    }
     boolean counts =
         settings.mayBeCompacted()
             || (before != null
@@ -228,10 +323,20 @@ public final class ClusterState {
           Optional.empty());
     }
     ObservedHistory history = before.history().then(now);
-    return before.with(
-        topicId == null || history.topicId() != null
-            ? history
-            : new ObservedHistory(topicId, history.periods(), history.agreedAtMs()));
+    StoredVerdict verdict =
+        before
+            .verdict()
+            .withEach(
+                each ->
+                    each.node().stream().anyMatch(history.last().replicas()::contains)
+                        ? each.withTimes(each.firstFoundAtMs(), StoredVerdict.NEVER)
+                        : each);
+    return before
+        .with(verdict)
+        .with(
+            topicId == null || history.topicId() != null
+                ? history
+                : new ObservedHistory(topicId, history.periods(), history.agreedAtMs()));
   }
 
   /**

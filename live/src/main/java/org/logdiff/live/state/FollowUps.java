@@ -10,21 +10,30 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.live.Scope;
 
 /**
- * The partitions that {@code watch} compares without waiting for the scheduled comparison. A new
- * replica or an election alone is no reason: a rebalance would have the whole cluster read.
+ * The partitions that {@code watch} compares without waiting for the scheduled comparison, each
+ * with the time of the event that makes it due.
  *
- * @param due each partition with the time of the event that makes it due
+ * @param urgent those that have a fault, or can have lost something
+ * @param changed those that ordinary maintenance has left without a verdict. A rebalance can change
+ *     the whole cluster, so they get only as much as a budget allows
  * @param areAllInSync whether all replicas of the observed partitions are in the ISR
  */
-public record FollowUps(SortedMap<TopicPartition, Long> due, boolean areAllInSync) {
+public record FollowUps(
+    SortedMap<TopicPartition, Long> urgent,
+    SortedMap<TopicPartition, Long> changed,
+    boolean areAllInSync) {
   /**
    * @param seenSinceMs when the last observation began; no comparison can read what it has not seen
    * @param repeatBeforeMs a partition with an error or without a verdict is due again if it was
    *     last tried before this time
+   * @param newSinceMs a partition that was first seen before this time was left out by a scheduled
+   *     comparison, and waits for its turn
    */
-  public static FollowUps of(
-      ClusterState state, Scope scope, Set<String> known, long seenSinceMs, long repeatBeforeMs) {
-    SortedMap<TopicPartition, Long> due = new TreeMap<>();
+  public record Times(long seenSinceMs, long repeatBeforeMs, long newSinceMs) {}
+
+  public static FollowUps of(ClusterState state, Scope scope, Set<String> known, Times times) {
+    SortedMap<TopicPartition, Long> urgent = new TreeMap<>();
+    SortedMap<TopicPartition, Long> changed = new TreeMap<>();
     Cadence cadence = state.cadence();
     boolean areAllInSync = true;
     for (TopicPartition name : state.partitions.keySet()) {
@@ -32,17 +41,37 @@ public record FollowUps(SortedMap<TopicPartition, Long> due, boolean areAllInSyn
       ObservedPeriod now = partition.history().last();
       if (!scope.takes(name)
           || !StateSummary.counts(name, partition, scope, known)
-          || now.lastMs() < seenSinceMs
-          || now.replicas().size() < 2) {
+          || now.lastMs() < times.seenSinceMs()
+          || (now.replicas().size() < 2 && !partition.verdict().hasErrors(known))) {
         continue;
       }
-      if (now.isr().containsAll(now.replicas())) {
-        eventMs(partition, cadence, known, repeatBeforeMs).ifPresent(ms -> due.put(name, ms));
-      } else {
+      if (!now.isr().containsAll(now.replicas())) {
         areAllInSync = false;
+        continue;
+      }
+      OptionalLong eventMs = eventMs(partition, cadence, known, times.repeatBeforeMs());
+      if (eventMs.isPresent()) {
+        urgent.put(name, eventMs.getAsLong());
+      } else if (isChanged(partition, cadence, known, times.newSinceMs())) {
+        changed.put(name, changedMs(partition.history().periods()));
       }
     }
-    return new FollowUps(due, areAllInSync);
+    return new FollowUps(urgent, changed, areAllInSync);
+  }
+
+  /** Both kinds together. */
+  public SortedMap<TopicPartition, Long> all() {
+    SortedMap<TopicPartition, Long> all = new TreeMap<>(changed);
+    all.putAll(urgent);
+    return all;
+  }
+
+  private static boolean isChanged(
+      PartitionState partition, Cadence cadence, Set<String> known, long newSinceMs) {
+    Standing standing = Standing.of(partition, cadence, Long.MIN_VALUE, known);
+    return standing == Standing.OUTDATED
+        || (standing == Standing.NEVER_COMPARED
+            && partition.history().periods().get(0).firstMs() > newSinceMs);
   }
 
   private static OptionalLong eventMs(
@@ -71,10 +100,10 @@ public record FollowUps(SortedMap<TopicPartition, Long> due, boolean areAllInSyn
     return triedMs < repeatBeforeMs ? triedMs : StoredVerdict.NEVER;
   }
 
-  /** An observation can add a finding, such as a stuck transaction. */
+  /** An observation can find a stuck transaction, or learn that a wrong log is gone. */
   private static long foundMs(PartitionState partition) {
     return partition.verdict().findings().stream()
-        .mapToLong(StoredVerdict.StoredFindings::foundAtMs)
+        .mapToLong(each -> Math.max(each.foundAtMs(), each.logGoneAtMs()))
         .max()
         .orElse(StoredVerdict.NEVER);
   }

@@ -71,7 +71,9 @@ public record OutageForecast(
     OVERDUE(Answer.AT_RISK),
     /** Row b: half of the time is gone. */
     DUE(Answer.AT_RISK),
-    /** Row c: the replica was outside the ISR at the first observation. */
+    /**
+     * Row c: it was outside the ISR at the first observation, or was assigned to a stopped broker.
+     */
     START_UNKNOWN(Answer.UNDETERMINED),
     /** Row d: compaction was paused after the time was up, or the start is unknown. */
     PAUSED_LATE(Answer.UNDETERMINED),
@@ -281,7 +283,7 @@ public record OutageForecast(
             outage,
             (earlier, later) -> later.stage() == Stage.TOO_SHORT ? earlier : later);
       }
-      for (ObservedAbsence absence : own.history().absences()) {
+      for (ObservedAbsence absence : own.absences()) {
         if (!absence.isOver()) {
           Outage outage = outage(partition, own, absence);
           Outage earlier = byNode.put(absence.node(), outage);
@@ -331,7 +333,10 @@ public record OutageForecast(
       if (goneMs >= horizonMs / 2) {
         return goneMs >= horizonMs ? Stage.OVERDUE : Stage.DUE;
       }
-      return absence.earliestMs().isEmpty() ? Stage.START_UNKNOWN : Stage.EARLY;
+      // A stopped broker that is given a replica can have a log of an earlier assignment.
+      boolean mayHaveOldLog =
+          absence.isNewReplica() && !observation.runningBrokers().contains(absence.node());
+      return absence.earliestMs().isEmpty() || mayHaveOldLog ? Stage.START_UNKNOWN : Stage.EARLY;
     }
   }
 

@@ -1,9 +1,11 @@
 package org.logdiff.live.state;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.report.PartitionReport;
@@ -76,6 +78,7 @@ record PartitionRead(
                 found,
                 recurrences,
                 described.replicas(),
+                unread(report),
                 hasAllReplicas,
                 fetched == described.replicas().size(),
                 verdict != Verdict.UNDETERMINED)
@@ -92,6 +95,12 @@ record PartitionRead(
     return before
         .with(next)
         .with(isClean ? before.history().agreedAt(runStartMs) : before.history());
+  }
+
+  private Set<Integer> unread(Optional<PartitionReport> report) {
+    Set<Integer> unread = new HashSet<>(described.unread().keySet());
+    report.ifPresent(each -> each.replicas().forEach(replica -> unread.remove(replica.nodeId())));
+    return unread;
   }
 
   /** A given directory can be a slim copy, whose keys are not those of the brokers. */

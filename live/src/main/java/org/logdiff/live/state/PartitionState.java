@@ -11,6 +11,9 @@ import org.logdiff.analysis.fetched.ObservedPeriod;
  *
  * @param openTransactions those that were open on all replicas when they were last asked; empty
  *     unless {@code risk --metadata-only} observes the partition
+ * @param emptyAtMs a time at which the partition did not exist or had no record, or {@link
+ *     StoredVerdict#NEVER}. It is kept only if a replica was outside the ISR at the first
+ *     observation
  */
 public record PartitionState(
     ObservedHistory history,
@@ -18,7 +21,8 @@ public record PartitionState(
     Optional<List<OpenSince>> openTransactions,
     Presence presence,
     CompactionDelay delay,
-    FetchedSize size) {
+    FetchedSize size,
+    long emptyAtMs) {
 
   /** A transaction, and the time since which it is known to be open. */
   public record OpenSince(long producerId, long firstOffset, long sinceMs) {}
@@ -67,7 +71,28 @@ public record PartitionState(
         openTransactions,
         Presence.COMPACTED,
         CompactionDelay.NONE,
-        FetchedSize.UNKNOWN);
+        FetchedSize.UNKNOWN,
+        StoredVerdict.NEVER);
+  }
+
+  /** As in the history, but no replica has missed anything before the first record was written. */
+  List<ObservedAbsence> absences() {
+    return history.absences().stream()
+        .map(
+            each ->
+                each.earliestMs().isEmpty() && emptyAtMs != StoredVerdict.NEVER
+                    ? each.notBefore(emptyAtMs)
+                    : each)
+        .toList();
+  }
+
+  /** The brokers outside the assignment that may still have a log with an error. */
+  List<Integer> brokersWithLeftLogs() {
+    return verdict.findings().stream()
+        .filter(each -> each.isLeftOnBroker(history.last().replicas()))
+        .map(each -> each.node().getAsInt())
+        .distinct()
+        .toList();
   }
 
   /**
@@ -99,26 +124,31 @@ public record PartitionState(
   }
 
   PartitionState with(ObservedHistory other) {
-    return new PartitionState(other, verdict, openTransactions, presence, delay, size);
+    return new PartitionState(other, verdict, openTransactions, presence, delay, size, emptyAtMs);
   }
 
   PartitionState with(StoredVerdict other) {
-    return new PartitionState(history, other, openTransactions, presence, delay, size);
+    return new PartitionState(history, other, openTransactions, presence, delay, size, emptyAtMs);
   }
 
   PartitionState with(Presence other) {
-    return new PartitionState(history, verdict, openTransactions, other, delay, size);
+    return new PartitionState(history, verdict, openTransactions, other, delay, size, emptyAtMs);
   }
 
   PartitionState with(CompactionDelay other) {
-    return new PartitionState(history, verdict, openTransactions, presence, other, size);
+    return new PartitionState(history, verdict, openTransactions, presence, other, size, emptyAtMs);
   }
 
   PartitionState with(FetchedSize other) {
-    return new PartitionState(history, verdict, openTransactions, presence, delay, other);
+    return new PartitionState(
+        history, verdict, openTransactions, presence, delay, other, emptyAtMs);
+  }
+
+  PartitionState emptyAt(long atMs) {
+    return new PartitionState(history, verdict, openTransactions, presence, delay, size, atMs);
   }
 
   PartitionState withOpen(Optional<List<OpenSince>> others) {
-    return new PartitionState(history, verdict, others, presence, delay, size);
+    return new PartitionState(history, verdict, others, presence, delay, size, emptyAtMs);
   }
 }

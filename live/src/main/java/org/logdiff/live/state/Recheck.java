@@ -22,8 +22,24 @@ public enum Recheck {
   /** Row e: the leader epoch rose in a way that the observed ISRs do not explain. */
   UNEXPLAINED_ELECTION,
   /** Row f: as row a, but nothing was written while the replica was seen outside the ISR. */
-  LONG_OUTAGE_WHILE_IDLE;
+  LONG_OUTAGE_WHILE_IDLE,
+  /** A replica is still outside the ISR, although the warning's time is up. It cannot be read. */
+  STILL_OUT_OF_ISR;
 
+  /** Empty if the verdict still counts. */
+  static Optional<Recheck> whyOutdated(PartitionState state, Cadence cadence) {
+    return of(state, cadence)
+        .or(() -> Optional.of(STILL_OUT_OF_ISR).filter(any -> isOverdue(state, cadence)));
+  }
+
+  private static boolean isOverdue(PartitionState state, Cadence cadence) {
+    return !state.absentReplicas().isEmpty()
+        && state.absences().stream()
+            .filter(each -> !each.isOver() && each.lastMs() > state.verdict().readAtMs())
+            .anyMatch(each -> state.mayHaveMissed(each) && cadence.canWarn(state.horizonMs(each)));
+  }
+
+  /** The rows a to f, which a comparison can settle. */
   static Optional<Recheck> of(PartitionState state, Cadence cadence) {
     ObservedHistory history = state.history();
     long readAtMs = state.verdict().readAtMs();
@@ -53,8 +69,7 @@ public enum Recheck {
         hasElection |= isMerged || !isExplained(before, after);
       }
     }
-    if (history.absences().stream()
-        .anyMatch(each -> each.isNewReplica() && ended(each, readAtMs))) {
+    if (state.absences().stream().anyMatch(each -> each.isNewReplica() && ended(each, readAtMs))) {
       return Optional.of(NEW_REPLICA);
     }
     return hasElection
@@ -64,7 +79,7 @@ public enum Recheck {
 
   /** The long absences that have ended since all replicas were last read. */
   static List<ObservedAbsence> outagesSinceRead(PartitionState state) {
-    return state.history().absences().stream()
+    return state.absences().stream()
         .filter(each -> ended(each, state.verdict().readAtMs()) && state.mayHaveMissed(each))
         .toList();
   }

@@ -42,17 +42,9 @@ public enum Standing {
     if (stored.verdict() == Verdict.UNDETERMINED || stored.decidedAtMs() < stored.triedAtMs()) {
       return UNDETERMINED;
     }
-    if (Recheck.of(state, cadence).isPresent() || isOverdue(state, cadence)) {
+    if (Recheck.whyOutdated(state, cadence).isPresent()) {
       return OUTDATED;
     }
     return stored.decidedAtMs() < oldestMs ? TOO_OLD : CONSISTENT;
-  }
-
-  /** Whether a replica is still out of the ISR, although the warning's time is up. */
-  private static boolean isOverdue(PartitionState state, Cadence cadence) {
-    return !state.absentReplicas().isEmpty()
-        && state.history().absences().stream()
-            .filter(each -> !each.isOver() && each.lastMs() > state.verdict().readAtMs())
-            .anyMatch(each -> state.mayHaveMissed(each) && cadence.canWarn(state.horizonMs(each)));
   }
 }

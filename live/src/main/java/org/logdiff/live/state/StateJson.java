@@ -79,19 +79,76 @@ final class StateJson {
       long[] timesMs = state.watchTimesMs.stream().mapToLong(Long::longValue).toArray();
       out.writeArray(timesMs, 0, timesMs.length);
     }
-    List<TopicPartition> detailed =
-        state.partitions.entrySet().stream()
-            .filter(each -> hasDetails(each.getValue()))
-            .map(Map.Entry::getKey)
-            .toList();
-    if (!detailed.isEmpty()) {
-      out.writeArrayFieldStart("details");
-      for (TopicPartition name : detailed) {
-        out.writeRaw('\n');
-        writeDetails(name, state.partitions.get(name), out);
-      }
+    writeEntries(
+        "details",
+        state.partitions.entrySet().stream().filter(each -> hasDetails(each.getValue())).toList(),
+        each -> writeDetails(each.getKey(), each.getValue(), out),
+        out);
+    writeEntries(
+        "times",
+        state.partitions.entrySet().stream().filter(each -> hasTimes(each.getValue())).toList(),
+        each -> writeTimes(each.getKey(), each.getValue(), out),
+        out);
+    writeEntries("endedErrors", state.errorHistory.ended, each -> write(each, out), out);
+    if (state.shownTopics.atMs != StoredVerdict.NEVER) {
+      out.writeRaw('\n');
+      out.writeArrayFieldStart("shownTopics");
+      out.writeNumber(state.shownTopics.atMs);
+      out.writeArray(state.shownTopics.hashes, 0, state.shownTopics.hashes.length);
       out.writeEndArray();
     }
+  }
+
+  private interface Content<T> {
+    void write(T entry) throws IOException;
+  }
+
+  /** A field with an array for each entry; nothing if there is no entry. */
+  private static <T> void writeEntries(
+      String field, List<T> entries, Content<T> content, JsonGenerator out) throws IOException {
+    if (entries.isEmpty()) {
+      return;
+    }
+    out.writeArrayFieldStart(field);
+    for (T each : entries) {
+      out.writeRaw('\n');
+      out.writeStartArray();
+      content.write(each);
+      out.writeEndArray();
+    }
+    out.writeEndArray();
+  }
+
+  private static boolean hasTimes(PartitionState state) {
+    return state.emptyAtMs() != StoredVerdict.NEVER
+        || state.verdict().findings().stream()
+            .anyMatch(
+                each ->
+                    each.firstFoundAtMs() != each.foundAtMs()
+                        || each.logGoneAtMs() != StoredVerdict.NEVER);
+  }
+
+  private static void writeTimes(TopicPartition name, PartitionState state, JsonGenerator out)
+      throws IOException {
+    out.writeString(name.topic());
+    out.writeNumber(name.partition());
+    out.writeNumber(state.emptyAtMs());
+    out.writeStartArray();
+    for (StoredVerdict.StoredFindings each : state.verdict().findings()) {
+      out.writeArray(new long[] {each.firstFoundAtMs(), each.logGoneAtMs()}, 0, 2);
+    }
+    out.writeEndArray();
+  }
+
+  private static void write(ErrorHistory.Ended errors, JsonGenerator out) throws IOException {
+    out.writeString(errors.partition().topic());
+    out.writeNumber(errors.partition().partition());
+    out.writeString(errors.id());
+    out.writeString(errors.replica());
+    out.writeNumber(errors.count());
+    out.writeNumber(errors.firstFoundAtMs());
+    out.writeNumber(errors.endedAtMs());
+    out.writeBoolean(errors.isTopicDeleted());
   }
 
   private static boolean hasDetails(PartitionState state) {
@@ -104,7 +161,6 @@ final class StateJson {
 
   private static void writeDetails(TopicPartition name, PartitionState state, JsonGenerator out)
       throws IOException {
-    out.writeStartArray();
     out.writeString(name.topic());
     out.writeNumber(name.partition());
     out.writeString(state.presence().name().toLowerCase(Locale.ROOT));
@@ -132,7 +188,6 @@ final class StateJson {
       out.writeBoolean(each.symptoms().isComplete());
       out.writeEndArray();
     }
-    out.writeEndArray();
     out.writeEndArray();
   }
 
@@ -279,6 +334,17 @@ final class StateJson {
             addDetails(state);
           }
         }
+        case "times" -> {
+          while (startsEntry()) {
+            addTimes(state);
+          }
+        }
+        case "endedErrors" -> state.errorHistory.ended.addAll(entries(this::endedErrors));
+        case "shownTopics" -> {
+          state.shownTopics =
+              new ShownTopics(number(), integers().stream().mapToInt(Integer::intValue).toArray());
+          next(JsonToken.END_ARRAY);
+        }
         default -> in.skipChildren();
       }
     }
@@ -310,6 +376,38 @@ final class StateJson {
     next(JsonToken.END_ARRAY);
     next(JsonToken.END_ARRAY);
     state.partitions.put(name, detailed.with(plain.verdict().with(findings)));
+  }
+
+  private void addTimes(ClusterState state) throws IOException {
+    TopicPartition name = new TopicPartition(text(), (int) number());
+    PartitionState plain = state.partitions.get(name);
+    require(plain != null);
+    long emptyAtMs = number();
+    next(JsonToken.START_ARRAY);
+    List<long[]> timesMs = entries(() -> new long[] {number(), number()});
+    next(JsonToken.END_ARRAY);
+    List<StoredVerdict.StoredFindings> findings = plain.verdict().findings();
+    require(timesMs.size() == findings.size());
+    StoredVerdict verdict =
+        plain
+            .verdict()
+            .withEach(
+                each -> {
+                  long[] own = timesMs.get(findings.indexOf(each));
+                  return each.withTimes(own[0], own[1]);
+                });
+    state.partitions.put(name, plain.emptyAt(emptyAtMs).with(verdict));
+  }
+
+  private ErrorHistory.Ended endedErrors() throws IOException {
+    return new ErrorHistory.Ended(
+        new TopicPartition(text(), (int) number()),
+        text(),
+        textOrNull(),
+        (int) number(),
+        number(),
+        number(),
+        flag());
   }
 
   private ObservedPeriod period() throws IOException {
@@ -370,12 +468,16 @@ final class StateJson {
   }
 
   private List<Integer> nodes() throws IOException {
+    return nodeLists.computeIfAbsent(integers(), List::copyOf);
+  }
+
+  private List<Integer> integers() throws IOException {
     next(JsonToken.START_ARRAY);
-    List<Integer> nodes = new ArrayList<>();
+    List<Integer> all = new ArrayList<>();
     while (in.nextToken() != JsonToken.END_ARRAY) {
-      nodes.add(in.getIntValue());
+      all.add(in.getIntValue());
     }
-    return nodeLists.computeIfAbsent(nodes, List::copyOf);
+    return all;
   }
 
   private List<String> texts() throws IOException {

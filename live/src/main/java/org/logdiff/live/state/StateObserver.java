@@ -1,19 +1,24 @@
 package org.logdiff.live.state;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.live.ClientSettings;
 import org.logdiff.live.ClusterObserver;
+import org.logdiff.live.ClusterObserver.LeftLog;
 import org.logdiff.live.Observation;
 import org.logdiff.live.OpenTransactions;
 import org.logdiff.live.Scope;
 
 /**
  * Observes a cluster for a state file. Each run observes all partitions of the file, whatever it
- * selects, and asks whether those that it no longer sees are deleted.
+ * selects, and asks whether those that it no longer sees are deleted, and whether a broker has
+ * deleted the wrong replica that was taken from it.
  */
 public record StateObserver(ClientSettings brokers, Scope scope, GivenConfig config) {
   /** An observation, and the state that has it. */
@@ -83,6 +88,14 @@ public record StateObserver(ClientSettings brokers, Scope scope, GivenConfig con
         observer.deletedAmong(shared.state().missingTopics(observation), observation);
     if (!deleted.isEmpty()) {
       shared.changeNow(state -> state.markDeleted(deleted, observation.atMs()));
+    }
+    for (Map.Entry<Integer, List<LeftLog>> left : shared.state().leftLogs().entrySet()) {
+      List<TopicPartition> gone = observer.goneAmong(left.getKey(), left.getValue(), observation);
+      if (!gone.isEmpty()) {
+        shared.changeNow(
+            state ->
+                gone.forEach(each -> state.markLogGone(each, left.getKey(), observation.atMs())));
+      }
     }
     return shared;
   }

@@ -32,9 +32,11 @@ import org.logdiff.live.state.PartitionState.Presence;
  * @param comparedNow how many of them this run has compared
  * @param oldestVerdictMs empty if no partition has a verdict
  * @param findings of earlier runs, which this run has neither reported again nor ended
+ * @param errors all that {@code --known} does not mute, also those of this run
  * @param knownFindings how many further ones {@code --known} mutes
  * @param withOneReplica how many partitions have nothing to compare
  * @param vanished the partitions with findings that are deleted, hidden or no longer compacted
+ * @param outdated the reason for each partition with that standing
  * @param gaps of the outdated partitions that no run observed for some time
  * @param awaited by node id, the partitions without a verdict whose replica on that broker is out
  *     of the ISR
@@ -47,9 +49,11 @@ public record StateSummary(
     int comparedNow,
     OptionalLong oldestVerdictMs,
     List<Remembered> findings,
+    List<Remembered> errors,
     long knownFindings,
     int withOneReplica,
     List<TopicPartition> vanished,
+    Map<TopicPartition, Recheck> outdated,
     Map<TopicPartition, Gap> gaps,
     Map<Integer, List<TopicPartition>> awaited,
     Run run) {
@@ -75,17 +79,28 @@ public record StateSummary(
 
   /**
    * @param count without those that {@code --known} mutes
+   * @param isLeftOnBroker whether the blamed broker is no longer assigned, and may still have its
+   *     log
    */
   public record Remembered(
-      TopicPartition partition, StoredVerdict.StoredFindings stored, int count, boolean isHidden) {
+      TopicPartition partition,
+      StoredVerdict.StoredFindings stored,
+      int count,
+      boolean isHidden,
+      boolean isLeftOnBroker) {
     static Remembered of(
         TopicPartition name, PartitionState state, StoredVerdict.StoredFindings stored, int count) {
-      return new Remembered(name, stored, count, state.presence() == Presence.HIDDEN);
+      return new Remembered(
+          name,
+          stored,
+          count,
+          state.presence() == Presence.HIDDEN,
+          stored.isLeftOnBroker(state.history().last().replicas()));
     }
 
     /** Whether a comparison of its partition can give the proof and a plan. */
     public boolean canBeShown() {
-      return !isHidden && stored.doubt() == StoredVerdict.Doubt.NONE;
+      return !isHidden && !isLeftOnBroker && stored.doubt() == StoredVerdict.Doubt.NONE;
     }
   }
 
@@ -120,7 +135,9 @@ public record StateSummary(
     Cadence cadence = state.cadence();
     long oldestMs = Math.min(run.startMs(), nowMs - maxAgeMs);
     List<Remembered> findings = new ArrayList<>();
+    List<Remembered> errors = new ArrayList<>();
     List<TopicPartition> vanished = new ArrayList<>();
+    Map<TopicPartition, Recheck> outdated = new TreeMap<>();
     Map<TopicPartition, Gap> gaps = new TreeMap<>();
     Map<Integer, List<TopicPartition>> awaited = new TreeMap<>();
     LongStream.Builder verdictTimesMs = LongStream.builder();
@@ -142,8 +159,11 @@ public record StateSummary(
       }
       long reportedAtMs = run.reportedAtMs().getOrDefault(name, StoredVerdict.NEVER);
       for (StoredVerdict.StoredFindings each : verdict.findings()) {
+        int count = each.countWithout(known);
+        if (count > 0 && each.severity() == Severity.ERROR) {
+          errors.add(Remembered.of(name, own, each, count));
+        }
         if (each.foundAtMs() != reportedAtMs || each.isOfProbe()) {
-          int count = each.countWithout(known);
           knownFindings += each.count() - count;
           if (count > 0) {
             findings.add(Remembered.of(name, own, each, count));
@@ -161,6 +181,7 @@ public record StateSummary(
         verdictTimesMs.add(verdict.decidedAtMs());
       }
       if (standing == Standing.OUTDATED) {
+        outdated.put(name, Recheck.whyOutdated(own, cadence).orElseThrow());
         Gap.sinceRead(own, cadence).ifPresent(gap -> gaps.put(name, gap));
       }
       if (standing.awaitsComparison()) {
@@ -177,9 +198,11 @@ public record StateSummary(
         comparedNow,
         verdictTimesMs.build().min(),
         findings,
+        errors,
         knownFindings,
         withOneReplica,
         vanished,
+        outdated,
         gaps,
         awaited,
         run);
@@ -224,6 +247,14 @@ public record StateSummary(
   /** How many partitions have neither an error nor a verdict that counts. */
   public int withoutVerdict() {
     return total() - count(Standing.INCONSISTENT) - count(Standing.CONSISTENT);
+  }
+
+  /** The outdated partitions by reason, the most urgent reason first. */
+  public Map<Recheck, List<TopicPartition>> outdatedByReason() {
+    Map<Recheck, List<TopicPartition>> byReason = new EnumMap<>(Recheck.class);
+    outdated.forEach(
+        (name, why) -> byReason.computeIfAbsent(why, any -> new ArrayList<>()).add(name));
+    return byReason;
   }
 
   /** The partitions in which an earlier run has found an error that this run does not report. */

@@ -58,6 +58,9 @@ public record StoredVerdict(
    * @param fingerprint of the group
    * @param members the fingerprints of the single findings; empty if there are too many
    * @param foundAtMs when a run last reported them
+   * @param firstFoundAtMs when a run first reported them, or the findings that they have replaced
+   * @param logGoneAtMs when the blamed broker was first known to have deleted its log, after it had
+   *     been taken out of the assignment; or {@link #NEVER}
    */
   public record StoredFindings(
       String id,
@@ -68,7 +71,9 @@ public record StoredVerdict(
       List<String> members,
       long foundAtMs,
       Symptoms symptoms,
-      Doubt doubt) {
+      Doubt doubt,
+      long firstFoundAtMs,
+      long logGoneAtMs) {
     private static final int MOST_MEMBERS = 100;
     private static final Pattern BROKER = Pattern.compile("broker[ -](\\d{1,9})");
 
@@ -81,40 +86,50 @@ public record StoredVerdict(
         List<String> members,
         long foundAtMs) {
       this(
-          id, severity, replica, count, fingerprint, members, foundAtMs, Symptoms.NONE, Doubt.NONE);
+          id,
+          severity,
+          replica,
+          count,
+          fingerprint,
+          members,
+          foundAtMs,
+          Symptoms.NONE,
+          Doubt.NONE,
+          foundAtMs,
+          NEVER);
     }
 
     private static StoredFindings of(FindingGroup group, PartitionReport report, long atMs) {
       List<Finding> all = group.findings();
       String replica = group.first().replica();
       return new StoredFindings(
-          group.first().kind().id(),
-          group.first().severity(),
-          report.replicas().stream()
-              .filter(each -> each.name().equals(replica) && each.nodeId() != null)
-              .map(each -> nameOf(each.nodeId()))
-              .findFirst()
-              .orElse(replica),
-          all.size(),
-          group.fingerprint(),
-          all.size() > MOST_MEMBERS ? List.of() : all.stream().map(Finding::fingerprint).toList(),
-          atMs,
-          Symptoms.of(group, report),
-          Doubt.NONE);
+              group.first().kind().id(),
+              group.first().severity(),
+              report.replicas().stream()
+                  .filter(each -> each.name().equals(replica) && each.nodeId() != null)
+                  .map(each -> nameOf(each.nodeId()))
+                  .findFirst()
+                  .orElse(replica),
+              all.size(),
+              group.fingerprint(),
+              all.size() > MOST_MEMBERS
+                  ? List.of()
+                  : all.stream().map(Finding::fingerprint).toList(),
+              atMs)
+          .with(Symptoms.of(group, report), Doubt.NONE);
     }
 
     /** A transaction that one replica of the ISR has open, and that has ended on another. */
     static StoredFindings ofStuck(String fingerprint, int node, Symptoms symptoms, long atMs) {
       return new StoredFindings(
-          FindingKind.LOST_END_MARKER.id(),
-          FindingKind.LOST_END_MARKER.severity(),
-          nameOf(node),
-          1,
-          fingerprint,
-          List.of(),
-          atMs,
-          symptoms,
-          Doubt.NONE);
+              FindingKind.LOST_END_MARKER.id(),
+              FindingKind.LOST_END_MARKER.severity(),
+              nameOf(node),
+              1,
+              fingerprint,
+              List.of(),
+              atMs)
+          .with(symptoms, Doubt.NONE);
     }
 
     /** Whether {@link #ofStuck} has made them. A comparison lists the member of a group of one. */
@@ -187,12 +202,61 @@ public record StoredVerdict(
 
     StoredFindings with(Symptoms otherSymptoms, Doubt otherDoubt) {
       return new StoredFindings(
-          id, severity, replica, count, fingerprint, members, foundAtMs, otherSymptoms, otherDoubt);
+          id,
+          severity,
+          replica,
+          count,
+          fingerprint,
+          members,
+          foundAtMs,
+          otherSymptoms,
+          otherDoubt,
+          firstFoundAtMs,
+          logGoneAtMs);
+    }
+
+    StoredFindings withTimes(long otherFirstFoundAtMs, long otherLogGoneAtMs) {
+      return new StoredFindings(
+          id,
+          severity,
+          replica,
+          count,
+          fingerprint,
+          members,
+          foundAtMs,
+          symptoms,
+          doubt,
+          otherFirstFoundAtMs,
+          otherLogGoneAtMs);
+    }
+
+    /**
+     * Whether they are errors of a broker that is no longer assigned, and may still have its log. A
+     * broker that is down does not learn of a reassignment, and opens its old log if it is assigned
+     * again before it starts ({@code LogManager.isStrayKraftReplica}, Kafka 3.9.1).
+     */
+    boolean isLeftOnBroker(List<Integer> replicas) {
+      return severity == Severity.ERROR
+          && node().isPresent()
+          && !replicas.contains(node().getAsInt())
+          && logGoneAtMs == NEVER;
     }
   }
 
   public StoredVerdict {
     findings = List.copyOf(findings);
+  }
+
+  /** The same verdict, with further facts about each group of findings. */
+  StoredVerdict withEach(UnaryOperator<StoredFindings> change) {
+    return findings.isEmpty()
+        ? this
+        : new StoredVerdict(
+            triedAtMs, readAtMs, decidedAtMs, verdict, findings.stream().map(change).toList());
+  }
+
+  List<StoredFindings> errors() {
+    return findings.stream().filter(each -> each.severity() == Severity.ERROR).toList();
   }
 
   /** After a run that could not compare the partition. */

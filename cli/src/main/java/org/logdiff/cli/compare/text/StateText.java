@@ -10,6 +10,7 @@ import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.RememberedText;
 import org.logdiff.cli.output.text.Times;
+import org.logdiff.cli.output.text.WithoutVerdict;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.Standing;
 import org.logdiff.live.state.StateSummary;
@@ -35,19 +36,15 @@ public final class StateText {
       return;
     }
     page.paragraph(2, overview(state));
-    for (Standing standing : Standing.values()) {
-      if (standing != Standing.CONSISTENT
-          && standing != Standing.INCONSISTENT
-          && state.count(standing) > 0) {
-        page.item(
-            2,
-            "- ",
-            meaning(standing, state)
-                + ": "
-                + names(state.partitions().get(standing))
-                + (standing == Standing.HIDDEN ? "; " + StateSummary.IF_HIDDEN : "")
-                + ".");
-      }
+    for (WithoutVerdict each : WithoutVerdict.of(state)) {
+      page.item(
+          2,
+          "- ",
+          each.why()
+              + ": "
+              + names(each.partitions())
+              + (each.standing() == Standing.HIDDEN ? "; " + StateSummary.IF_HIDDEN : "")
+              + ".");
     }
     if (!state.run().overBudget().isEmpty()) {
       page.item(
@@ -112,19 +109,6 @@ public final class StateText {
               + " only one replica.");
     }
     return String.join(" ", sentences);
-  }
-
-  private static String meaning(Standing standing, StateSummary state) {
-    return switch (standing) {
-      case HIDDEN -> "Hidden from this client, and not known to be deleted";
-      case NEVER_COMPARED -> "Never compared";
-      case UNDETERMINED -> "Undetermined at the last attempt";
-      case OUTDATED ->
-          "Not compared since a long outage, a gap in the observations, a new replica or an unexplained election";
-      case TOO_OLD ->
-          "Last compared more than " + Times.span(state.maxAgeMs()) + " ago (--max-age)";
-      case INCONSISTENT, CONSISTENT -> throw new IllegalArgumentException(standing.name());
-    };
   }
 
   private String names(List<TopicPartition> partitions) {

@@ -13,7 +13,15 @@ public final class PageHead {
   private PageHead() {}
 
   public static void write(HtmlWriter html, String title) throws IOException {
-    String sheet = sheet();
+    write(html, title, sheet("report.css"));
+  }
+
+  /** With the further styles of the status page of {@code watch}. */
+  public static void writeOfStatus(HtmlWriter html, String title) throws IOException {
+    write(html, title, sheet("report.css") + sheet("status.css"));
+  }
+
+  private static void write(HtmlWriter html, String title, String sheet) throws IOException {
     html.begin("head").empty("meta", "charset", "utf-8");
     html.empty(
         "meta",
@@ -29,8 +37,8 @@ public final class PageHead {
     html.style(sheet).endLine();
   }
 
-  private static String sheet() {
-    try (InputStream in = PageHead.class.getResourceAsStream("report.css")) {
+  private static String sheet(String name) {
+    try (InputStream in = PageHead.class.getResourceAsStream(name)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -16,7 +16,9 @@ public record EarlierFindingsJson(
     long foundAtMs,
     String fingerprint,
     String doubt,
-    List<Long> wrongOffsets) {
+    List<Long> wrongOffsets,
+    long firstFoundAtMs,
+    boolean leftOnBroker) {
 
   /**
    * @param showsNames false for a redacted report, which gets only the numbers
@@ -33,6 +35,8 @@ public record EarlierFindingsJson(
         stored.foundAtMs(),
         showsNames ? stored.fingerprint() : null,
         stored.doubt() == Doubt.NONE ? null : Names.hyphenated(stored.doubt()),
-        stored.symptoms().wrongOffsets());
+        stored.symptoms().wrongOffsets(),
+        stored.firstFoundAtMs(),
+        findings.isLeftOnBroker());
   }
 }

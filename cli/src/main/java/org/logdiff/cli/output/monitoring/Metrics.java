@@ -2,10 +2,12 @@ package org.logdiff.cli.output.monitoring;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
@@ -14,6 +16,8 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.live.state.Recheck;
+import org.logdiff.live.state.Standing;
 import org.logdiff.live.state.StateSummary;
 
 /** A comparison in Prometheus' text format, for the node exporter's textfile collector. */
@@ -94,13 +98,9 @@ public final class Metrics {
                 .orElse(""),
             run,
             out);
-    Map<String, Long> partitions = new TreeMap<>();
+
     Map<String, Long> findings = new TreeMap<>();
-    for (Verdict verdict : Verdict.values()) {
-      partitions.put(
-          label("verdict", Phrases.name(verdict)),
-          report.partitions().stream().filter(partition -> partition.verdict() == verdict).count());
-    }
+
     for (PartitionReport partition : report.partitions()) {
       for (Finding finding : partition.findings()) {
         findings.merge(
@@ -117,23 +117,43 @@ public final class Metrics {
     metrics.ending(
         state.map(each -> statusOf(each.whole(), exitStatus)).orElse(exitStatus), finished);
     metrics.failures(report.failures().size());
-    metrics.gauge("partitions", "Partitions compared.", partitions);
-    metrics.gauge(
-        "replicas_not_compared",
-        "Replicas that are known to exist and were not compared.",
-        Map.of("", report.replicasNotCompared()));
+    metrics.partitions(
+        verdict -> report.partitions().stream().filter(each -> each.verdict() == verdict).count());
+    metrics.replicasNotCompared(report.replicasNotCompared());
     metrics.findings(
         findings,
         report.partitions().stream().mapToLong(PartitionReport::findingsKnown).sum()
             + state.map(each -> each.whole().knownFindings()).orElse(0L));
     if (state.isPresent()) {
-      metrics.verdictsOf(state.get().whole());
+      metrics.verdictsOf(state.get().whole(), state.get().showsNames());
     }
   }
 
-  /** The gauges of a comparison that follow from the state file alone. */
-  public static void write(StateSummary state, String run, Appendable out) throws IOException {
-    ofComparison(state.clusterId(), run, out).all(state, true);
+  /** The gauges of a comparison, as if one had just read all partitions of the state file. */
+  public void state(StateSummary state) throws IOException {
+    partitions(
+        verdict ->
+            switch (verdict) {
+              case CONSISTENT -> state.count(Standing.CONSISTENT);
+              case INCONSISTENT -> state.count(Standing.INCONSISTENT);
+              case UNDETERMINED -> state.withoutVerdict();
+            });
+    all(state, true);
+  }
+
+  private void partitions(ToLongFunction<Verdict> count) throws IOException {
+    Map<String, Long> partitions = new TreeMap<>();
+    for (Verdict verdict : Verdict.values()) {
+      partitions.put(label("verdict", Phrases.name(verdict)), count.applyAsLong(verdict));
+    }
+    gauge("partitions", "Partitions compared.", partitions);
+  }
+
+  public void replicasNotCompared(long count) throws IOException {
+    gauge(
+        "replicas_not_compared",
+        "Replicas that are known to exist and were not compared.",
+        Map.of("", count));
   }
 
   /** The status that the run would have had without its selection. */
@@ -157,7 +177,7 @@ public final class Metrics {
     Map<String, Long> findings = new TreeMap<>();
     addEarlierFindings(state, showsNames, findings);
     findings(findings, state.knownFindings());
-    verdictsOf(state);
+    verdictsOf(state, showsNames);
   }
 
   private void findings(Map<String, Long> byLabels, long known) throws IOException {
@@ -189,7 +209,8 @@ public final class Metrics {
     }
   }
 
-  private void verdictsOf(StateSummary state) throws IOException {
+  private void verdictsOf(StateSummary state, boolean showsNames) throws IOException {
+    WrongPartitions.write(state.errors(), showsNames, this);
     Map<String, Integer> standings = new TreeMap<>();
     state
         .partitions()
@@ -200,6 +221,13 @@ public final class Metrics {
         "state_partitions",
         "All selected partitions, by what the state file knows of them.",
         standings);
+    Map<String, Integer> outdated = new TreeMap<>();
+    for (Recheck reason : Recheck.values()) {
+      outdated.put(
+          label("reason", Names.hyphenated(reason)),
+          Collections.frequency(state.outdated().values(), reason));
+    }
+    gauge("outdated_partitions", "Partitions whose verdict no longer counts, by reason.", outdated);
     Map<String, Integer> awaited = new TreeMap<>();
     state
         .awaited()

@@ -10,6 +10,7 @@ import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.Gap;
+import org.logdiff.live.state.Recheck;
 import org.logdiff.live.state.StateSummary.Remembered;
 import org.logdiff.live.state.StoredVerdict.Doubt;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
@@ -21,6 +22,14 @@ import org.logdiff.live.state.Symptoms;
  * @param showsNames false for a redacted report, which gets only the numbers
  */
 public record RememberedText(Page page, Detail detail, boolean showsNames) {
+  /** How a finding ends whose broker is no longer assigned. */
+  public static final String IF_LEFT_ON_BROKER =
+      "A broker that was down during a reassignment keeps its old log, and uses that log if it is assigned again. On KRaft, start the broker before you assign the partition to it: the broker then gives up the log. On ZooKeeper, assign the partition to the broker as its last replica, start the broker, and repair the replica as the comparison says. If the broker's disks are gone for good, put the fingerprint into the file of --known.";
+
+  /** How a finding ends that no replica is known to be free of. */
+  public static final String IF_ON_ALL_REPLICAS =
+      "Where no correct replica is left, a rebuild repairs nothing. Have the application write or delete the affected keys again; logdiff inspect T-P --bootstrap-server HOST:PORT --offsets OFFSET --show-keys shows the key at an offset. Or accept the finding: put its fingerprint into the file of --known.";
+
   private static final int MOST_FINDINGS = 3;
   private static final int MOST_OFFSETS = 5;
 
@@ -45,12 +54,33 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
         + " ("
         + Phrases.count(findings.count(), severity, severity + "s")
         + ", found "
-        + Times.readable(stored.foundAtMs())
+        + Times.readable(stored.firstFoundAtMs())
         + (showsNames ? ", fingerprint " + stored.fingerprint() : "")
         + ")"
-        + (findings.isHidden()
-            ? ". The partition is hidden from this client; the ACL is: --operation Read --topic NAME"
-            : doubt(stored));
+        + (remark(findings).isEmpty() ? "" : ". " + remark(findings));
+  }
+
+  /** Why no comparison can show a group of findings; empty if one can. */
+  public static String remark(Remembered findings) {
+    if (findings.isHidden()) {
+      return "The partition is hidden from this client; the ACL is: --operation Read --topic NAME";
+    }
+    return findings.isLeftOnBroker() && findings.stored().doubt() == Doubt.NONE
+        ? "That broker is no longer assigned to the partition, but is not known to have deleted its log."
+        : doubt(findings.stored());
+  }
+
+  /** What has happened to a partition since its last comparison, as a noun with its article. */
+  public static String event(Recheck reason) {
+    return switch (reason) {
+      case LONG_OUTAGE -> "a long outage";
+      case STUCK_TRANSACTION -> "a stuck transaction";
+      case UNOBSERVED -> "a gap in the observations";
+      case NEW_REPLICA -> "a reassignment that added a replica";
+      case UNEXPLAINED_ELECTION -> "leader elections that are not known to have been clean";
+      case LONG_OUTAGE_WHILE_IDLE -> "a long outage in which nothing was written";
+      case STILL_OUT_OF_ISR -> "a long outage that has not ended";
+    };
   }
 
   private static String doubt(StoredFindings stored) {
@@ -58,7 +88,7 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
     return switch (stored.doubt()) {
       case NONE -> "";
       case ON_ALL_REPLICAS ->
-          ". Every replica now has this fault, so consumers read it whichever broker is the leader."
+          "Every replica now has this fault, so consumers read it whichever broker is the leader."
               + (offsets.isEmpty()
                   ? ""
                   : (offsets.size() == 1
@@ -68,7 +98,7 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
                       + ".")
               + costOfAbort(stored);
       case UNPROVEN ->
-          ". No replica differs now, but each of them may be the wrong one or a copy of it.";
+          "No replica differs now, but each of them may be the wrong one or a copy of it.";
     };
   }
 
@@ -106,9 +136,10 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
       page.item(2, "- ", (all.size() - most) + " more: see --verbose.");
     }
     if (all.stream().anyMatch(each -> each.stored().doubt() != Doubt.NONE)) {
-      page.paragraph(
-          2,
-          "Where no correct replica is left, a rebuild repairs nothing. Have the application write or delete the affected keys again; logdiff inspect T-P --bootstrap-server HOST:PORT --offsets OFFSET --show-keys shows the key at an offset. Or accept the finding: put its fingerprint into the file of --known.");
+      page.paragraph(2, IF_ON_ALL_REPLICAS);
+    }
+    if (all.stream().anyMatch(Remembered::isLeftOnBroker)) {
+      page.paragraph(2, IF_LEFT_ON_BROKER);
     }
   }
 }

@@ -73,6 +73,7 @@ public final class ProtocolMock implements AutoCloseable {
   private final AtomicLong sentBytes = new AtomicLong();
   private final Set<String> hidden = ConcurrentHashMap.newKeySet();
   private volatile boolean reportsSizes = true;
+  private volatile boolean isOnZooKeeper;
 
   /**
    * @param settings the topic's own, which a test may change
@@ -90,7 +91,15 @@ public final class ProtocolMock implements AutoCloseable {
     private volatile int leaderEpoch;
     private volatile long endOffset;
 
-    private Partition(List<Integer> replicas) {
+    /**
+     * By node id, the log end offset of the logs that stopped brokers have kept at a reassignment.
+     */
+    private final Map<Integer, Long> leftLogs = new ConcurrentHashMap<>();
+
+    private final Set<Integer> stopped;
+
+    private Partition(List<Integer> replicas, Set<Integer> stopped) {
+      this.stopped = stopped;
       this.replicas = replicas;
       isr = replicas;
       leader = replicas.get(0);
@@ -114,18 +123,32 @@ public final class ProtocolMock implements AutoCloseable {
       leader = node;
     }
 
-    /** A new replica copies the leader, and the first replica leads if the leader is removed. */
+    /**
+     * A new replica copies the leader, and the first replica leads if the leader is removed. A
+     * stopped broker keeps its log, and goes on with that log if it is assigned again.
+     */
     public synchronized void reassign(List<Integer> nodes) {
       for (int node : nodes) {
         if (!replicas.contains(node)) {
-          logs.put(node, new ConcurrentSkipListMap<>(log(leader)));
+          long fromOffset = leftLogs.containsKey(node) ? leftLogs.remove(node) : 0;
+          logs.computeIfAbsent(node, any -> new ConcurrentSkipListMap<>())
+              .putAll(new TreeMap<>(log(leader)).tailMap(fromOffset));
+        }
+      }
+      for (int node : replicas) {
+        if (!nodes.contains(node) && stopped.contains(node)) {
+          leftLogs.put(node, endOffset);
         }
       }
       leaderEpoch = leaderEpoch + (nodes.containsAll(replicas) ? 0 : 1);
       leader = nodes.contains(leader) ? leader : nodes.get(0);
-      logs.keySet().retainAll(nodes);
       replicas = List.copyOf(nodes);
-      isr = replicas;
+      isr = replicas.stream().filter(node -> !stopped.contains(node)).toList();
+      deleteUnassignedLogs();
+    }
+
+    private void deleteUnassignedLogs() {
+      logs.keySet().removeIf(node -> !replicas.contains(node) && !leftLogs.containsKey(node));
     }
 
     public long endOffset() {
@@ -211,6 +234,10 @@ public final class ProtocolMock implements AutoCloseable {
       return open;
     }
 
+    private boolean hasLog(int node) {
+      return replicas.contains(node) || leftLogs.containsKey(node);
+    }
+
     private Map<Long, MemoryRecords> log(int node) {
       return logs.getOrDefault(node, Map.of());
     }
@@ -253,7 +280,8 @@ public final class ProtocolMock implements AutoCloseable {
                 .mapToObj(
                     i ->
                         new Partition(
-                            assignments.get(listeners.size() == 3 ? 0 : i % listeners.size())))
+                            assignments.get(listeners.size() == 3 ? 0 : i % listeners.size()),
+                            stopped))
                 .toList());
     topics.put(name, topic);
     return topic;
@@ -277,6 +305,11 @@ public final class ProtocolMock implements AutoCloseable {
     reportsSizes = false;
   }
 
+  /** From now on, a broker keeps the logs that are not assigned to it when it starts. */
+  public void useZooKeeper() {
+    isOnZooKeeper = true;
+  }
+
   /** Takes a broker out of the list of brokers, and out of every ISR, and elects other leaders. */
   public void stop(int node) {
     stopped.add(node);
@@ -293,6 +326,10 @@ public final class ProtocolMock implements AutoCloseable {
   public void startAll() {
     stopped.clear();
     for (Partition each : partitions()) {
+      if (!isOnZooKeeper) {
+        each.leftLogs.clear();
+        each.deleteUnassignedLogs();
+      }
       each.isr = each.replicas;
       each.elect(each.leader < 0 ? each.replicas.get(0) : each.leader);
     }
@@ -386,8 +423,13 @@ public final class ProtocolMock implements AutoCloseable {
     return topics.get(topic).partitions().get(number);
   }
 
-  private static ApiMessage versions() {
+  private ApiMessage versions() {
     ApiVersionsResponseData response = new ApiVersionsResponseData();
+    if (isOnZooKeeper) {
+      response
+          .apiKeys()
+          .add(new ApiVersionsResponseData.ApiVersion().setApiKey(ApiKeys.LEADER_AND_ISR.id));
+    }
     LATEST_VERSIONS.forEach(
         (api, latest) ->
             response
@@ -513,6 +555,7 @@ public final class ProtocolMock implements AutoCloseable {
                   .setName(topic.topic())
                   .setPartitions(
                       topic.partitions().stream()
+                          .filter(number -> partition(topic.topic(), number).hasLog(node))
                           .map(
                               number ->
                                   new DescribeLogDirsResponseData.DescribeLogDirsPartition()

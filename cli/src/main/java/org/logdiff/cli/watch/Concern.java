@@ -1,0 +1,35 @@
+package org.logdiff.cli.watch;
+
+import java.util.List;
+import org.logdiff.analysis.plan.words.Command;
+
+/**
+ * One thing that the status page has to say about the present.
+ *
+ * @param headline a sentence that follows the word of the level, so it is not capitalised
+ * @param facts paragraphs
+ * @param actions what to do, in order; never empty
+ */
+record Concern(Level level, String headline, List<String> facts, List<Step> actions) {
+  /** Whole sentences, and the commands that follow them. */
+  record Step(String text, List<Command> commands) {}
+
+  /** The gravest first. The names are the values of the label of {@code logdiff_watch_status}. */
+  enum Level {
+    WRONG("INCONSISTENT"),
+    AT_RISK("AT RISK"),
+    BLIND("NOT WATCHING"),
+    UNDETERMINED("UNDETERMINED"),
+    HEALTHY("OK");
+
+    private final String word;
+
+    Level(String word) {
+      this.word = word;
+    }
+  }
+
+  String sentence() {
+    return level.word + ": " + headline;
+  }
+}

@@ -1,0 +1,374 @@
+package org.logdiff.cli.watch;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionRisk.Answer;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.Times;
+import org.logdiff.cli.output.text.WithoutVerdict;
+import org.logdiff.cli.risk.OutageWords;
+import org.logdiff.cli.watch.Concern.Level;
+import org.logdiff.cli.watch.Concern.Step;
+import org.logdiff.cli.watch.Observer.Observed;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.live.state.OutageForecast;
+import org.logdiff.live.state.Standing;
+import org.logdiff.live.state.StateSummary;
+
+/**
+ * Turns what the runs have found into the concerns of the status page. The first one is the
+ * verdict, also in the metrics. It is healthy only if the exit statuses of both runs are 0.
+ */
+final class Concerns {
+  private static final int MOST_PARTITIONS = 10;
+  private static final int MOST_OUTAGES = 3;
+
+  private final WatchStatus status;
+  private final RunArguments arguments;
+  private final long nowMs;
+  private final List<Concern> all = new ArrayList<>();
+
+  private Concerns(WatchStatus status, long nowMs) {
+    this.status = status;
+    arguments = status.setup().arguments();
+    this.nowMs = nowMs;
+  }
+
+  /** The gravest first; never empty. */
+  static List<Concern> of(WatchStatus status, long nowMs) {
+    Concerns concerns = new Concerns(status, nowMs);
+    status
+        .state()
+        .ifPresent(
+            state -> concerns.all.addAll(new ErrorConcerns(state, concerns.arguments).all()));
+    concerns.ofObserver();
+    status.forecast().ifPresent(concerns::ofOutages);
+    status.summary().ifPresent(concerns::ofVerdicts);
+    concerns.ofComparisons();
+    status.forecast().ifPresent(concerns::ofRestOfForecast);
+    if (concerns.all.isEmpty()) {
+      concerns.healthy(status.summary().orElseThrow(), status.forecast().orElseThrow());
+    }
+    return concerns.all.stream().sorted(Comparator.comparing(Concern::level)).toList();
+  }
+
+  private void add(Level level, String headline, List<String> facts, Step action) {
+    all.add(new Concern(level, headline, facts, List.of(action)));
+  }
+
+  private void ofObserver() {
+    long lastMs = status.observed().map(Observed::endedAtMs).orElse(status.setup().startedAtMs());
+    Optional<Observed> failed = status.observed().filter(each -> each.forecast().isEmpty());
+    String consequence =
+        "No warning can come before a loss. "
+            + status
+                .forecast()
+                .map(
+                    each ->
+                        "This page shows the ISRs of "
+                            + Times.readable(each.observation().atMs())
+                            + ".")
+                .orElse("No observation has succeeded since logdiff watch started.");
+    if (failed.isPresent() || !status.stateProblem().isEmpty()) {
+      List<String> reasons =
+          Stream.concat(
+                  failed.stream().flatMap(each -> each.complaints().stream()),
+                  Stream.of(status.stateProblem()))
+              .filter(each -> !each.isEmpty())
+              .distinct()
+              .map(Concerns::sentence)
+              .toList();
+      add(
+          Level.BLIND,
+          status.stateProblem().isEmpty()
+              ? "the last observation of the cluster failed."
+              : "the state file cannot be read.",
+          Stream.concat(reasons.stream(), Stream.of(consequence)).toList(),
+          step(
+              "Remove the cause that is named here. logdiff watch tries again every "
+                  + Times.span(status.setup().timetable().observeEveryMs()).replace(" 0 s", "")
+                  + ", and reads the client's properties each time."));
+    } else if (nowMs - lastMs > status.setup().timetable().lateAfterMs()) {
+      add(
+          Level.BLIND,
+          "no observation has ended for " + Times.span(nowMs - lastMs) + ".",
+          List.of(consequence),
+          step("Check that the brokers answer, and restart logdiff watch if they do."));
+    } else if (status.observed().isEmpty() || status.state().isEmpty()) {
+      add(
+          Level.UNDETERMINED,
+          "the first observation has not ended yet.",
+          List.of(),
+          step("Wait a moment."));
+    }
+  }
+
+  private void ofOutages(OutageForecast forecast) {
+    List<OutageWords> outages = OutageWords.of(forecast);
+    for (Answer answer : List.of(Answer.AT_RISK, Answer.UNDETERMINED)) {
+      List<OutageWords> own =
+          outages.stream().filter(each -> each.stage().answer() == answer).toList();
+      if (own.isEmpty()) {
+        continue;
+      }
+      OutageWords first = own.get(0);
+      List<Step> actions = new ArrayList<>(List.of(step(first.action())));
+      if (first.stage().isCountingDown()) {
+        actions.addAll(steps(true));
+      } else if (first.stage() == OutageForecast.Stage.RETURNED) {
+        actions.set(0, step(whenCompared()));
+      }
+      all.add(
+          new Concern(
+              answer == Answer.AT_RISK ? Level.AT_RISK : Level.UNDETERMINED,
+              answer == Answer.AT_RISK
+                  ? first.warning(nowMs)
+                  : "broker "
+                      + first.node()
+                      + " may have missed tombstones or transaction markers.",
+              facts(own),
+              actions));
+    }
+  }
+
+  private static List<String> facts(List<OutageWords> outages) {
+    return outages.stream()
+        .limit(MOST_OUTAGES)
+        .map(each -> each.fact() + " Affected: " + each.names() + ".")
+        .toList();
+  }
+
+  /** The planner's steps that pause compaction, or those that resume it. */
+  private List<Step> steps(boolean areUrgent) {
+    List<Step> steps = new ArrayList<>();
+    for (Action action : status.answer().orElseThrow().plan().actions()) {
+      if (action.phase().isUrgent() == areUrgent) {
+        Advice advice = PlanWords.of(action);
+        String lead = advice.title() + ". ";
+        for (Advice.Instruction each : advice.instructions()) {
+          steps.add(new Step(lead + each.text(), each.commands()));
+          lead = "";
+        }
+        Optional.ofNullable(advice.risk()).ifPresent(risk -> steps.add(step("Risk: " + risk)));
+      }
+    }
+    if (!steps.isEmpty()) {
+      steps.add(
+          0,
+          step(
+              "For the next command, name the brokers, and the properties of a client with the AlterConfigs permission:",
+              Command.of(
+                  "BOOTSTRAP_SERVER=" + Shell.word(arguments.bootstrapServer()),
+                  "COMMAND_CONFIG=admin.properties")));
+    }
+    return steps;
+  }
+
+  private void ofVerdicts(StateSummary state) {
+    List<WithoutVerdict> groups = WithoutVerdict.of(state);
+    if (groups.isEmpty()) {
+      return;
+    }
+    WithoutVerdict first = groups.get(0);
+    add(
+        Level.UNDETERMINED,
+        "%d of %s %s no current verdict."
+            .formatted(
+                state.withoutVerdict(),
+                Phrases.count(state.total(), "partition", "partitions"),
+                state.withoutVerdict() == 1 ? "has" : "have"),
+        groups.stream().map(each -> each.why() + ": " + names(each.partitions()) + ".").toList(),
+        toGetVerdicts(state, first));
+  }
+
+  private Step toGetVerdicts(StateSummary state, WithoutVerdict first) {
+    if (first.standing() == Standing.HIDDEN) {
+      return step("Let the client read the topic again; " + StateSummary.IF_HIDDEN + ".");
+    }
+    if (!state.awaited().isEmpty()) {
+      return step(
+          "Bring %s %s back into the ISR. A partition gets no verdict while one of its replicas is out of the ISR."
+              .formatted(
+                  state.awaited().size() == 1 ? "broker" : "brokers",
+                  Words.some(
+                      state.awaited().keySet().stream().map(Object::toString).toList(),
+                      MOST_OUTAGES)));
+    }
+    if (isComparisonNear()) {
+      return step(whenCompared());
+    }
+    return comparison(
+        first.standing() == Standing.UNDETERMINED
+            ? "Compare the replicas. The report says what is missing for a verdict."
+            : whenCompared() + " To get the verdicts now, compare the replicas yourself.",
+        arguments,
+        first.partitions());
+  }
+
+  private boolean isComparisonNear() {
+    return status.awaitingFollowUp() > 0
+        || status.comparisons().stream().anyMatch(WatchStatus.Comparisons::isRunning);
+  }
+
+  private String whenCompared() {
+    if (!isComparisonNear()) {
+      return "The partitions wait for the scheduled comparison at %s. If that happens often, raise --budget."
+          .formatted(Times.readable(status.nextScheduledMs()));
+    }
+    return status.awaitingFollowUp() > 0
+        ? "Wait: logdiff watch compares these partitions next."
+        : "Wait: a comparison is running.";
+  }
+
+  private void ofComparisons() {
+    ComparisonRecord last = status.scheduled().record();
+    if (last.failuresInARow() > 0) {
+      add(
+          Level.UNDETERMINED,
+          "the scheduled comparison has failed.",
+          List.of(
+              "The attempt of %s failed: %s."
+                  .formatted(Times.readable(last.endedAtMs()), last.problem())),
+          step(
+              "Remove the cause. The comparison is tried again at "
+                  + Times.readable(status.nextScheduledMs())
+                  + "."));
+    } else if (last.result().outcome().failures() > 0) {
+      add(
+          Level.UNDETERMINED,
+          "the last scheduled comparison could not do everything.",
+          List.of(
+              "It ended at %s, with %s."
+                  .formatted(
+                      Times.readable(last.result().atMs()),
+                      Phrases.count(last.result().outcome().failures(), "failure", "failures"))),
+          step(
+              "Read the report of the scheduled comparison, which names each failure. The link is at the end of this page."));
+    }
+  }
+
+  private void ofRestOfForecast(OutageForecast forecast) {
+    if (!forecast.longOpen().isEmpty()) {
+      add(
+          Level.UNDETERMINED,
+          "a transaction that is open on all replicas may be hanging.",
+          List.of(
+              "Open for more than 15 minutes, which holds back read_committed consumers and compaction: "
+                  + names(
+                      forecast.longOpen().stream()
+                          .map(each -> each.transaction().partition())
+                          .distinct()
+                          .toList())
+                  + "."),
+          step(
+              "Find out whether the coordinator will end the transaction:",
+              Command.of("logdiff txns").and(words(arguments.ofTransactions())).and("--open")));
+    }
+    List<String> notes =
+        forecast.notExamined().stream()
+            .filter(NotExamined::leavesVerdictOpen)
+            .map(note -> "Not examined: " + note.what() + ": " + note.why() + ".")
+            .toList();
+    if (!notes.isEmpty() || (all.isEmpty() && forecast.answer() != Answer.NOT_AT_RISK)) {
+      add(
+          Level.UNDETERMINED,
+          "the last observation could not examine everything.",
+          notes,
+          step(
+              "Remove the cause that is named here. The log of logdiff watch has the whole report."));
+    } else if (status.summary().filter(each -> each.total() == 0).isPresent()) {
+      add(
+          Level.UNDETERMINED,
+          "no watched partition has two replicas.",
+          List.of("A partition with one replica has nothing to be compared with."),
+          step("Check --bootstrap-server, --topic and --exclude-topic."));
+    }
+  }
+
+  private void healthy(StateSummary state, OutageForecast forecast) {
+    List<OutageWords> outages = OutageWords.of(forecast);
+    List<String> facts = new ArrayList<>(facts(outages));
+    List<Step> actions = new ArrayList<>();
+    outages.stream()
+        .filter(each -> each.stage().isCountingDown())
+        .limit(1)
+        .forEach(each -> actions.add(step(each.action())));
+    if (!forecast.pausedTopics().isEmpty()) {
+      facts.add(
+          "Compaction of "
+              + Words.some(forecast.pausedTopics(), MOST_OUTAGES)
+              + " is paused, so the logs grow.");
+      actions.addAll(steps(false));
+    }
+    if (!forecast.shortTopics().isEmpty()) {
+      facts.add(
+          "No warning can come in time for "
+              + Words.some(forecast.shortTopics(), MOST_OUTAGES)
+              + ", because delete.retention.ms is too short. Such a topic is compared after each outage.");
+    }
+    state
+        .oldestVerdictAgeMs()
+        .ifPresent(ms -> facts.add("The oldest verdict is " + Times.span(ms) + " old."));
+    String partitions = Phrases.count(state.total(), "partition", "partitions");
+    boolean isMuted = state.knownFindings() > 0 || forecast.known() > 0;
+    if (isMuted) {
+      facts.add(
+          "--known leaves out "
+              + Phrases.count(
+                  Math.max(state.knownFindings(), forecast.known()), "finding", "findings")
+              + ".");
+    }
+    all.add(
+        new Concern(
+            Level.HEALTHY,
+            isMuted
+                ? "no new error and no new risk in " + partitions + "."
+                : "the replicas of "
+                    + partitions
+                    + " are consistent, and "
+                    + (outages.isEmpty() ? "nothing is at risk." : "no warning is due yet."),
+            facts,
+            actions.isEmpty() ? List.of(step("Nothing.")) : actions));
+  }
+
+  /** The command that compares some partitions with the same cluster and state file. */
+  static Step comparison(
+      String why, RunArguments arguments, List<TopicPartition> partitions, String... options) {
+    List<String> selection =
+        partitions.stream().limit(MOST_PARTITIONS).map(each -> "--partition=" + each).toList();
+    return step(
+        why
+            + (partitions.size() > MOST_PARTITIONS
+                ? " The command names the first " + MOST_PARTITIONS + " partitions."
+                : "")
+            + " Run this where logdiff watch runs, as its user or as root:",
+        Command.of("logdiff").and(words(arguments.ofCluster())).and(words(selection)).and(options));
+  }
+
+  static Step step(String text, Command... commands) {
+    return new Step(text, List.of(commands));
+  }
+
+  static String names(Collection<TopicPartition> partitions) {
+    return Phrases.partitions(partitions.stream().map(Object::toString).toList());
+  }
+
+  private static List<String> words(List<String> words) {
+    return words.stream().map(Shell::word).toList();
+  }
+
+  private static String sentence(String clause) {
+    return "The reason: " + clause + (clause.endsWith(".") ? "" : ".");
+  }
+}

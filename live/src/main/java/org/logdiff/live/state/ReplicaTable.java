@@ -1,0 +1,93 @@
+package org.logdiff.live.state;
+
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.live.state.StateSummary.Remembered;
+
+/**
+ * The replicas of a state file, counted by topic and broker.
+ *
+ * @param rows the topics that need attention first, and then by name
+ * @param leadersOfErrors the leader of each partition with an error, at the last observation
+ */
+public record ReplicaTable(List<Row> rows, Map<TopicPartition, Integer> leadersOfErrors) {
+  /**
+   * @param standings how many partitions have each, without those that none has
+   * @param cells by node id
+   */
+  public record Row(
+      String topic, Map<Standing, Integer> standings, SortedMap<Integer, Cell> cells) {
+    public boolean needsAttention() {
+      return !standings.keySet().equals(Set.of(Standing.CONSISTENT))
+          || cells.values().stream().anyMatch(Cell::needsAttention);
+    }
+  }
+
+  /**
+   * @param withErrors includes the logs that the broker may have kept after a reassignment
+   */
+  public record Cell(int assigned, int withErrors, int outOfSync) {
+    public boolean needsAttention() {
+      return withErrors > 0 || outOfSync > 0;
+    }
+
+    private Cell plus(Cell other) {
+      return new Cell(
+          assigned + other.assigned, withErrors + other.withErrors, outOfSync + other.outOfSync);
+    }
+  }
+
+  /** Of the partitions that a summary of that state has. */
+  public static ReplicaTable of(ClusterState state, StateSummary summary) {
+    Map<TopicPartition, Set<Integer>> faulty = new HashMap<>();
+    Map<TopicPartition, Integer> leaders = new HashMap<>();
+    for (Remembered each : summary.errors()) {
+      ObservedPeriod now = state.partitions.get(each.partition()).history().last();
+      Set<Integer> nodes = faulty.computeIfAbsent(each.partition(), any -> new HashSet<>());
+      each.stored().node().ifPresent(nodes::add);
+      if (each.stored().doubt() == StoredVerdict.Doubt.ON_ALL_REPLICAS) {
+        nodes.addAll(now.replicas());
+      }
+      leaders.put(each.partition(), now.leader());
+    }
+    Map<String, Row> rows = new HashMap<>();
+    summary
+        .partitions()
+        .forEach(
+            (standing, names) -> {
+              for (TopicPartition name : names) {
+                Row row =
+                    rows.computeIfAbsent(
+                        name.topic(),
+                        topic -> new Row(topic, new EnumMap<>(Standing.class), new TreeMap<>()));
+                row.standings().merge(standing, 1, Integer::sum);
+                ObservedPeriod now = state.partitions.get(name).history().last();
+                for (int node : now.replicas()) {
+                  row.cells()
+                      .merge(node, new Cell(1, 0, now.isOutOfSync(node) ? 1 : 0), Cell::plus);
+                }
+                for (int node : faulty.getOrDefault(name, Set.of())) {
+                  row.cells().merge(node, new Cell(0, 1, 0), Cell::plus);
+                }
+              }
+            });
+    return new ReplicaTable(
+        rows.values().stream()
+            .sorted(
+                Comparator.comparing(
+                        (Row row) -> !row.standings().containsKey(Standing.INCONSISTENT))
+                    .thenComparing(row -> !row.needsAttention())
+                    .thenComparing(Row::topic))
+            .toList(),
+        leaders);
+  }
+}
