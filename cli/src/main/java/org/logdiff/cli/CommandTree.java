@@ -71,7 +71,7 @@ final class CommandTree {
     add("check", "Are this broker's files intact?", CheckCommand::new);
     add("usage", "Why is the disk full, and what frees it?", UsageCommand::new);
     add("txns", "Which transaction blocks read_committed consumers?", TxnsCommand::new);
-    add("key", "What does each replica have for this key?", KeyCommand::new);
+    add("key", "Why is this key still there, or back?", KeyCommand::new);
     add("clean", "What would the log cleaner remove next, and why?", CleanCommand::new);
     add("inspect", "What is in this segment, index or snapshot?", InspectCommand::new);
     add("export", "How do I get the records out, with no broker?", ExportCommand::new);

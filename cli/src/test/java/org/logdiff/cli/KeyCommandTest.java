@@ -83,6 +83,28 @@ class KeyCommandTest {
     assertFalse(history.contains("\\x00"), history);
   }
 
+  @Test
+  void theAnswerComesFirst() {
+    String differing = out(0, "key", "user-17", LOST, "-t", "foo").replaceAll("\\s+", " ");
+    assertTrue(
+        differing.startsWith("What consumers get for this key depends on the leader"), differing);
+    String deleted =
+        out(0, "key", "user-17", "samples/captured/behind/kafka1", "-t", "foo")
+            .replaceAll("\\s+", " ");
+    assertTrue(
+        deleted.startsWith(
+            "Consumers get no value for this key, because the tombstone at offset 3"),
+        deleted);
+    assertFalse(deleted.contains("What to do"), deleted);
+  }
+
+  @Test
+  void aWholeTopicIsSearchedOnlyInAllItsPartitions() {
+    assertTrue(out(2, "key", "--misdirected", LOST, "-p", "foo-0").contains("needs --topic"));
+    assertTrue(out(2, "key", "--misdirected", LOST, "-t", "bar").contains("bar: not found"));
+    assertTrue(out(0, "key", "--misdirected", LOST, "-t", "foo").startsWith("No tombstone that"));
+  }
+
   /** The capture wrote these three keys in the transaction that it aborted. */
   @Test
   void theKeysOfATransactionWithoutItsMarkerAreAffected() {
@@ -95,8 +117,9 @@ class KeyCommandTest {
 
   @Test
   void whatIsNotThereIsSaid() {
-    assertEquals(
-        "No record with this key in 3 replicas.\n", out(0, "key", "none", LOST, "-t", "foo"));
+    assertTrue(
+        out(0, "key", "none", LOST, "-t", "foo")
+            .startsWith("No record with this key in 3 replicas"));
     assertTrue(out(2, "key", "none", LOST, "-t", "bar").contains("bar: not found"));
     assertTrue(out(2, "key", "sha256:9da", LOST).contains("too short"));
   }

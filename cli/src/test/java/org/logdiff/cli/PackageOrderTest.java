@@ -36,6 +36,7 @@ class PackageOrderTest {
           "check",
           "compare",
           ROOT,
+          "deletion",
           "usage",
           "rescue",
           "collect");

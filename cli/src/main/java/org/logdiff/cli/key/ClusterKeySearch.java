@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -32,32 +34,32 @@ final class ClusterKeySearch {
       PartitionSelection selection,
       KeyFilter key,
       int limit,
-      BrokerNames names)
+      BrokerNames names,
+      KeyQuestion question)
       throws IOException {
     ClusterFetch fetch = stream.fetch();
     List<KeySearch> searches = new ArrayList<>();
+    BiFunction<List<List<Path>>, Predicate<TopicPartition>, KeySearch> search =
+        (brokers, isWanted) -> {
+          KeySearch found = KeySearch.runOn(view, brokers, isWanted, key, limit, names);
+          question.follow(brokers, isWanted, found);
+          return found;
+        };
     for (List<TopicPartition> part = stream.next(); !part.isEmpty(); part = stream.next()) {
       List<List<Path>> brokers = new ArrayList<>(stopped);
       fetch.directories().forEach(directory -> brokers.add(List.of(directory)));
-      searches.add(KeySearch.runOn(view, brokers, Set.copyOf(part)::contains, key, limit, names));
+      searches.add(search.apply(brokers, Set.copyOf(part)::contains));
     }
     if (!stopped.isEmpty()) {
       Set<TopicPartition> fetched = fetch.available();
-      searches.add(
-          KeySearch.runOn(
-              view,
-              stopped,
-              each -> selection.takes(each) && !fetched.contains(each),
-              key,
-              limit,
-              names));
+      searches.add(search.apply(stopped, each -> selection.takes(each) && !fetched.contains(each)));
     }
     searches.add(omissions(fetch, selection));
     return KeySearch.joined(searches);
   }
 
   /** What was not fetched may hold records of the key. */
-  private static KeySearch omissions(ClusterFetch fetch, PartitionSelection selection) {
+  static KeySearch omissions(ClusterFetch fetch, PartitionSelection selection) {
     List<String> failures = new ArrayList<>();
     List<String> gaps = new ArrayList<>();
     fetch.notes().stream()

@@ -5,16 +5,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.logdiff.analysis.deletion.KeyDiagnosis;
+import org.logdiff.analysis.deletion.KeyInquiry;
+import org.logdiff.analysis.deletion.TopicFacts;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.compare.script.MisdirectedScript;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
+import org.logdiff.cli.key.cause.Answer;
+import org.logdiff.cli.key.cause.AnswerWords;
+import org.logdiff.cli.key.cause.KeyForms;
+import org.logdiff.cli.key.cause.MisdirectionWords;
+import org.logdiff.cli.key.cause.TopicWords;
 import org.logdiff.cli.key.history.KeySearch;
 import org.logdiff.cli.option.ClusterOptions;
+import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.option.FormOptions.Rendering;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
@@ -31,16 +45,19 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows the history of a key on all replicas. */
+/** Says what consumers get for a key and why, and shows its history on all replicas. */
 @Command(
     name = "key",
     sortOptions = false,
     description = {
-      "Shows the history of a key, side by side on all replicas.",
-      "'-' is a replica without a record at that offset. 'latest' is the last record that is neither aborted nor in an open transaction."
+      "Says what consumers get for a key and why, as when a deleted key is back.",
+      "Its history on all replicas follows. '-' is a replica without a record at that offset. 'latest' is the last record that is neither aborted nor in an open transaction."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = "logdiff key KEY DIR... [OPTION...]",
+    customSynopsis = {
+      "logdiff key KEY DIR... [OPTION...]",
+      "       logdiff key --misdirected DIR... -t TOPIC [OPTION...]"
+    },
     parameterListHeading = "%nArguments:%n",
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
@@ -53,11 +70,13 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  logdiff key order-17 /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 -t orders",
       "  logdiff key sha256:9da2aeb24657b466 /mnt/kafka* -p foo-0 --show-keys",
-      "  logdiff key order-17 --bootstrap-server HOST:9092 -t orders"
+      "  logdiff key order-17 --bootstrap-server HOST:9092 -t orders",
+      "  logdiff key --misdirected /mnt/kafka* -t orders --remedy-script remedy.sh"
     })
 public final class KeyCommand extends ConsoleCommand {
   @Parameters(
       index = "0",
+      arity = "0..1",
       paramLabel = "KEY",
       description =
           "Its text or decoded JSON, 0x and its bytes in hex, the sha256:... that a report printed, or /REGEX/.")
@@ -76,9 +95,24 @@ public final class KeyCommand extends ConsoleCommand {
   @Mixin private ClusterOptions cluster;
 
   @Option(
+      names = "--misdirected",
+      description =
+          "In place of KEY: list the values whose tombstone went to another partition or has other key bytes.")
+  private boolean listsMisdirected;
+
+  @Option(
+      names = "--remedy-script",
+      paramLabel = "FILE",
+      description =
+          "Write a script that checks the cluster, and then deletes the values that misdirected tombstones have left behind. It holds the keys.")
+  private String remedyScript;
+
+  @Mixin private ConfigOption config;
+
+  @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "Show the key's last N offsets. Default: 20.")
+      description = "Show the key's last N offsets, or N values with --misdirected. Default: 20.")
   private int limit = 20;
 
   @Option(names = "--show-values", description = "Show the values too.")
@@ -108,27 +142,58 @@ public final class KeyCommand extends ConsoleCommand {
     if (limit < 1) {
       throw problem("--limit must be at least 1");
     }
-    if (directories.isEmpty() && !cluster.isGiven(spec.commandLine())) {
+    List<String> given = new ArrayList<>(directories);
+    if (key == null && !listsMisdirected) {
+      throw problem("name the key, and then the brokers' log dirs");
+    } else if (key != null && listsMisdirected) {
+      given.add(0, key);
+    }
+    if (given.isEmpty() && !cluster.isGiven(spec.commandLine())) {
       throw problem("name the brokers' log dirs after the key, or --bootstrap-server HOST:PORT");
     }
-    List<List<Path>> brokers = brokers(directories);
+    PartitionSelection selection = partitions.given(spec.commandLine());
+    if (listsMisdirected && (selection.takesAll() || !selection.partitions().isEmpty())) {
+      throw problem(
+          "--misdirected needs --topic and no --partition, because a tombstone may be in any partition of the topic");
+    }
+    List<List<Path>> brokers = brokers(given);
     decoder = schemas.decoder(console, brokers);
-    KeyFilter filter = filter();
+    KeyFilter filter = listsMisdirected ? null : filter();
     String objection = output.objection(brokers);
     if (objection != null) {
       return refuse(objection);
     }
-    PartitionSelection selection = partitions.given(spec.commandLine());
-    if (!cluster.isGiven(spec.commandLine())) {
-      return tell(
-          KeySearch.run(console.view(), brokers, selection, filter, limit, console.brokerNames()));
+    KeyForms forms = new KeyForms(decoder);
+    KeyInquiry inquiry =
+        new KeyInquiry(
+            console.view(),
+            console.brokerNames(),
+            config.given(spec.commandLine()),
+            forms,
+            System.currentTimeMillis());
+    try {
+      return listsMisdirected
+          ? listMisdirected(brokers, selection, inquiry)
+          : trace(
+              brokers, selection, filter, new KeyQuestion(inquiry, forms, KeyArgument.text(key)));
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
     }
-    try (FetchedEvidence fetched =
-        FetchedEvidence.of(
-            console,
-            spec.commandLine(),
-            cluster,
-            FetchedEvidence.planRecords(console.view(), selection, brokers))) {
+  }
+
+  private int trace(
+      List<List<Path>> brokers,
+      PartitionSelection selection,
+      KeyFilter filter,
+      KeyQuestion question)
+      throws IOException {
+    if (!cluster.isGiven(spec.commandLine())) {
+      KeySearch found =
+          KeySearch.run(console.view(), brokers, selection, filter, limit, console.brokerNames());
+      question.followInFiles(brokers, selection, found);
+      return tell(found, question);
+    }
+    try (FetchedEvidence fetched = connect(selection, brokers)) {
       ClusterStream stream = fetched.stream(FetchSchedule.ALL);
       if (cluster.wantsEstimate()) {
         return fetched.print(stream.estimate());
@@ -147,35 +212,104 @@ public final class KeyCommand extends ConsoleCommand {
                       selection,
                       filter,
                       limit,
-                      console.brokerNames())));
-    } catch (IOException e) {
-      return refuse(Unreadable.why(e));
+                      console.brokerNames(),
+                      question)),
+          question);
     }
   }
 
-  private int tell(KeySearch found) {
+  /** The passes go over all partitions of a topic, so those of a cluster are fetched at once. */
+  private int listMisdirected(
+      List<List<Path>> given, PartitionSelection selection, KeyInquiry inquiry) throws IOException {
+    List<List<Path>> brokers = new ArrayList<>(given);
+    List<KeySearch> limits = new ArrayList<>();
+    try (FetchedEvidence fetched =
+        cluster.isGiven(spec.commandLine()) ? connect(selection, given) : null) {
+      if (fetched != null) {
+        if (cluster.wantsEstimate()) {
+          return fetched.print(fetched.fetch().estimate());
+        }
+        fetched.fetchAll();
+        fetched.fetch().directories().forEach(directory -> brokers.add(List.of(directory)));
+        limits.add(ClusterKeySearch.omissions(fetched.fetch(), selection));
+      }
+      limits.add(KeySearch.withoutKey(console.view(), brokers, selection, console.brokerNames()));
+      inquiry.findMisdirected(brokers, selection::takes);
+      KeyDiagnosis diagnosis = inquiry.diagnosis();
+      for (TopicFacts topic : diagnosis.topics()) {
+        limits.add(new KeySearch(List.of(), 0, List.of(), topic.unread()));
+      }
+      KeySearch search = KeySearch.joined(limits);
+      Answer total = TopicWords.of(diagnosis, remedyScript != null);
+      // Only the JSON has an answer for each key, and there may be millions.
+      Supplier<List<Answer>> answers =
+          () ->
+              Stream.concat(
+                      Stream.of(total),
+                      diagnosis.answers().stream()
+                          .map(facts -> AnswerWords.of(diagnosis, facts, Optional.empty())))
+                  .toList();
+      return write(
+          answers,
+          diagnosis,
+          search,
+          text -> renderer().render(total, diagnosis, search, limit, text));
+    }
+  }
+
+  private FetchedEvidence connect(PartitionSelection selection, List<List<Path>> brokers)
+      throws IOException {
+    return FetchedEvidence.of(
+        console,
+        spec.commandLine(),
+        cluster,
+        FetchedEvidence.planRecords(console.view(), selection, brokers));
+  }
+
+  private int tell(KeySearch found, KeyQuestion question) {
     KeySearch search =
         found.histories().isEmpty()
             ? KeySearch.joined(
                 List.of(found, new KeySearch(List.of(), 0, List.of(), decoder.undecodedKeys())))
             : found;
+    KeyDiagnosis diagnosis = question.diagnosis();
+    List<Answer> answers = question.answers(diagnosis, search);
+    return write(
+        () -> answers, diagnosis, search, text -> renderer().render(answers, search, limit, text));
+  }
+
+  private int write(
+      Supplier<List<Answer>> answers, KeyDiagnosis diagnosis, KeySearch search, Rendering asText) {
     search.failures().forEach(console::complain);
-    KeyDisclosure keys = KeyDisclosure.of(output.showsKeys()).decodedBy(decoder);
     boolean written =
         output.write(
             console,
             json ->
                 JsonDocument.write(
-                    KeyHistoryJson.of(search, tool(), keys, showsValues),
+                    KeyHistoryJson.of(
+                        answers.get(), diagnosis, search, tool(), keys(), showsValues),
                     console.brokerNames(),
                     json),
-            text ->
-                new KeyHistoryRenderer(
-                        output.paint(console), console.printable(), keys, showsValues)
-                    .render(search, limit, text));
+            asText);
+    written &=
+        FormOptions.writeTo(
+            remedyScript,
+            true,
+            console,
+            script ->
+                new MisdirectedScript(tool(), MisdirectionWords::of)
+                    .render(diagnosis.answers(), script));
     return (written && search.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
         .and(search.gaps().isEmpty() ? ExitStatus.CLEAN : ExitStatus.UNDETERMINED)
         .code();
+  }
+
+  private KeyDisclosure keys() {
+    return KeyDisclosure.of(output.showsKeys()).decodedBy(decoder);
+  }
+
+  private KeyHistoryRenderer renderer() {
+    return new KeyHistoryRenderer(output.paint(console), console.printable(), keys(), showsValues);
   }
 
   private KeyFilter filter() {

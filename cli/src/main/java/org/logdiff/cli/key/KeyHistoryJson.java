@@ -1,7 +1,10 @@
 package org.logdiff.cli.key;
 
 import java.util.List;
+import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.cli.key.cause.Answer;
+import org.logdiff.cli.key.cause.AnswerJson;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.key.history.KeySearch;
 import org.logdiff.cli.output.json.BrokerName;
@@ -17,6 +20,8 @@ public record KeyHistoryJson(
     String schema,
     ToolJson tool,
     int replicasSearched,
+    List<AnswerJson> answers,
+    List<AnswerJson.Removal> removedTombstones,
     List<History> histories,
     List<String> failures,
     List<String> gaps) {
@@ -37,11 +42,18 @@ public record KeyHistoryJson(
   record Version(long offset, long timestampMs, String transaction, BytesJson value) {}
 
   public static KeyHistoryJson of(
-      KeySearch search, ToolJson tool, KeyDisclosure keys, boolean showsValues) {
+      List<Answer> answers,
+      KeyDiagnosis diagnosis,
+      KeySearch search,
+      ToolJson tool,
+      KeyDisclosure keys,
+      boolean showsValues) {
     return new KeyHistoryJson(
         SCHEMA,
         tool,
         search.replicasSearched(),
+        answers.stream().map(answer -> AnswerJson.of(answer, keys)).toList(),
+        AnswerJson.removals(diagnosis),
         search.histories().stream()
             .map(
                 history ->

@@ -8,11 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.inspect.RecordCells;
+import org.logdiff.cli.key.cause.Answer;
+import org.logdiff.cli.key.cause.AnswerRenderer;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.key.history.KeyHistory.Version;
 import org.logdiff.cli.key.history.KeySearch;
@@ -25,9 +28,8 @@ import org.logdiff.cli.output.text.ShownBytes;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.batch.RecordHeader;
 
-/** The history of a key, with a column for each replica. */
+/** The answers, and then the history of each key with a column for each replica. */
 public final class KeyHistoryRenderer {
   private static final int VALUE_BYTES_SHOWN = 256;
 
@@ -47,19 +49,32 @@ public final class KeyHistoryRenderer {
   /**
    * @param limit how many offsets of a key are shown
    */
-  public void render(KeySearch search, int limit, Appendable out) throws IOException {
+  public void render(List<Answer> answers, KeySearch search, int limit, Appendable out)
+      throws IOException {
     Page page = new Page(out, paint, printable);
+    new AnswerRenderer(page, new KeyLine(printable, keys), keys).render(answers);
     for (KeyHistory history : search.histories()) {
       page.blank();
       history(history, limit, page);
     }
-    if (search.histories().isEmpty() && search.replicasSearched() > 0) {
-      page.paragraph(
-          0,
-          "No record with this key in "
-              + Phrases.count(search.replicasSearched(), "replica", "replicas")
-              + ".");
-    }
+    gaps(search, page);
+  }
+
+  /**
+   * The answer for whole topics.
+   *
+   * @param limit how many values are listed
+   */
+  public void render(
+      Answer total, KeyDiagnosis diagnosis, KeySearch search, int limit, Appendable out)
+      throws IOException {
+    Page page = new Page(out, paint, printable);
+    new AnswerRenderer(page, new KeyLine(printable, keys), keys)
+        .render(total, diagnosis.answers(), limit);
+    gaps(search, page);
+  }
+
+  private static void gaps(KeySearch search, Page page) throws IOException {
     page.blank();
     for (String gap : search.gaps()) {
       page.item(0, "Incomplete: ", gap);
@@ -67,19 +82,13 @@ public final class KeyHistoryRenderer {
   }
 
   private void history(KeyHistory history, int limit, Page page) throws IOException {
-    List<RecordHeader> headers =
-        history.replicas().stream()
-            .flatMap(replica -> replica.versions().stream())
-            .findFirst()
-            .map(Version::headers)
-            .orElse(List.of());
     page.heading(
         0,
         Paint.Style.STRONG,
         history.partition()
             + ", key "
             + new KeyLine(printable, keys)
-                .of(history.partition(), new KeyEvidence(history.key()), headers));
+                .of(history.partition(), new KeyEvidence(history.key()), history.headers()));
     List<KeyHistory.OnReplica> replicas = history.replicas();
     List<Long> offsets = history.offsets(limit);
     List<List<String>> rows = new ArrayList<>();
@@ -118,8 +127,7 @@ public final class KeyHistoryRenderer {
           2,
           history.endsAlike()
               ? "The replicas agree on the key's latest committed state."
-              : "The replicas differ on the key's latest committed state. To learn whether that is lag or a fault: logdiff DIR... -p "
-                  + history.partition());
+              : "The replicas differ on the key's latest committed state.");
     }
   }
 

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import org.logdiff.analysis.transaction.health.ReplicaAge;
 import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
+import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.analysis.witness.MarkerTime;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
@@ -47,6 +49,7 @@ import org.logdiff.format.disk.EvidenceView;
 public final class Witnesses {
   private final EvidenceView view;
   private final List<Path> logDirs;
+  private final Map<Path, String> brokersByLogDir;
   private final MetadataEnds metadataEnds;
   private final List<String> topics;
   private final Set<String> cleanedTopics;
@@ -92,6 +95,7 @@ public final class Witnesses {
     this.names = names;
     this.siblings = new Siblings(view, logDirs);
     this.logDirs = List.copyOf(logDirs.keySet());
+    this.brokersByLogDir = new LinkedHashMap<>(logDirs);
     this.copyTimes = new CopyTimes(view, this.logDirs);
     this.coordinators = new Coordinators(view, this.logDirs, OptionalInt.empty());
     this.metadataEnds = new MetadataEnds(logDirs);
@@ -168,15 +172,30 @@ public final class Witnesses {
 
   public synchronized ClusterMetadataLog metadata() {
     if (metadata == null) {
-      // Beside a running cluster, a stopped broker's copy is stale: it is in the ISR there for
-      // ever.
-      List<Path> current =
-          fetched.manifests().isEmpty()
-              ? logDirs
-              : logDirs.stream().filter(logDir -> FetchManifest.isIn(view, logDir)).toList();
-      metadata = ClusterMetadataLog.read(view, current, Set.copyOf(topics), given.isMigrating());
+      metadata =
+          ClusterMetadataLog.read(view, currentLogDirs(), Set.copyOf(topics), given.isMigrating());
     }
     return metadata;
+  }
+
+  /**
+   * Beside a running cluster, a stopped broker's copy is stale: it is in the ISR there for ever.
+   */
+  public List<Path> currentLogDirs() {
+    return fetched.manifests().isEmpty()
+        ? logDirs
+        : logDirs.stream().filter(logDir -> FetchManifest.isIn(view, logDir)).toList();
+  }
+
+  /**
+   * The groups' logs in the {@link #currentLogDirs}.
+   *
+   * @param notes takes what cannot be read
+   */
+  public GroupLogs groupLogs(List<NotExamined> notes) {
+    Map<Path, String> current = new LinkedHashMap<>(brokersByLogDir);
+    current.keySet().retainAll(currentLogDirs());
+    return new GroupLogs(view, current, notes);
   }
 
   /**

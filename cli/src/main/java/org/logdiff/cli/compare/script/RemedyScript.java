@@ -97,7 +97,7 @@ public final class RemedyScript {
     script.end("cluster.sh", "rights.sh", "logdiff.sh", "tombstones.sh", "remedy.sh");
   }
 
-  private static void withoutKeys(List<String> omissions, ScriptText script) throws IOException {
+  static void withoutKeys(List<String> omissions, ScriptText script) throws IOException {
     script.line("# shellcheck disable=SC2016,SC1112");
     for (String omission : omissions) {
       script.line("printf '%s\\n' " + script.word("Left out: " + omission) + " >&2");

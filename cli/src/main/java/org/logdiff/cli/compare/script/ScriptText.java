@@ -106,26 +106,30 @@ final class ScriptText {
    */
   void identity(Collection<Assessment> compared, Collection<Assessment> partitions)
       throws IOException {
-    String cluster =
-        compared.stream()
-            .map(Assessment::clusterId)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(UNKNOWN);
-    line("CLUSTER_ID=" + word(cluster));
-    table(
-        "topic_ids",
-        partitions.stream()
-            .map(each -> each.topic() + " " + Objects.requireNonNullElse(each.topicId(), UNKNOWN))
-            .map(printable::text)
-            .distinct()
-            .toList());
-    table(
-        "known_findings",
+    identity(
+        compared.stream().map(Assessment::clusterId).filter(Objects::nonNull).findFirst(),
+        partitions.stream().map(each -> topicRow(each.topic(), each.topicId())).distinct().toList(),
         partitions.stream()
             .flatMap(each -> each.facts().knownFindings().stream())
             .map(Finding::fingerprint)
             .toList());
+  }
+
+  /**
+   * @param topics each as {@link #topicRow} gives it
+   */
+  void identity(Optional<String> clusterId, List<String> topics, List<String> knownFindings)
+      throws IOException {
+    line("CLUSTER_ID=" + word(clusterId.orElse(UNKNOWN)));
+    table("topic_ids", topics);
+    table("known_findings", knownFindings);
+  }
+
+  /**
+   * @param id null if it is not known
+   */
+  String topicRow(String topic, String id) {
+    return printable.text(topic + " " + Objects.requireNonNullElse(id, UNKNOWN));
   }
 
   /** A function that prints these rows. */

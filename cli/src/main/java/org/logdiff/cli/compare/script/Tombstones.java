@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.deletion.Partitioner;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.cli.output.text.Phrases;
@@ -60,7 +61,7 @@ final class Tombstones {
               partition.topic(),
               name.substring(name.lastIndexOf('-') + 1),
               Long.toString(since),
-              Integer.toString(KeyPartition.hash(key.toArray())),
+              Long.toString(Partitioner.JAVA.hash(key)),
               line.get(),
               asProperty(line.get())));
     }
@@ -94,7 +95,7 @@ final class Tombstones {
   }
 
   /** As in a properties file, which is how the console consumer is given the key to print. */
-  private static String asProperty(String key) {
+  static String asProperty(String key) {
     return key.chars()
         .mapToObj(
             c ->

@@ -53,6 +53,15 @@ public record KeyHistory(String partition, Bytes key, List<OnReplica> replicas) 
     }
   }
 
+  /** Those of one of the key's records, which may name the key's schema. */
+  public List<RecordHeader> headers() {
+    return replicas.stream()
+        .flatMap(replica -> replica.versions().stream())
+        .findFirst()
+        .map(Version::headers)
+        .orElse(List.of());
+  }
+
   /** What a record's value says, if the partition belongs to an internal topic. */
   public Optional<MessageReading> message(Version version) {
     return TopicPartition.parse(partition)

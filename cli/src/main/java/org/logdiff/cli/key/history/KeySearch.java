@@ -61,6 +61,22 @@ public record KeySearch(
       int limit,
       BrokerNames names) {
     HeldReplicas held = HeldReplicas.of(view, brokers, names);
+    return of(view, held, selection::takes, key, limit, failures(held, selection));
+  }
+
+  /** Only counts the selected replicas, and says which partitions are missing. */
+  public static KeySearch withoutKey(
+      EvidenceView view,
+      List<List<Path>> brokers,
+      PartitionSelection selection,
+      BrokerNames names) {
+    HeldReplicas held = HeldReplicas.of(view, brokers, names);
+    long replicas =
+        held.replicas().stream().filter(each -> selection.takes(each.partition())).count();
+    return new KeySearch(List.of(), (int) replicas, failures(held, selection), List.of());
+  }
+
+  private static List<String> failures(HeldReplicas held, PartitionSelection selection) {
     List<String> failures = new ArrayList<>(held.failures());
     Stream.concat(
             selection.partitions().stream()
@@ -70,7 +86,7 @@ public record KeySearch(
         .filter(
             one -> held.replicas().stream().noneMatch(replica -> one.takes(replica.partition())))
         .forEach(one -> failures.add(one + ": not found in any of the directories"));
-    return of(view, held, selection::takes, key, limit, failures);
+    return failures;
   }
 
   /** The same for some partitions, which need not be there. */

@@ -47,6 +47,13 @@ public final class KeyArgument {
     return stored.or(decoder.keysLike(typed, stored));
   }
 
+  /** The bytes of a key that is typed as its own text; empty for the other forms. */
+  public static Optional<Bytes> text(String typed) {
+    return typed.matches("(?s)0x.*|/.*/") || HASH.matcher(typed).matches()
+        ? Optional.empty()
+        : Optional.of(Bytes.ofUtf8(typed));
+  }
+
   private static KeyFilter ofHash(String typed, boolean isSalted, int digits, Optional<Salt> salt) {
     if (digits < KeyDisclosure.LEAST_DIGITS) {
       throw new IllegalArgumentException(

@@ -22,7 +22,8 @@ main() {
     fi
     if has_logdiff; then describe; fi
     write_tombstones
-    if has_logdiff && ((left_out == 0)) && ! compare_replicas "$work/repaired"; then
+    if has_logdiff && ! "$watches_topics" && ((left_out == 0)) &&
+      ! compare_replicas "$work/repaired"; then
       stop 'the tombstones are written, but the new comparison is not clean. Follow its plan.'
     fi
   fi

@@ -10,6 +10,12 @@ null=null-$$-$RANDOM$RANDOM
 # Separates the fields that the console consumer prints. No key can foresee it.
 separator=sep-$$-$RANDOM$RANDOM$RANDOM-
 
+# misdirected.sh changes these: whether a listed key counts in all partitions of its topic, how the
+# consumer prints keys, and how to get a new script.
+watches_topics=false
+key_settings=()
+again='Compare again'
+
 # Parts $work/rows into the keys that the console producer sends to their own partition, and the
 # others. Kafka's partitioner takes the key's murmur2 hash modulo the number of partitions.
 select_keys() {
@@ -43,11 +49,12 @@ recognise() {
   [[ $(awk -W version 2>&1 </dev/null) != mawk* ]] || unbuffered=(-W interactive)
   # shellcheck disable=SC2016
   next=$6.next LC_ALL=C awk ${unbuffered[@]+"${unbuffered[@]}"} -F "$separator" \
-    -v topic="$2" -v partition="$3" -v from="$4" -v end="$5" -v null="$null" '
+    -v topic="$2" -v partition="$3" -v from="$4" -v end="$5" -v null="$null" \
+    -v whole="$watches_topics" '
     BEGIN { last = -2 }
     FILENAME == ARGV[1] {
       split($0, row, "\t")
-      if (topic == "" || (row[1] "" == topic && row[2] == partition)) listed[row[5]]
+      if (topic == "" || (row[1] "" == topic && (row[2] == partition || whole == "true"))) listed[row[5]]
       next
     }
     NF >= 3 && $1 ~ /Partition:[0-9]+$/ && $2 ~ /^Offset:[0-9]+$/ {
@@ -110,6 +117,9 @@ keep_recognised_keys() {
     FILENAME == ARGV[1] { seen[$1 "\t" $3]; next }
     (FNR "\t" $5) in seen { print >ENVIRON["recognised"]; next }
     { print "the key \"" $5 "\" of " $1 "-" $2 }' "$file.records" "$work/keys" >"$work/overlooked"
+  if "$watches_topics" && [ -s "$work/overlooked" ]; then
+    stop "the script did not recognise $(head -n 1 "$work/overlooked") in the console consumer's output, and so could miss a new value. No tombstone was written. Use the tools of Kafka 3.4 or later."
+  fi
   while IFS= read -r message; do
     leave_out "$message, since the script did not recognise it in the console consumer's output, and so could miss a new value. Rebuild the replica, or delete the key with the application's own producer."
   done <"$work/overlooked"
@@ -135,7 +145,7 @@ read_range() {
   local file=$work/$1-$2 property setting consumer settings=()
   property=$(option --property --formatter-property)
   for setting in print.partition=true print.offset=true print.key=true "null.literal=$null" \
-    "key.separator=$separator" \
+    "key.separator=$separator" ${key_settings[@]+"${key_settings[@]}"} \
     value.deserializer=org.apache.kafka.common.serialization.BytesDeserializer; do
     settings+=("$property" "$setting")
   done
@@ -188,7 +198,7 @@ check_not_written_since() {
   ranges "$work/since" "$work/before"
   while read -r topic partition from end; do
     ((end >= from)) ||
-      stop "$topic-$partition ends at offset $end, but the replicas reached $from. Compare again for a new script."
+      stop "$topic-$partition ends at offset $end, but the replicas reached $from. $again for a new script."
   done <"$work/before"
   read_ranges "$work/before"
   while read -r topic partition from end; do
@@ -200,7 +210,7 @@ check_not_written_since() {
   done <"$work/before" >"$work/written"
   if [ -s "$work/written" ]; then
     cat "$work/written" >&2
-    stop 'these keys were written since the comparison. No tombstone was written. Compare again for a new script.'
+    stop "these keys were written since the comparison. No tombstone was written. $again for a new script."
   fi
   while read -r topic partition from end; do
     check_read_to_end "$topic" "$partition" "$from" "$end"
@@ -250,9 +260,12 @@ read_back() {
       FILENAME == ARGV[2] && $1 "" == topic && $2 == partition {
         if (!($5 in deleted)) problem("no tombstone of " $5 " was read back")
         else written++
-        if ($5 in at) problem($5 " was written at offset " at[$5] ", and has that value now")
+        rows++
       }
-      END { print written + 0, (written == 1 ? "deletion" : "deletions"), "written to", name, "and read back." }
+      END {
+        for (key in at) problem(key " was written at offset " at[key] ", and has that value now")
+        if (rows) print written + 0, (written == 1 ? "deletion" : "deletions"), "written to", name, "and read back."
+      }
     ' "$work/$topic-$partition.records" "$work/keys"
   done <"$work/after"
   [ -s "$work/problems" ] || return 0
@@ -264,7 +277,7 @@ read_back() {
     }
     stop "a producer wrote between the check and the tombstones. Write these values again: they are in $saved, with \\xNN in a value for a backslash and for each byte that is not printable ASCII."
   fi
-  stop 'the log does not end with a tombstone for each key. Compare again.'
+  stop "the log does not end with a tombstone for each key. $again."
 }
 
 # Rows: TOPIC PARTITION LOG_END_OFFSET HASH KEY KEY_AS_IN_A_PROPERTIES_FILE, separated by tabs.
@@ -289,7 +302,7 @@ write_tombstones() {
     produce "$topic" || failed=$topic
     [ -z "$failed" ] || break
   done <"$work/names"
-  [ -z "$failed" ] || say "kafka-console-producer.sh failed for $failed." >&2
+  [ -z "$failed" ] || say "The producer failed for $failed." >&2
   read_back
   [ -z "$failed" ] || stop 'the producer failed. Run this again.'
 }

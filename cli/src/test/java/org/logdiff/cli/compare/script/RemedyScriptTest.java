@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.deletion.Partitioner;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.Reports;
@@ -242,7 +243,8 @@ class RemedyScriptTest {
       random.nextBytes(key);
       int partitions = 1 + random.nextInt(1000);
       assertEquals(
-          BuiltInPartitioner.partitionForKey(key, partitions), KeyPartition.hash(key) % partitions);
+          BuiltInPartitioner.partitionForKey(key, partitions),
+          Partitioner.JAVA.partitionOf(Bytes.copyOf(key), partitions));
     }
   }
 

@@ -1,19 +1,31 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.analysis.deletion;
 
-/**
- * The partition that Kafka's default partitioner gives a key (BuiltInPartitioner.partitionForKey
- * and Utils.murmur2 of kafka-clients): {@code hash % partitions}.
- */
-final class KeyPartition {
+import java.util.zip.CRC32;
+import org.logdiff.format.Bytes;
+
+/** The default partitioners of the common clients: a hash of the key, modulo the partitions. */
+public enum Partitioner {
+  /** {@code BuiltInPartitioner.partitionForKey} and {@code Utils.murmur2} of kafka-clients. */
+  JAVA,
+  /** {@code rd_kafka_msg_partitioner_consistent_random}, for a key that is not empty. */
+  LIBRDKAFKA;
+
   private static final int SEED = 0x9747b28c;
   private static final int MULTIPLIER = 0x5bd1e995;
   private static final int SHIFT = 24;
 
-  private KeyPartition() {}
-
   /** Not negative. */
-  static int hash(byte[] key) {
-    return murmur2(key) & 0x7fffffff;
+  public long hash(Bytes key) {
+    if (this == JAVA) {
+      return murmur2(key.toArray()) & 0x7fffffff;
+    }
+    CRC32 crc = new CRC32();
+    crc.update(key.toArray());
+    return crc.getValue();
+  }
+
+  public int partitionOf(Bytes key, int partitions) {
+    return (int) (hash(key) % partitions);
   }
 
   private static int murmur2(byte[] data) {

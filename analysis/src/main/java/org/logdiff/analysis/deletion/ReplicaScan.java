@@ -1,0 +1,174 @@
+package org.logdiff.analysis.deletion;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import org.logdiff.analysis.inspect.Explained.Outcome;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.walk.BatchWalk;
+import org.logdiff.analysis.replica.walk.MarkerReader;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.batch.SegmentCursor;
+
+/** One pass over a replica: the records of some keys, and the offsets that have no record. */
+final class ReplicaScan implements BatchWalk.Visitor {
+  /** A longer value is not searched for a null. */
+  private static final int LONGEST_NULL_BYTES = 4096;
+
+  /** The wanted records of an open transaction. */
+  private record Transaction(long firstOffset, List<Map.Entry<KeyTrace, Write>> writes) {}
+
+  final Replica replica;
+  final Map<Bytes, KeyTrace> traces = new LinkedHashMap<>();
+
+  /** The highest offset without a record; -1 if there is none. */
+  long lastGap;
+
+  /** The highest of them at which a tombstone can have outlived delete.retention.ms. */
+  long lastExpiredGap;
+
+  /** The last key with a schema id; null if there is none. */
+  KeyForm newestWithSchema;
+
+  long lastStableOffset;
+
+  private final String topic;
+  private final KeyForm.Reader reader;
+  private final Set<Bytes> aliases;
+  private final LongPredicate mayHaveExpired;
+  private final MarkerReader markers = new MarkerReader();
+  private final Map<Long, Transaction> open = new HashMap<>();
+  private long nextOffset;
+  private long previousMs = -1;
+
+  /**
+   * @param mayHaveExpired whether a tombstone with this timestamp can be gone by now
+   */
+  ReplicaScan(
+      Replica replica,
+      String topic,
+      KeyForm.Reader reader,
+      Set<Bytes> aliases,
+      LongPredicate mayHaveExpired) {
+    this.replica = replica;
+    this.topic = topic;
+    this.reader = reader;
+    this.aliases = aliases;
+    this.mayHaveExpired = mayHaveExpired;
+    nextOffset = replica.logStartOffset();
+    lastGap = replica.remoteStartOffset().orElse(nextOffset) - 1;
+    lastExpiredGap = lastGap;
+  }
+
+  @Override
+  public boolean batch(SegmentCursor batch) {
+    if (batch.isControl()) {
+      present(batch.baseOffset(), batch.maxTimestamp());
+      markers
+          .of(batch)
+          .filter(marker -> marker.type().isEndTransaction())
+          .ifPresent(
+              marker ->
+                  end(
+                      open.remove(batch.producerId()),
+                      marker.type().commitsTransaction() ? Outcome.COMMITTED : Outcome.ABORTED));
+    } else if (batch.isTransactional() && batch.recordsCount() > 0) {
+      open.computeIfAbsent(
+          batch.producerId(), id -> new Transaction(batch.baseOffset(), new ArrayList<>()));
+    }
+    return true;
+  }
+
+  @Override
+  public void record(SegmentCursor batch, RecordCursor record) {
+    present(record.offset(), record.timestamp());
+    if (!record.hasKey()) {
+      return;
+    }
+    KeyForm key = keyOf(reader, topic, record);
+    if (key.kind() == KeyForm.Kind.DECODED && key.schema().isPresent()) {
+      newestWithSchema = key;
+    }
+    if (Collections.disjoint(aliases, key.aliases()) && !traces.containsKey(key.bytes())) {
+      return;
+    }
+    KeyTrace trace = traces.computeIfAbsent(key.bytes(), any -> new KeyTrace(key));
+    Write write =
+        new Write(
+            record.offset(),
+            record.timestamp(),
+            batch.producerId(),
+            content(record),
+            record.hasValue()
+                ? KeyHash.of(record.array(), record.valueAt(), record.valueLength())
+                : null,
+            Outcome.NONE,
+            batch.header().deleteHorizonMs());
+    if (batch.isTransactional()) {
+      open.get(batch.producerId()).writes().add(Map.entry(trace, write));
+    } else {
+      trace.add(write);
+    }
+  }
+
+  static KeyForm keyOf(KeyForm.Reader reader, String topic, RecordCursor record) {
+    return reader.key(
+        topic, record.key().orElseThrow(), record.hasHeaders() ? record.headers() : List.of());
+  }
+
+  /** After the last batch. */
+  void finish() {
+    present(replica.logEndOffset(), -1);
+    lastStableOffset =
+        open.values().stream()
+            .mapToLong(Transaction::firstOffset)
+            .min()
+            .orElse(replica.logEndOffset());
+    open.values().forEach(transaction -> end(transaction, Outcome.OPEN));
+  }
+
+  Optional<KeyTrace> trace(Bytes key) {
+    return Optional.ofNullable(traces.get(key));
+  }
+
+  private Write.Content content(RecordCursor record) {
+    if (!record.hasValue()) {
+      return Write.Content.TOMBSTONE;
+    } else if (record.valueLength() == 0) {
+      return Write.Content.EMPTY_VALUE;
+    }
+    return record.valueLength() <= LONGEST_NULL_BYTES
+            && reader.spellsNull(
+                topic,
+                Bytes.copyOf(record.array(), record.valueAt(), record.valueLength()),
+                record.headers())
+        ? Write.Content.SPELLED_NULL
+        : Write.Content.VALUE;
+  }
+
+  private static void end(Transaction transaction, Outcome outcome) {
+    if (transaction != null) {
+      transaction.writes().forEach(each -> each.getKey().add(each.getValue().with(outcome)));
+    }
+  }
+
+  /** The records on both sides of a gap tell how old its records were. */
+  private void present(long offset, long timestampMs) {
+    if (offset > nextOffset) {
+      lastGap = offset - 1;
+      if (mayHaveExpired.test(previousMs) || mayHaveExpired.test(timestampMs)) {
+        lastExpiredGap = lastGap;
+      }
+    }
+    nextOffset = Math.max(nextOffset, offset + 1);
+    previousMs = timestampMs;
+  }
+}

@@ -1,0 +1,66 @@
+package org.logdiff.analysis.deletion;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.cleaner.obstacle.Obstacle;
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * What the search has learned about a topic, whatever the key.
+ *
+ * @param topicId empty if no replica has it
+ * @param unread why some records of the searched partitions were not read
+ */
+public record TopicFacts(
+    String name,
+    Optional<String> clusterId,
+    Optional<String> topicId,
+    ReplicaConfig config,
+    PartitionCounts counts,
+    List<Searched> partitions,
+    List<String> unread) {
+
+  /**
+   * A partition that was searched.
+   *
+   * @param endOffset the lowest log end offset of its replicas
+   * @param lastGap the highest offset at which a replica has no record; -1 if there is none
+   * @param lastExpiredGap the highest of those at which a tombstone can have outlived
+   *     delete.retention.ms; -1 if there is none
+   * @param newestWithSchema the last key with a schema id in its prefix
+   * @param obstacles by a tombstone's offset and by replica, what keeps the cleaner from it. A
+   *     replica has no entry if its files do not show that, and an empty one if a pass is due.
+   */
+  public record Searched(
+      TopicPartition partition,
+      int replicas,
+      long endOffset,
+      long lastGap,
+      long lastExpiredGap,
+      Optional<KeyForm> newestWithSchema,
+      Map<Long, Map<String, Optional<Obstacle>>> obstacles) {}
+
+  /** How many of the topic's partitions were not searched. */
+  public int unsearched() {
+    return counts.now() - partitions.size();
+  }
+
+  /** Kafka Streams gives the changelog of a store this name. */
+  public boolean isChangelog() {
+    return name.endsWith("-changelog");
+  }
+
+  /** Whether records have been removed from any searched partition. */
+  public boolean hasGaps() {
+    return partitions.stream().anyMatch(each -> each.lastGap() >= 0);
+  }
+
+  public Searched partition(TopicPartition partition) {
+    return partitions.stream()
+        .filter(each -> each.partition().equals(partition))
+        .findFirst()
+        .orElseThrow();
+  }
+}

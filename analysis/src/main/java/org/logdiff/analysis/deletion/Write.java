@@ -1,0 +1,42 @@
+package org.logdiff.analysis.deletion;
+
+import java.util.OptionalLong;
+import org.logdiff.analysis.inspect.Explained.Outcome;
+import org.logdiff.analysis.replica.key.KeyHash;
+
+/**
+ * One record of a key.
+ *
+ * @param producerId negative for a producer without idempotence
+ * @param valueHash null for a tombstone
+ * @param deleteHorizonMs of its batch
+ */
+public record Write(
+    long offset,
+    long timestampMs,
+    long producerId,
+    Content content,
+    KeyHash valueHash,
+    Outcome outcome,
+    OptionalLong deleteHorizonMs) {
+  /** What the record has for a value. */
+  public enum Content {
+    VALUE,
+    EMPTY_VALUE,
+    SPELLED_NULL,
+    TOMBSTONE
+  }
+
+  public boolean isTombstone() {
+    return content == Content.TOMBSTONE;
+  }
+
+  Write with(Outcome ended) {
+    return new Write(offset, timestampMs, producerId, content, valueHash, ended, deleteHorizonMs);
+  }
+
+  /** The one with the higher offset, or else the first. Either may be null. */
+  static Write later(Write one, Write other) {
+    return one == null || (other != null && other.offset > one.offset) ? other : one;
+  }
+}

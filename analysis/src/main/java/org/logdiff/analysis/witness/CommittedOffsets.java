@@ -1,0 +1,57 @@
+package org.logdiff.analysis.witness;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.logdiff.format.Internal;
+
+/** The last offset that each consumer group has committed in some partitions. */
+@Internal
+public final class CommittedOffsets {
+  /**
+   * @param offset of the next record that the group reads
+   */
+  public record Commit(String group, long offset, long atMs) {}
+
+  private final Map<String, Map<String, Commit>> byPartition = new HashMap<>();
+
+  /**
+   * Reads the logs once.
+   *
+   * @param partitions as in {@code foo-0}
+   */
+  public CommittedOffsets(GroupLogs logs, Collection<String> partitions) {
+    Map<String, Consumer<GroupPosition>> sinks = new HashMap<>();
+    partitions.forEach(partition -> sinks.put(partition, position -> add(partition, position)));
+    if (!sinks.isEmpty()) {
+      logs.read(sinks);
+    }
+  }
+
+  private void add(String partition, GroupPosition position) {
+    Map<String, Commit> groups = byPartition.computeIfAbsent(partition, any -> new HashMap<>());
+    if (position.offset() < 0) {
+      groups.remove(position.group());
+    } else {
+      // After partitions were added to __consumer_offsets, two of them have commits of one group.
+      groups.merge(
+          position.group(),
+          new Commit(position.group(), position.offset(), position.atMs()),
+          (before, next) -> next.atMs() < before.atMs() ? before : next);
+    }
+  }
+
+  /**
+   * The groups that have read some of a partition, but not the record at an offset; the one that is
+   * furthest behind comes first. A group at offset 0 has read no value that it could keep.
+   */
+  public List<Commit> notPast(String partition, long offset) {
+    return byPartition.getOrDefault(partition, Map.of()).values().stream()
+        .filter(commit -> commit.offset() > 0 && commit.offset() <= offset)
+        .sorted(Comparator.comparingLong(Commit::offset).thenComparing(Commit::group))
+        .toList();
+  }
+}

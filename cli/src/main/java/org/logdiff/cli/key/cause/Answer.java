@@ -1,0 +1,68 @@
+package org.logdiff.cli.key.cause;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.deletion.KeyAnswer;
+
+/** An answer in whole sentences, for the text and the JSON alike. */
+public final class Answer {
+  private final String cause;
+  private final Optional<KeyAnswer> facts;
+  private final List<String> details = new ArrayList<>();
+  private final List<String> advice = new ArrayList<>();
+  private String summary = "";
+  private Optional<ByteDifference> difference = Optional.empty();
+
+  /**
+   * @param facts empty for an answer that is not about one stored key
+   */
+  Answer(String cause, Optional<KeyAnswer> facts) {
+    this.cause = cause;
+    this.facts = facts;
+  }
+
+  Answer summary(String sentence) {
+    summary = sentence;
+    return this;
+  }
+
+  /** What consumers get, and why. */
+  public String summary() {
+    return summary;
+  }
+
+  Answer detail(String sentences) {
+    details.add(sentences);
+    return this;
+  }
+
+  Answer advise(String sentences) {
+    advice.add(sentences);
+    return this;
+  }
+
+  void show(ByteDifference bytes) {
+    difference = Optional.of(bytes);
+  }
+
+  public String cause() {
+    return cause;
+  }
+
+  public Optional<KeyAnswer> facts() {
+    return facts;
+  }
+
+  public List<String> details() {
+    return details;
+  }
+
+  public List<String> advice() {
+    return advice;
+  }
+
+  public Optional<ByteDifference> difference() {
+    return difference;
+  }
+}

@@ -1,0 +1,325 @@
+package org.logdiff.cli.key.cause;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.cleaner.obstacle.Obstacle;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.deletion.KeyAnswer;
+import org.logdiff.analysis.deletion.KeyCause;
+import org.logdiff.analysis.deletion.KeyDiagnosis;
+import org.logdiff.analysis.deletion.StoredKey;
+import org.logdiff.analysis.deletion.TopicFacts;
+import org.logdiff.analysis.deletion.Write;
+import org.logdiff.analysis.inspect.Explained.Outcome;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.text.Times;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.message.InternalTopic;
+
+/** The answer for a key that has records. */
+public final class AnswerWords {
+  private static final int MOST_NAMED = 3;
+
+  private final KeyDiagnosis diagnosis;
+  private final KeyAnswer facts;
+  private final StoredKey subject;
+  private final TopicFacts topic;
+  private final Answer answer;
+
+  private AnswerWords(KeyDiagnosis diagnosis, KeyAnswer facts) {
+    this.diagnosis = diagnosis;
+    this.facts = facts;
+    subject = facts.subject();
+    topic = facts.topic();
+    answer = new Answer(Names.hyphenated(facts.cause()), Optional.of(facts));
+  }
+
+  /**
+   * @param typed the key as the user gave it, if that was as text
+   */
+  public static Answer of(KeyDiagnosis diagnosis, KeyAnswer facts, Optional<Bytes> typed) {
+    return new AnswerWords(diagnosis, facts).answer(typed);
+  }
+
+  private Answer answer(Optional<Bytes> typed) {
+    answer.summary(
+        switch (facts.cause()) {
+          case REPLICAS_DIFFER -> differ();
+          case TOMBSTONE_IN_OTHER_PARTITION, TOMBSTONE_WITH_OTHER_BYTES -> misdirected();
+          case TOMBSTONE_ABORTED -> aborted();
+          case TOMBSTONE_IN_OPEN_TRANSACTION -> open();
+          case EMPTY_VALUE -> notATombstone("an empty value");
+          case NULL_AS_VALUE -> notATombstone("a value that spells out null");
+          case WRITTEN_AGAIN -> writtenAgain();
+          case UNCOMMITTED_VALUE -> uncommittedValue();
+          case TOMBSTONE_BEYOND_LAST_STABLE_OFFSET -> beyondStable();
+          case NOT_COMPACTED_YET -> notCompactedYet();
+          case NO_TOMBSTONE -> noTombstone(typed);
+          case DELETED -> deleted();
+        });
+    otherValues();
+    ReaderWords.limits(List.of(topic), answer);
+    if (InternalTopic.of(topic.name()).isPresent()
+        && subject.value().isPresent()
+        && facts.cause() != KeyCause.REPLICAS_DIFFER) {
+      answer.advice().clear(); // only Kafka itself may write to the topic
+    }
+    return answer;
+  }
+
+  private String differ() {
+    Map<String, List<String>> brokers = new LinkedHashMap<>();
+    subject
+        .servedBy()
+        .forEach(
+            (broker, value) ->
+                brokers
+                    .computeIfAbsent(
+                        value
+                            .map(each -> "the value at offset " + each.offset())
+                            .orElse("no value"),
+                        any -> new ArrayList<>())
+                    .add(broker));
+    answer.advise(
+        "Compare the replicas, to learn whether one is only behind or is wrong, and for the plan: logdiff DIR... -p "
+            + subject.partition());
+    return "What consumers get for this key depends on the leader, because the replicas of %s differ: %s."
+        .formatted(
+            subject.partition(),
+            brokers.entrySet().stream()
+                .map(each -> each.getKey() + " on " + Words.and(each.getValue()))
+                .collect(Collectors.joining("; ")));
+  }
+
+  private String misdirected() {
+    StoredKey other = facts.misdirected().orElseThrow();
+    Write tombstone = other.tombstone().orElseThrow();
+    MisdirectionWords.explain(facts, answer);
+    answer.detail(
+        "The value was written by %s, and the tombstone by %s."
+            .formatted(writer(value()), writer(tombstone)));
+    if (!other.partition().equals(subject.partition())) {
+      answer.detail(
+          "Until that tombstone is compacted away, a consumer of both partitions gets both records, in either order.");
+    }
+    MisdirectionWords.advise(facts, answer);
+    return "Consumers get %s, because the tombstone %s, so it will never delete this value."
+        .formatted(
+            theValue(),
+            facts.cause() == KeyCause.TOMBSTONE_IN_OTHER_PARTITION
+                ? "went to another partition (%s)".formatted(at(other, tombstone))
+                : "at %s has other key bytes".formatted(at(other, tombstone)));
+  }
+
+  private String aborted() {
+    Write tombstone = subject.uncommitted().orElseThrow();
+    answer
+        .detail("The tombstone was written by " + writer(tombstone) + ".")
+        .detail(
+            "A consumer with read_uncommitted, which is the Java client's default, sees the deletion until the cleaner removes the aborted tombstone. When it reads the topic again after that, the key is back.")
+        .advise("Find out why the transaction was aborted: " + txns("--aborted"))
+        .advise("If the key is still to be deleted, delete it again with the application.");
+    return "Consumers with read_committed get %s, because the tombstone at offset %d was aborted with its transaction."
+        .formatted(theValue(), tombstone.offset());
+  }
+
+  private String open() {
+    Write tombstone = subject.uncommitted().orElseThrow();
+    answer
+        .detail("The tombstone was written by " + writer(tombstone) + ".")
+        .detail(
+            "A consumer with read_uncommitted sees the deletion already. If the transaction is aborted, the value stays.")
+        .advise("Find out whether waiting helps: " + txns("--open"));
+    return "Consumers with read_committed get %s, because the tombstone at offset %d is in a transaction that is still open."
+        .formatted(theValue(), tombstone.offset());
+  }
+
+  private String notATombstone(String what) {
+    answer
+        .detail("The record was written by " + writer(value()) + ".")
+        .advise(
+            "If that record was meant to delete the key, make the producer send a null value, and check that its serializer returns null for it. kafka-console-producer.sh needs the property null.marker for that. Then delete the key again.");
+    return "Consumers get %s, because that record has %s, and only a record with no value at all is a tombstone."
+        .formatted(theValue(), what);
+  }
+
+  private String writtenAgain() {
+    StoredKey deleted =
+        subject.tombstone().isPresent()
+            ? subject
+            : facts.all().stream()
+                .filter(each -> each.tombstone().isPresent())
+                .findFirst()
+                .orElseThrow();
+    Write tombstone = deleted.tombstone().orElseThrow();
+    answer
+        .detail(
+            "The tombstone was written by %s, and the value by %s."
+                .formatted(writer(tombstone), writer(value())))
+        .advise(
+            "If the key should have stayed deleted, find out why that producer wrote it, as after a retry, a replay or a restore. Then delete the key again.");
+    return "Consumers get %s, because the key was written again after its tombstone at %s."
+        .formatted(theValue(), at(deleted, tombstone));
+  }
+
+  private String uncommittedValue() {
+    Write value = subject.uncommitted().orElseThrow();
+    boolean isOpen = value.outcome() == Outcome.OPEN;
+    answer
+        .detail("The value was written by " + writer(value) + ".")
+        .advise(
+            "Set isolation.level=read_committed for the consumers that must not see this value.");
+    if (isOpen) {
+      answer.advise("Find out whether the transaction will end: " + txns("--open"));
+    }
+    return "Consumers with read_committed get no value for this key, but those with read_uncommitted get the value at %s, which %s."
+        .formatted(at(subject, value), isOpen ? "is in an open transaction" : "was aborted");
+  }
+
+  private String beyondStable() {
+    answer.advise("Find out whether waiting helps: " + txns("--open"));
+    return "Consumers with read_committed do not get the tombstone at %s yet, because an earlier transaction in that partition is still open."
+        .formatted(at(subject, tombstone()));
+  }
+
+  private String notCompactedYet() {
+    ReplicaConfig config = topic.config();
+    String summary =
+        "Consumers get an old value of this key and then its tombstone at %s, which deletes it, because "
+            .formatted(at(subject, tombstone()));
+    groupsBeforeTombstone();
+    if (!config.mayBeCompacted()) {
+      answer.advise(
+          "Make the consumer apply tombstones. In this topic, only retention removes the old value.");
+      return summary
+          + "the topic is not compacted: "
+          + config.value(ConfigKey.CLEANUP_POLICY).inWords()
+          + ".";
+    }
+    Map<String, Optional<Obstacle>> obstacles =
+        topic
+            .partition(subject.partition())
+            .obstacles()
+            .getOrDefault(tombstone().offset(), Map.of());
+    Map<String, List<String>> byReason = new LinkedHashMap<>();
+    for (String broker : subject.deletedValueOn()) {
+      if (obstacles.containsKey(broker)) {
+        byReason
+            .computeIfAbsent(
+                obstacles
+                    .get(broker)
+                    .map(each -> each.why() + " " + each.outlook())
+                    .orElse("A pass of the cleaner is due, and will remove the value."),
+                any -> new ArrayList<>())
+            .add(broker);
+      }
+    }
+    byReason.forEach((why, brokers) -> answer.detail("On " + Words.and(brokers) + ": " + why));
+    List<String> clean = new ArrayList<>(subject.servedBy().keySet());
+    clean.removeAll(subject.deletedValueOn());
+    if (!clean.isEmpty()) {
+      answer.detail("The value has been removed on " + Words.and(clean) + ".");
+    }
+    answer
+        .advise(
+            "A consumer must apply tombstones, because compaction is never immediate. The key is deleted for one that does.")
+        .advise(
+            "If the value must leave the disk, get the steps for each broker that has it: logdiff usage DIR -p %s --config server.properties"
+                .formatted(subject.partition()));
+    return summary
+        + "the cleaner has not removed that value yet"
+        + (clean.isEmpty() ? "" : " on " + Words.and(subject.deletedValueOn()))
+        + ".";
+  }
+
+  private String noTombstone(Optional<Bytes> typed) {
+    String summary = "Consumers get " + theValue() + ", because no tombstone ";
+    if (InternalTopic.of(topic.name()).isPresent() || !topic.hasGaps()) {
+      return summary + "follows it.";
+    }
+    answer.detail(
+        "If the key was deleted, that tombstone has been removed from the log without deleting this value. It was aborted, was written before this value, or had other key bytes"
+            + (topic.counts().now() > 1 ? " or another partition." : "."));
+    MisdirectionWords.suspect(facts, typed, answer);
+    return summary + "with the same key bytes follows it in that partition.";
+  }
+
+  private String deleted() {
+    Write tombstone = tombstone();
+    groupsBeforeTombstone();
+    if (topic.config().isCompacted()) {
+      answer.detail(
+          tombstone.deleteHorizonMs().isPresent()
+              ? "The tombstone itself stays until the cleaner's first pass after "
+                  + Times.readable(tombstone.deleteHorizonMs().getAsLong())
+                  + ". A pass needs new records outside the active segment."
+              : "The tombstone itself stays for "
+                  + Figures.setting(topic.config().value(ConfigKey.DELETE_RETENTION_MS))
+                  + " after the cleaner has first passed it.");
+    }
+    return "Consumers get no value for this key, because the tombstone at %s has deleted it."
+        .formatted(at(subject, tombstone));
+  }
+
+  private void groupsBeforeTombstone() {
+    ReaderWords.groups(
+            diagnosis.groupsNotPast(topic.partition(subject.partition()), tombstone().offset()))
+        .ifPresent(
+            groups -> answer.detail("The tombstone has not been read yet by " + groups + "."));
+  }
+
+  private void otherValues() {
+    List<String> others =
+        facts.withValue().stream()
+            .filter(each -> each != subject)
+            .map(
+                each ->
+                    at(each, each.value().orElseThrow())
+                        + (each.key().bytes().equals(subject.key().bytes())
+                            ? ""
+                            : " (with other key bytes)"))
+            .toList();
+    if (!others.isEmpty()) {
+      answer.detail(
+          "The key also has %s at %s. Kafka takes each for another key, which needs its own tombstone."
+              .formatted(
+                  others.size() == 1 ? "a value" : "values", Words.some(others, MOST_NAMED)));
+    }
+  }
+
+  private String txns(String option) {
+    return "logdiff txns DIR... -p " + subject.partition() + " " + option;
+  }
+
+  private String writer(Write write) {
+    String transactionalId = diagnosis.transactionalIds().get(write.producerId());
+    return (write.producerId() < 0
+            ? "a producer without a producer id"
+            : "producer " + write.producerId())
+        + (transactionalId == null ? "" : " with transactional id " + transactionalId)
+        + (write.timestampMs() < 0 ? "" : " (" + Times.readable(write.timestampMs()) + ")");
+  }
+
+  private Write value() {
+    return subject.value().orElseThrow();
+  }
+
+  private Write tombstone() {
+    return subject.tombstone().orElseThrow();
+  }
+
+  private String theValue() {
+    return "the value at " + at(subject, value());
+  }
+
+  static String at(StoredKey stored, Write write) {
+    return "offset " + write.offset() + " of " + stored.partition();
+  }
+}

@@ -1,0 +1,140 @@
+package org.logdiff.cli.key.cause;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.deletion.KeyForm;
+import org.logdiff.analysis.deletion.KeyForm.Kind;
+import org.logdiff.cli.output.decode.Decoded;
+import org.logdiff.cli.output.decode.RecordDecoder;
+import org.logdiff.cli.output.decode.RecordDecoder.Part;
+import org.logdiff.cli.output.decode.SchemaPrefix;
+import org.logdiff.cli.output.key.WellFormedText;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordHeader;
+import org.logdiff.format.message.InternalTopic;
+
+/**
+ * Reduces a key to what it means: JSON with sorted fields and without white space, or the content
+ * of a string. Neither a schema id nor the schema in Kafka Connect's JSON is part of that.
+ */
+public final class KeyForms implements KeyForm.Reader {
+  private static final ObjectMapper JSON =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+          .build();
+
+  private final RecordDecoder decoder;
+
+  public KeyForms(RecordDecoder decoder) {
+    this.decoder = decoder;
+  }
+
+  @Override
+  public KeyForm key(String topic, Bytes key, List<RecordHeader> headers) {
+    if (InternalTopic.of(topic).isPresent()) {
+      return new KeyForm(key, key, Kind.PLAIN, Optional.empty(), 0, headers);
+    }
+    Decoded decoded = decoder.translate(Part.KEY, topic, key, headers);
+    Optional<SchemaPrefix> prefix = SchemaPrefix.ofKey(key, headers);
+    Optional<Bytes> meaning = decoded.json().flatMap(KeyForms::tree).map(KeyForms::meaning);
+    Kind kind = meaning.isPresent() && decoded.note().isEmpty() ? Kind.DECODED : Kind.GUESSED;
+    meaning = meaning.or(() -> prefix.flatMap(found -> guess(key, found)));
+    if (meaning.isPresent()) {
+      return new KeyForm(
+          key,
+          meaning.get(),
+          kind,
+          prefix.map(SchemaPrefix::schema),
+          prefix.map(SchemaPrefix::lengthBytes).orElse(0),
+          headers);
+    }
+    Optional<Bytes> json = json(key).map(KeyForms::meaning);
+    return new KeyForm(
+        key,
+        json.orElse(key),
+        json.isPresent() ? Kind.JSON : Kind.PLAIN,
+        Optional.empty(),
+        0,
+        headers);
+  }
+
+  @Override
+  public boolean spellsNull(String topic, Bytes value, List<RecordHeader> headers) {
+    return WellFormedText.of(value)
+            .filter(text -> text.strip().equalsIgnoreCase("null"))
+            .isPresent()
+        || decoder
+            .translate(Part.VALUE, topic, value, headers)
+            .json()
+            .flatMap(KeyForms::tree)
+            .or(() -> json(value))
+            .map(KeyForms::payload)
+            .filter(node -> node.isNull() || "null".equals(node.textValue()))
+            .isPresent();
+  }
+
+  /**
+   * What follows a prefix whose schema is unknown. Keys that consist of numbers also begin with a
+   * zero, and their length is a multiple of four.
+   */
+  private static Optional<Bytes> guess(Bytes key, SchemaPrefix prefix) {
+    Bytes rest = after(key, prefix.lengthBytes());
+    if (!prefix.isPlausible() || rest.length() == 0) {
+      return Optional.empty();
+    }
+    boolean isAvroString = rest.length() > 2 && rest.at(0) == 2 * (rest.length() - 1);
+    return json(rest)
+        .map(KeyForms::meaning)
+        .or(() -> Optional.of(after(rest, 1)).filter(any -> isAvroString))
+        .or(() -> Optional.of(rest).filter(any -> key.length() % Integer.BYTES != 0));
+  }
+
+  private static Bytes after(Bytes bytes, int position) {
+    return Bytes.copyOf(bytes.toArray(), position, bytes.length() - position);
+  }
+
+  /** An object, an array or a string. */
+  private static Optional<JsonNode> json(Bytes bytes) {
+    int first = 0;
+    while (first < bytes.length() && bytes.at(first) == ' ') {
+      first++;
+    }
+    return first < bytes.length() && "{[\"".indexOf(bytes.at(first)) >= 0
+        ? WellFormedText.of(bytes).flatMap(KeyForms::tree)
+        : Optional.empty();
+  }
+
+  private static Optional<JsonNode> tree(String text) {
+    try {
+      return Optional.of(JSON.readTree(text));
+    } catch (JsonProcessingException | NumberFormatException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Connect's JsonConverter writes this envelope if schemas.enable is true. */
+  private static JsonNode payload(JsonNode node) {
+    return node.size() == 2 && node.has("schema") && node.has("payload")
+        ? node.get("payload")
+        : node;
+  }
+
+  private static Bytes meaning(JsonNode node) {
+    JsonNode payload = payload(node);
+    try {
+      return Bytes.ofUtf8(
+          payload.isTextual() ? payload.textValue() : JSON.writeValueAsString(payload));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("a tree that was read can be written", e);
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package org.logdiff.cli.key.cause;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.deletion.KeyAnswer;
+import org.logdiff.analysis.deletion.KeyCause;
+import org.logdiff.analysis.deletion.KeyDiagnosis;
+import org.logdiff.analysis.deletion.TopicFacts;
+import org.logdiff.cli.output.text.Phrases;
+
+/** The answer for whole topics: how many values misdirected tombstones have left behind. */
+public final class TopicWords {
+  private TopicWords() {}
+
+  public static Answer of(KeyDiagnosis diagnosis, boolean writesScript) {
+    List<KeyAnswer> answers = diagnosis.answers();
+    long values =
+        count(answers, KeyCause.TOMBSTONE_IN_OTHER_PARTITION)
+            + count(answers, KeyCause.TOMBSTONE_WITH_OTHER_BYTES);
+    String searched =
+        Phrases.partitions(
+            diagnosis.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .map(each -> each.partition().toString())
+                .toList());
+    Answer answer = new Answer("misdirected-tombstones", Optional.empty());
+    answer.summary(
+        searched.isEmpty()
+            ? "No partition could be searched."
+            : values == 0
+                ? "No tombstone that is still in " + searched + " has missed a value of its key."
+                : "Misdirected tombstones have left %s behind in %s."
+                    .formatted(Phrases.count(values, "value", "values"), searched));
+    kind(
+        answer, count(answers, KeyCause.TOMBSTONE_IN_OTHER_PARTITION), "went to another partition");
+    kind(answer, count(answers, KeyCause.TOMBSTONE_WITH_OTHER_BYTES), "has other key bytes");
+    Map<KeyAnswer.Doubt, Long> doubts =
+        answers.stream()
+            .flatMap(each -> each.leftBehind().stream().flatMap(left -> each.doubt(left).stream()))
+            .collect(Collectors.groupingBy(doubt -> doubt, TreeMap::new, Collectors.counting()));
+    doubts.forEach(
+        (doubt, count) ->
+            answer.detail(
+                "A script leaves out %s, because %s."
+                    .formatted(
+                        Phrases.count(count, "value", "values"), MisdirectionWords.of(doubt))));
+    long disputed =
+        answers.stream().filter(each -> each.cause() == KeyCause.REPLICAS_DIFFER).count();
+    if (disputed > 0) {
+      answer
+          .detail(
+              "The replicas differ on "
+                  + Phrases.count(disputed, "key", "keys")
+                  + " of this kind, which the list leaves out.")
+          .advise("Compare the replicas, and repair them first: logdiff DIR... -t TOPIC");
+    }
+    if (diagnosis.topics().stream().anyMatch(TopicFacts::hasGaps)) {
+      answer.detail(
+          "Records have been removed from these logs. A tombstone that is gone leaves no trace, so the values that it missed are not counted. logdiff key KEY shows what would make a tombstone miss one key.");
+    }
+    ReaderWords.limits(diagnosis.topics(), answer);
+    if (!writesScript && values > doubts.values().stream().mapToLong(Long::longValue).sum()) {
+      answer.advise(
+          "Add --remedy-script FILE for a script that checks the cluster, and then writes a tombstone with each value's own key bytes to its own partition. Do that before the misdirected tombstones are compacted away.");
+    }
+    return answer;
+  }
+
+  private static long count(List<KeyAnswer> answers, KeyCause cause) {
+    return answers.stream()
+        .filter(each -> each.cause() == cause)
+        .mapToLong(each -> each.leftBehind().size())
+        .sum();
+  }
+
+  private static void kind(Answer answer, long count, String what) {
+    if (count > 0) {
+      answer.detail(
+          "For %s, the tombstone %s.".formatted(Phrases.count(count, "value", "values"), what));
+    }
+  }
+}
