@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.logdiff.analysis.replica.select.PartitionSelection;
-import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -22,37 +21,30 @@ final class FetchedSchemas {
 
   private FetchedSchemas() {}
 
-  /** Empty, with a warning, if the cluster has no such topic or the client may not read it. */
-  static SchemaCatalog read(EvidenceView view, ClientSettings cluster, Consumer<String> warnings) {
-    SchemaCatalog catalog = new SchemaCatalog();
-    try {
-      Path folder = TemporaryFiles.directory(Path.of(System.getProperty("java.io.tmpdir")));
-      try (ClusterFetch fetch =
-          ClusterFetch.of(
-              view,
-              cluster,
-              Optional.empty(),
-              new FetchPlan(
-                  new PartitionSelection(List.of(PARTITION.toString()), List.of()),
-                  any -> true,
-                  FetchPlan.Replicas.LEADER,
-                  false,
-                  view.pace() == null ? bytes -> {} : view.pace()::spent),
-              folder,
-              ScratchSpace.of(folder, ScratchSpace.Rule.TEMPORARY),
-              FetchProgress.NONE)) {
-        fetch.run();
-        SchemaTopic.read(view, fetch.replicasOf(PARTITION), catalog, warnings);
-      } finally {
-        TemporaryFiles.remove(folder);
-      }
-    } catch (IOException e) {
-      warnings.accept(
-          "some records seem to have a schema id, but "
-              + SchemaTopic.NAME
-              + " could not be read from the cluster: "
-              + OutputFile.reason(e).replaceFirst("^nothing was fetched[.:] ", ""));
+  /**
+   * @throws IOException if the cluster has no such topic, or the client may not read it
+   */
+  static SchemaCatalog read(EvidenceView view, ClientSettings cluster, Consumer<String> warnings)
+      throws IOException {
+    Path folder = TemporaryFiles.directory(Path.of(System.getProperty("java.io.tmpdir")));
+    try (ClusterFetch fetch =
+        ClusterFetch.of(
+            view,
+            cluster,
+            Optional.empty(),
+            new FetchPlan(
+                new PartitionSelection(List.of(PARTITION.toString()), List.of()),
+                any -> true,
+                FetchPlan.Replicas.LEADER,
+                false,
+                view.pace() == null ? bytes -> {} : view.pace()::spent),
+            folder,
+            ScratchSpace.of(folder, ScratchSpace.Rule.TEMPORARY),
+            FetchProgress.NONE)) {
+      fetch.run();
+      return SchemaTopic.read(view, fetch.replicasOf(PARTITION), new SchemaCatalog(), warnings);
+    } finally {
+      TemporaryFiles.remove(folder);
     }
-    return catalog;
   }
 }

@@ -40,6 +40,7 @@ final class GivenSchemas {
   private final SchemaCatalog catalog = new SchemaCatalog();
   private final List<byte[]> descriptorSets = new ArrayList<>();
   private final Consumer<String> warnings;
+  private volatile boolean isUsed;
 
   GivenSchemas(EvidenceView view, Consumer<String> warnings) {
     this.view = view;
@@ -48,6 +49,15 @@ final class GivenSchemas {
 
   SchemaCatalog catalog() {
     return catalog;
+  }
+
+  /** One of them was chosen for a record, or completes the schema that was. */
+  void noteUse() {
+    isUsed = true;
+  }
+
+  boolean isUsed() {
+    return isUsed;
   }
 
   /** Each was parsed once, to check it. */

@@ -1,27 +1,32 @@
 package org.logdiff.cli.output.decode;
 
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.disk.EvidenceView;
 
 /** Looks schemas up in each source in turn, and reads a source when it is first asked. */
 final class KnownSchemas implements SchemaReferences {
   private final EvidenceView view;
-  private final SchemaCatalog given;
+  private final GivenSchemas given;
   private final SchemaSources sources;
   private final Consumer<String> warnings;
 
   private EvidenceSurvey survey;
   private SchemaCatalog inEvidence;
   private SchemaCatalog inCluster;
+  private String fetchFailure;
 
   KnownSchemas(
-      EvidenceView view, SchemaCatalog given, SchemaSources sources, Consumer<String> warnings) {
+      EvidenceView view, GivenSchemas given, SchemaSources sources, Consumer<String> warnings) {
     this.view = view;
     this.sources = sources;
     this.warnings = warnings;
-    this.given = checked(given);
+    this.given = given;
+    checked(given.catalog());
   }
 
   /** Those of the registry's topic, in the evidence or else in the cluster. */
@@ -36,15 +41,17 @@ final class KnownSchemas implements SchemaReferences {
 
   @Override
   public StoredSchema resolve(StoredSchema.Reference reference) throws UndecodableException {
-    List<StoredSchema> found = given.referenced(reference);
+    List<StoredSchema> found = given.catalog().referenced(reference);
     if (found.isEmpty()) {
       found = registered(catalog -> catalog.referenced(reference));
+    } else {
+      given.noteUse();
     }
     if (found.size() == 1) {
       return found.get(0);
     }
     boolean isReplaced =
-        given.has(reference.version())
+        given.catalog().has(reference.version())
             || inEvidence().has(reference.version())
             || (found.isEmpty() && inCluster().has(reference.version()));
     throw new UndecodableException(
@@ -64,9 +71,16 @@ final class KnownSchemas implements SchemaReferences {
     return survey;
   }
 
-  /** Whether there was nowhere to look for a schema. */
-  boolean hasNoSource() {
-    return given.isEmpty() && survey().schemaReplicas().isEmpty() && sources.cluster().isEmpty();
+  /** A clause that says why {@code _schemas} was not read; empty if it was, or was given. */
+  synchronized Optional<String> missingSource() {
+    if (fetchFailure != null) {
+      return Optional.of("_schemas could not be read from the cluster: " + fetchFailure);
+    }
+    return given.catalog().isEmpty()
+            && survey().schemaReplicas().isEmpty()
+            && sources.cluster().isEmpty()
+        ? Optional.of("the directories have no partition of _schemas")
+        : Optional.empty();
   }
 
   /** Reads every replica, because one may be behind or damaged. */
@@ -78,12 +92,17 @@ final class KnownSchemas implements SchemaReferences {
     return inEvidence;
   }
 
+  /** A failure is only reported later, if a record turns out to need a schema. */
   private synchronized SchemaCatalog inCluster() {
     if (inCluster == null) {
-      inCluster =
-          sources.cluster().isEmpty()
-              ? new SchemaCatalog()
-              : checked(FetchedSchemas.read(view, sources.cluster().get().get(), warnings));
+      inCluster = new SchemaCatalog();
+      try {
+        if (sources.cluster().isPresent()) {
+          inCluster = checked(FetchedSchemas.read(view, sources.cluster().get().get(), warnings));
+        }
+      } catch (IOException e) {
+        fetchFailure = OutputFile.reason(e).replaceFirst("^nothing was fetched[.:] ", "");
+      }
     }
     return inCluster;
   }

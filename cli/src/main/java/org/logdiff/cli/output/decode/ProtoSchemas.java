@@ -20,12 +20,15 @@ final class ProtoSchemas {
 
   private final SchemaReferences references;
   private final Map<String, StoredSchema> files;
+  private final Runnable usesFile;
   private final Map<StoredSchema, Built> built = new ConcurrentHashMap<>();
 
   /**
    * @param files the given {@code .proto} files, by their paths
+   * @param usesFile is run if a registered schema imports one of those files
    */
-  ProtoSchemas(SchemaReferences references, Map<String, StoredSchema> files) {
+  ProtoSchemas(SchemaReferences references, Map<String, StoredSchema> files, Runnable usesFile) {
+    this.usesFile = usesFile;
     this.references = references;
     this.files = files;
   }
@@ -116,6 +119,9 @@ final class ProtoSchemas {
       if (found.size() > 1) {
         throw new UndecodableException("several given files may be the import " + name);
       } else if (found.size() == 1) {
+        if (!files.containsValue(importer)) {
+          usesFile.run();
+        }
         return found.get(0);
       }
     }

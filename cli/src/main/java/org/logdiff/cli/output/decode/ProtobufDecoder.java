@@ -12,17 +12,15 @@ import java.util.Optional;
 final class ProtobufDecoder {
   private static final int MOST_NAMES_LISTED = 10;
 
+  private final GivenSchemas source;
   private final ProtoSchemas texts;
   private final ProtobufDescriptors given;
 
-  /**
-   * @param files the given {@code .proto} files, by their paths
-   */
-  ProtobufDecoder(
-      List<byte[]> descriptorSets, Map<String, StoredSchema> files, SchemaReferences references)
-      throws IOException {
-    texts = new ProtoSchemas(references, files);
-    given = new ProtobufDescriptors(descriptorSets);
+  ProtobufDecoder(GivenSchemas source, SchemaReferences references) throws IOException {
+    this.source = source;
+    Map<String, StoredSchema> files = source.catalog().files(StoredSchema.PROTOBUF);
+    texts = new ProtoSchemas(references, files, source::noteUse);
+    given = new ProtobufDescriptors(source.descriptorSets());
     for (StoredSchema file : files.values()) {
       Optional.ofNullable(texts.of(file).file()).ifPresent(given::add);
     }
@@ -50,11 +48,8 @@ final class ProtobufDecoder {
   /**
    * A message whose schema is known by its id. That schema is the writer's, so a given type is only
    * used where the schema's text is incomplete or cannot be read.
-   *
-   * @param usesGiven is run if a given type is used
    */
-  Decoded registered(
-      StoredSchema schema, Envelope envelope, ProtobufFields fields, Runnable usesGiven)
+  Decoded registered(StoredSchema schema, Envelope envelope, ProtobufFields fields)
       throws UndecodableException {
     ProtobufMessage message = ProtobufMessage.of(envelope);
     ProtoSchemas.Built built = texts.of(schema);
@@ -66,7 +61,7 @@ final class ProtobufDecoder {
     }
     Map<String, Decoded> fitting = fitting(envelope, fields);
     if (type.isPresent() ? fitting.containsKey(type.get().getFullName()) : fitting.size() == 1) {
-      usesGiven.run();
+      source.noteUse();
       return type.isPresent()
           ? fitting.get(type.get().getFullName())
           : fitting

@@ -71,8 +71,7 @@ public final class RecordDecoder {
       }
     }
     SchemaDecoder schemas =
-        new SchemaDecoder(
-            read, new KnownSchemas(view, read.catalog(), sources, warnings), warnings);
+        new SchemaDecoder(read, new KnownSchemas(view, read, sources, warnings), warnings);
     for (Part part : Part.values()) {
       types.of(part).ifPresent(name -> schemas.protobuf().require(name));
     }

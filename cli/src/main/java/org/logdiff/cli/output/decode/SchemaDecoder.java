@@ -24,7 +24,6 @@ final class SchemaDecoder {
   private final Consumer<String> warnings;
   private final Set<String> advised = ConcurrentHashMap.newKeySet();
 
-  private volatile boolean hasUsedGiven;
   private AvroSchemas avro;
   private ProtobufDecoder protobuf;
 
@@ -65,7 +64,7 @@ final class SchemaDecoder {
       return Decoded.NOTHING;
     }
     if (isGiven) {
-      hasUsedGiven = true;
+      given.noteUse();
     }
     if (number.isPresent()) {
       return decoded.noting("or the 64-bit number " + number.get());
@@ -112,19 +111,22 @@ final class SchemaDecoder {
       List<SchemaCatalog.Entry> entries,
       Optional<String> foreign,
       ProtobufFields fields) {
-    List<Decoded> results = new ArrayList<>();
+    // By text: one replica of _schemas may have lost a referenced schema that another still has.
+    Map<String, List<Decoded>> byText = new LinkedHashMap<>();
     List<String> reasons = new ArrayList<>();
     for (StoredSchema schema :
         entries.stream().map(SchemaCatalog.Entry::schema).distinct().toList()) {
       try {
-        results.add(with(schema, envelope, fields));
+        Decoded decoded = with(schema, envelope, fields);
+        byText.computeIfAbsent(schema.text(), any -> new ArrayList<>()).add(decoded);
       } catch (UndecodableException e) {
         reasons.add(e.getMessage());
       }
     }
-    // One replica of _schemas may have lost a referenced schema that another replica still has.
-    if (results.stream().anyMatch(each -> each.note().isEmpty())) {
-      results.removeIf(each -> each.note().isPresent());
+    List<Decoded> results = new ArrayList<>();
+    for (List<Decoded> alike : byText.values()) {
+      List<Decoded> whole = alike.stream().filter(each -> each.note().isEmpty()).toList();
+      results.addAll(whole.isEmpty() ? alike : whole);
     }
     if (results.stream().map(Decoded::json).distinct().count() > 1) {
       return Decoded.refused(
@@ -144,8 +146,7 @@ final class SchemaDecoder {
       throws UndecodableException {
     return switch (schema.type()) {
       case StoredSchema.AVRO -> avro(schema, envelope);
-      case StoredSchema.PROTOBUF ->
-          protobuf().registered(schema, envelope, fields, () -> hasUsedGiven = true);
+      case StoredSchema.PROTOBUF -> protobuf().registered(schema, envelope, fields);
       case StoredSchema.JSON -> anyJson(envelope);
       default -> throw new UndecodableException("the schema type " + schema.type() + " is unknown");
     };
@@ -196,7 +197,7 @@ final class SchemaDecoder {
     Map<String, Decoded> fitting = fitting(envelope, request.fields());
     if (fitting.values().stream().map(Decoded::json).distinct().count() == 1) {
       Map.Entry<String, Decoded> only = fitting.entrySet().iterator().next();
-      hasUsedGiven = true;
+      given.noteUse();
       return only.getValue()
           .noting(
               reason
@@ -232,7 +233,7 @@ final class SchemaDecoder {
   }
 
   private Decoded named(Request request, Decoding decoding) {
-    hasUsedGiven = true;
+    given.noteUse();
     try {
       return decoding.run();
     } catch (UndecodableException e) {
@@ -265,9 +266,10 @@ final class SchemaDecoder {
               + " ID.avsc and ID.proto with --schemas PATH");
     } else {
       advise(
-          (known.hasNoSource()
-                  ? "some records seem to have a schema id, but the directories have no partition of _schemas"
-                  : "some records seem to have an unknown schema id")
+          known
+                  .missingSource()
+                  .map("some records seem to have a schema id, but "::concat)
+                  .orElse("some records seem to have an unknown schema id")
               + "; give the registry's _schemas partition or schema files with --schemas PATH");
     }
   }
@@ -280,7 +282,7 @@ final class SchemaDecoder {
 
   /** Whether a given schema was chosen for any record. */
   boolean hasUsedGiven() {
-    return hasUsedGiven;
+    return given.isUsed();
   }
 
   EvidenceSurvey survey() {
@@ -299,9 +301,7 @@ final class SchemaDecoder {
   synchronized ProtobufDecoder protobuf() {
     if (protobuf == null) {
       try {
-        protobuf =
-            new ProtobufDecoder(
-                given.descriptorSets(), given.catalog().files(StoredSchema.PROTOBUF), known);
+        protobuf = new ProtobufDecoder(given, known);
       } catch (IOException e) {
         throw new IllegalStateException(e); // GivenSchemas has checked each set
       }

@@ -190,6 +190,23 @@ class RecordDecoderTest {
   }
 
   @Test
+  void aGivenFileCompletesARegisteredSchemaAndCountsAsUsed() throws IOException {
+    String text =
+        "syntax='proto3'; import 'google/type/date.proto'; message M { google.type.Date d=1; }";
+    Serialized.writeSchemas(
+        logDir, List.of(schema("foo-value", 1, text).put("schemaType", "PROTOBUF")));
+    RecordDecoder decoder =
+        decoder(
+            Files.writeString(
+                files.resolve("date.proto"),
+                "syntax = \"proto3\"; package google.type; message Date { int32 month = 2; }"));
+    assertFalse(decoder.hasUsedGivenSchemas());
+    assertEquals(
+        Optional.of("{\"d\":{\"month\":7}}"), decode(decoder, "00 00000001 00 0a021007").json());
+    assertTrue(decoder.hasUsedGivenSchemas());
+  }
+
+  @Test
   void aDamagedProtoTextGivesFieldNumbersAndNeverAnException() throws IOException {
     String whole = Files.readString(Serialized.FOLDER.resolve("schemas/payment.proto"));
     JsonNode payment = Serialized.records("payments").get(0);
