@@ -11,6 +11,7 @@ import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionReport;
@@ -57,7 +58,19 @@ public record PartitionFacts(
       List<NotExamined> notExamined,
       Coverage coverage,
       List<ReplicaEvidence.Setting> settings,
-      Premises premises) {
+      Premises premises,
+      List<Impact> impacts) {
+    /** Without impacts on applications. */
+    public OfComparison(
+        String clusterId,
+        boolean hasUnlistedFindings,
+        List<NotExamined> notExamined,
+        Coverage coverage,
+        List<ReplicaEvidence.Setting> settings,
+        Premises premises) {
+      this(clusterId, hasUnlistedFindings, notExamined, coverage, settings, premises, List.of());
+    }
+
     static final OfComparison NONE =
         new OfComparison(null, false, List.of(), Coverage.NONE, List.of(), Premises.NONE);
   }
@@ -103,7 +116,8 @@ public record PartitionFacts(
             report.notExamined(),
             background.coverage(),
             report.evidence().stream().flatMap(each -> each.configuration().stream()).toList(),
-            background.premises()),
+            background.premises(),
+            background.impacts()),
         OfCommand.NONE,
         copies);
   }

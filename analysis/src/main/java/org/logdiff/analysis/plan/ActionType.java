@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Locale;
 
 /** A kind of action. Each family has its own words. */
-public sealed interface ActionType permits ClusterAction, FileAction, Note, SpaceAction {
+public sealed interface ActionType
+    permits ApplicationAction, ClusterAction, FileAction, Note, SpaceAction {
   /** What an action does to the cluster. */
   enum Effect {
     NONE,

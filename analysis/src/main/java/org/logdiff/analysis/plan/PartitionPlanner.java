@@ -34,6 +34,7 @@ import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.Verdict;
@@ -223,6 +224,9 @@ final class PartitionPlanner {
     moveLeadership(sure);
     if (!hasSource) {
       decide(sure);
+    }
+    for (Impact impact : Target.servedImpacts(assessment)) { // t
+      ApplicationAction.after(impact).ifPresent(action -> actions.add(action, null, List.of()));
     }
   }
 

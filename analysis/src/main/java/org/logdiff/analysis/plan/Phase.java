@@ -17,6 +17,8 @@ public enum Phase {
   START,
   WRITE,
   FINISH,
+  /** For applications that have read from a wrong replica. */
+  APPLICATIONS,
   REMARKS,
   /** The question on which the rest of the repair depends. */
   QUESTION;

@@ -27,6 +27,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Impact;
 
 /**
  * An instruction, a command or a warning that an action has only for some partitions. Each constant
@@ -78,6 +79,11 @@ public enum Provision {
   WRITE_TOPIC_ID_BY_HAND(FileAction.RESTORE_STRAY_DIRECTORY),
   CONSIDER_OTHER_REPLICAS(FileAction.RESTORE_MISSING_FILES, FileAction.RESTORE_DELETED_SEGMENTS),
   INSPECT_FOREIGN_LOG(FileAction.RESTORE_MISSING_FILES),
+  WRONG_REPLICA_HAS_LED(ApplicationAction.values()),
+  APPLICATION_MAY_BE_ONLY_COPY(
+      ApplicationAction.RESTART_CONNECT_WORKERS, ApplicationAction.RESTORE_STREAMS_STORES),
+  RESTART_BLOCKED_CONSUMERS(ApplicationAction.CHECK_CONSUMER_GROUPS),
+  CORRECT_CONSUMED_OFFSETS(ApplicationAction.CHECK_CONSUMER_GROUPS),
   CHECK_RETENTION_IS_UNCHANGED(SpaceAction.MAKE_ROOM),
   SET_LOCAL_RETENTION(SpaceAction.ENABLE_UPLOADS);
 
@@ -148,6 +154,15 @@ public enum Provision {
       case WRITE_TOPIC_ID_BY_HAND -> finding(each -> Directories.topicIdToWrite(each).isEmpty());
       case CONSIDER_OTHER_REPLICAS -> partition(each -> !each.hasOneReplica());
       case INSPECT_FOREIGN_LOG -> hazard(Hazard.Cause.OTHER_PARTITIONS_LOG);
+      case WRONG_REPLICA_HAS_LED ->
+          target ->
+              target.servedImpacts().stream()
+                  .anyMatch(impact -> hasLed(impact, target.assessment()));
+      case APPLICATION_MAY_BE_ONLY_COPY -> target -> target.sources().isEmpty();
+      case RESTART_BLOCKED_CONSUMERS ->
+          impact(Impact.Kind.COORDINATOR_CANNOT_LOAD, Impact.Kind.OFFSET_PENDING);
+      case CORRECT_CONSUMED_OFFSETS ->
+          impact(Impact.Kind.OFFSET_DIFFERS, Impact.Kind.GROUP_RETURNS);
       case CHECK_RETENTION_IS_UNCHANGED -> target -> target.relief().records() > 0;
       case SET_LOCAL_RETENTION -> target -> target.relief().settings().size() <= 1;
     };
@@ -163,6 +178,20 @@ public enum Provision {
 
   private static Predicate<Target> finding(Predicate<Finding> which) {
     return target -> target.findings().stream().anyMatch(which);
+  }
+
+  private static Predicate<Target> impact(Impact.Kind... kinds) {
+    return target ->
+        target.servedImpacts().stream().anyMatch(each -> List.of(kinds).contains(each.kind()));
+  }
+
+  /** A description of the topic shows the present leader where no metadata log was given. */
+  private static boolean hasLed(Impact impact, Assessment partition) {
+    return impact.leadership() == Impact.Leadership.HAS_LED
+        || partition
+            .replica(impact.replica())
+            .filter(replica -> partition.placement().isLeader(replica.broker()))
+            .isPresent();
   }
 
   private static Predicate<Target> hazard(Hazard.Cause cause) {

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
 
@@ -62,6 +63,17 @@ public record Target(
     return Stream.concat(
             findings.stream().map(Finding::offset).filter(Objects::nonNull),
             openTransactions.stream())
+        .toList();
+  }
+
+  /** The impacts in its partition that applications can have been served. */
+  public List<Impact> servedImpacts() {
+    return servedImpacts(assessment);
+  }
+
+  static List<Impact> servedImpacts(Assessment partition) {
+    return partition.facts().comparison().impacts().stream()
+        .filter(impact -> impact.leadership() != Impact.Leadership.HAS_NOT_LED)
         .toList();
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
  * @param statement whole sentences
  * @param offset a group's committed or start offset by this replica; null if there is none
  * @param expectedOffset the same by a replica without these losses
+ * @param leadership whether applications can have been served these losses
  */
 public record Impact(
     Kind kind,
@@ -19,7 +20,8 @@ public record Impact(
     List<String> fingerprints,
     NamedText statement,
     Long offset,
-    Long expectedOffset) {
+    Long expectedOffset,
+    Leadership leadership) {
   /** The gravest first. */
   public enum Kind {
     COORDINATOR_CANNOT_LOAD,
@@ -35,7 +37,35 @@ public record Impact(
     SCHEMA_REGISTRY_RESTORE
   }
 
+  /** Whether the replica has been the leader since it has had its losses. The gravest first. */
+  public enum Leadership {
+    HAS_LED,
+    /** The evidence does not show it, or the losses were copied from an earlier leader. */
+    MAY_HAVE_LED,
+    HAS_NOT_LED
+  }
+
   public Impact {
     fingerprints = List.copyOf(fingerprints);
+  }
+
+  /** Without knowing the earlier leaders. */
+  public Impact(
+      Kind kind,
+      String replica,
+      boolean isLeader,
+      List<String> fingerprints,
+      NamedText statement,
+      Long offset,
+      Long expectedOffset) {
+    this(
+        kind,
+        replica,
+        isLeader,
+        fingerprints,
+        statement,
+        offset,
+        expectedOffset,
+        isLeader ? Leadership.HAS_LED : Leadership.MAY_HAVE_LED);
   }
 }

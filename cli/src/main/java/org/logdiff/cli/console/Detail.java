@@ -9,5 +9,10 @@ public enum Detail {
   /** One screen, but with the plan's checks and commands. */
   PLAN,
   /** The plan's commands, and all the proof. */
-  VERBOSE
+  VERBOSE;
+
+  /** Where the reader finds what a summary has left out, as in {@code see --verbose}. */
+  public String seeProof() {
+    return this == VERBOSE ? "see below" : "see --verbose";
+  }
 }

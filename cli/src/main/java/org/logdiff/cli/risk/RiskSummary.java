@@ -16,6 +16,7 @@ import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.NotExaminedLines;
@@ -55,11 +56,11 @@ final class RiskSummary {
     causes = new Causes(findings);
   }
 
-  static Summary of(Result<RiskReport> result) {
-    return new RiskSummary(result).summary();
+  static Summary of(Result<RiskReport> result, Detail detail) {
+    return new RiskSummary(result).summary(detail);
   }
 
-  private Summary summary() {
+  private Summary summary(Detail detail) {
     long errors = partitions.stream().mapToLong(PartitionRisk::errorsElsewhere).sum();
     List<Paragraph> paragraphs = new ArrayList<>();
     Map<String, List<Needed>> byBroker = new LinkedHashMap<>();
@@ -70,7 +71,8 @@ final class RiskSummary {
     }
     byBroker.values().stream().limit(MOST_BROKERS).map(this::needed).forEach(paragraphs::add);
     if (byBroker.size() > MOST_BROKERS) {
-      paragraphs.add(new Paragraph("More brokers need tombstones or markers: see --verbose."));
+      paragraphs.add(
+          new Paragraph("More brokers need tombstones or markers: " + detail.seeProof() + "."));
     }
     paragraphs.addAll(
         causes.certainty().isPresent() ? 0 : paragraphs.size(),

@@ -295,7 +295,7 @@ public final class StartRenderer {
   }
 
   /** The first thing that the start changes or drops on purpose, and how many more there are. */
-  private static Optional<String> intended(
+  private Optional<String> intended(
       List<StartReport.StartedBroker> brokers, boolean hidesFindings) {
     List<String> all = new ArrayList<>();
     for (StartReport.StartedBroker broker : brokers) {
@@ -329,7 +329,9 @@ public final class StartRenderer {
             first ->
                 first
                     + (all.size() == 1 ? "" : ", and " + (all.size() - 1) + " more")
-                    + ": see --verbose.");
+                    + ": "
+                    + detail.seeProof()
+                    + ".");
   }
 
   /** Whether the start itself erases the offsets or sets them aside. */

@@ -72,7 +72,12 @@ public final class Impacts {
               .filter(finding -> KindTable.of(finding).event() != LifeEvent.DAMAGE)
               .toList();
       if (!findings.isEmpty()) {
-        losses.add(new Loss(r, replica.nodeId().equals(Optional.of(leader)), findings));
+        losses.add(
+            new Loss(
+                r,
+                replica.nodeId().equals(Optional.of(leader)),
+                PastLeadership.of(replica.nodeId(), findings, events),
+                findings));
       }
     }
     return losses;

@@ -14,10 +14,10 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param replica its place among the partition's replicas
  * @param findings not empty
  */
-record Loss(int replica, boolean isLeader, List<Finding> findings) {
+record Loss(int replica, boolean isLeader, Impact.Leadership leadership, List<Finding> findings) {
   /** The same replica with some of its findings. */
   Loss only(List<Finding> some) {
-    return new Loss(replica, isLeader, some);
+    return new Loss(replica, isLeader, leadership, some);
   }
 
   /** The offsets of the records that a finding makes wrong, or hides. */
@@ -40,6 +40,7 @@ record Loss(int replica, boolean isLeader, List<Finding> findings) {
         findings.stream().map(Finding::fingerprint).distinct().toList(),
         statement,
         offset,
-        expectedOffset);
+        expectedOffset,
+        leadership);
   }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.plan.Note;
@@ -63,6 +64,9 @@ public final class PlanWords {
     }
     if (action.type() instanceof SpaceAction type) {
       return new SpaceWords(subject).of(type);
+    }
+    if (action.type() instanceof ApplicationAction type) {
+      return new ApplicationWords(subject).of(type);
     }
     return new NoteWords(subject).of((Note) action.type());
   }

@@ -75,7 +75,7 @@ public final class HtmlReport {
     patterns(html);
     ComparisonSummary comparison = new ComparisonSummary(result);
     KeyLine keyLine = new KeyLine(new Printable(true), keys);
-    Summary summary = comparison.screen(keyLine);
+    Summary summary = comparison.screenAboveProof(keyLine);
     banner(html, report, summary);
     html.begin("main");
     List<PartitionSummary> unwell = comparison.gravestFirst();

@@ -97,7 +97,20 @@ public final class ComparisonSummary {
    * @param keys for names that were read from keys; null to leave out the sentences that have any
    */
   public Summary screen(KeyLine keys) {
-    return screen(causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()), keys);
+    return screen(keys, false);
+  }
+
+  /** The same at the top of a report that goes on with every partition. */
+  public Summary screenAboveProof(KeyLine keys) {
+    return screen(keys, true);
+  }
+
+  private Summary screen(KeyLine keys, boolean isAboveProof) {
+    // Each cause takes the room of one impact.
+    int most = namesPartitions ? Math.max(1, MOST_IMPACTS - causes.paragraphCount()) : 1;
+    return screen(
+        causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()),
+        keys == null ? Optional.empty() : impacts(keys, most, isAboveProof));
   }
 
   /** For many findings; empty if {@link #screen} is short enough. */
@@ -105,17 +118,15 @@ public final class ComparisonSummary {
     return causes.table();
   }
 
-  /** The first screen without what {@link #table} says, and without the effects on applications. */
-  public Summary screenBesideTable() {
-    return screen(causes.paragraphsBesideTable(), null);
+  /** The first screen without what {@link #table} says. */
+  public Summary screenBesideTable(KeyLine keys) {
+    return screen(causes.paragraphsBesideTable(), impacts(keys, 1, false));
   }
 
-  private Summary screen(List<Paragraph> ofCauses, KeyLine keys) {
+  private Summary screen(List<Paragraph> ofCauses, Optional<Paragraph> impacts) {
     List<Paragraph> paragraphs = new ArrayList<>(ofCauses);
     ReaderLines.inShort(unwell).map(Paragraph::new).ifPresent(paragraphs::add);
-    if (keys != null) {
-      impacts(keys).ifPresent(paragraphs::add);
-    }
+    impacts.ifPresent(paragraphs::add);
     Stream.of(quorum(), premises(), known(), lagging())
         .flatMap(Optional::stream)
         .map(Paragraph::new)
@@ -212,7 +223,7 @@ public final class ComparisonSummary {
   }
 
   /** The gravest of each kind, those that hold now first. */
-  private Optional<Paragraph> impacts(KeyLine keys) {
+  private Optional<Paragraph> impacts(KeyLine keys, int most, boolean isAboveProof) {
     List<Map.Entry<String, Impact>> all =
         unwell.stream()
             .flatMap(
@@ -228,8 +239,6 @@ public final class ComparisonSummary {
             .toList();
     Set<Impact.Kind> told = EnumSet.noneOf(Impact.Kind.class);
     List<String> points = new ArrayList<>();
-    // Each cause takes the room of one.
-    int most = namesPartitions ? Math.max(1, MOST_IMPACTS - causes.paragraphCount()) : 1;
     boolean hidesNames = false;
     for (Map.Entry<String, Impact> each : all) {
       Impact impact = each.getValue();
@@ -246,7 +255,8 @@ public final class ComparisonSummary {
     }
     List<String> hints = new ArrayList<>();
     if (all.size() > points.size()) {
-      hints.add((all.size() - points.size()) + " more with --verbose");
+      hints.add(
+          (all.size() - points.size()) + (isAboveProof ? " more below" : " more with --verbose"));
     }
     if (hidesNames) {
       hints.add("names with --show-keys");

@@ -80,9 +80,7 @@ final class PartitionText {
     page.blank();
     heading(summary, "");
     renderFacts(summary);
-    for (var gravest : summary.impacts().entrySet().stream().limit(1).toList()) {
-      page.paragraph(2, gravest.getKey() + ": " + keys.of(gravest.getValue().get(0).statement()));
-    }
+    renderImpacts(summary);
     for (FindingGroup group : summary.groups()) {
       findings.renderBriefly(group);
     }

@@ -71,10 +71,13 @@ public final class TextRenderer {
     ComparisonSummary summary = new ComparisonSummary(result);
     Optional<LossTable> table = summary.table();
     if (table.isPresent() && (detail == Detail.SUMMARY || detail == Detail.PLAN)) {
-      screen.render(summary.screenBesideTable(), table.get(), result.plan());
+      screen.render(summary.screenBesideTable(keyLine), table.get(), result.plan());
       return;
     }
-    screen.render(summary.screen(keyLine), result.plan(), true);
+    screen.render(
+        detail == Detail.VERBOSE ? summary.screenAboveProof(keyLine) : summary.screen(keyLine),
+        result.plan(),
+        true);
     if (detail != Detail.VERBOSE) {
       return;
     }

@@ -247,7 +247,8 @@ public final class Redaction {
             comparison.notExamined().stream().map(this::of).toList(),
             comparison.coverage().renamed(this::of),
             comparison.settings(),
-            of(comparison.premises())),
+            of(comparison.premises()),
+            comparison.impacts().stream().map(this::of).toList()),
         facts.command(),
         facts.copies());
   }
@@ -292,7 +293,8 @@ public final class Redaction {
         impact.fingerprints().stream().map(this::fingerprint).toList(),
         impact.statement(),
         impact.offset(),
-        impact.expectedOffset());
+        impact.expectedOffset(),
+        impact.leadership());
   }
 
   private GroupStanding of(GroupStanding reader) {

@@ -2,16 +2,20 @@ package org.logdiff.cli.output.text;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.format.TopicPartition;
 
 /**
  * The tombstones and markers that brokers lack, in one row for each broker. With many partitions,
@@ -19,6 +23,9 @@ import org.logdiff.analysis.report.Finding;
  */
 public final class LossTable {
   private static final int FEWEST_PARTITIONS = 4;
+
+  /** Of topics, and of brokers with their outages. */
+  private static final int MOST_NAMED = 3;
 
   private final List<PlacedFinding> findings;
 
@@ -59,6 +66,8 @@ public final class LossTable {
     }
     table.render(page, 2);
     page.blank();
+    page.paragraph(2, outages());
+    page.paragraph(2, topics());
     MissedRecords all = new MissedRecords(findings);
     page.paragraph(
         2,
@@ -67,6 +76,52 @@ public final class LossTable {
                     .map(ms -> " The evidence shows the leaders as of " + Times.readable(ms) + ".")
                     .orElse(""))
             .strip());
+  }
+
+  /** A sentence for each broker, as far as a screen goes. */
+  private String outages() {
+    Map<String, List<PlacedFinding>> byBroker = grouped(placed -> placed.finding().replica());
+    int others = byBroker.size() - MOST_NAMED;
+    return byBroker.values().stream()
+            .limit(MOST_NAMED)
+            .map(own -> new MissedRecords(own).outageInShort())
+            .collect(Collectors.joining(" "))
+        + (others > 0
+            ? " --verbose has the outages of "
+                + Phrases.count(others, "more broker.", "more brokers.")
+            : "");
+  }
+
+  /** The topics with the most findings. */
+  private String topics() {
+    List<String> topics =
+        grouped(
+                placed ->
+                    TopicPartition.parse(placed.partition())
+                        .map(TopicPartition::topic)
+                        .orElse(placed.partition()))
+            .entrySet()
+            .stream()
+            .sorted(Comparator.comparingInt(topic -> -topic.getValue().size()))
+            .map(topic -> topic.getKey() + " (" + extent(topic.getValue()) + ")")
+            .toList();
+    if (topics.size() <= MOST_NAMED) {
+      return (topics.size() == 1 ? "Topic: " : "Topics: ") + Words.and(topics) + ".";
+    }
+    return "Hit most, of %d topics: %s."
+        .formatted(topics.size(), Words.and(topics.subList(0, MOST_NAMED)));
+  }
+
+  private static String extent(List<PlacedFinding> own) {
+    return (MissedRecords.areUnlistedAmong(own) ? "at least " : "")
+        + Phrases.count(own.size(), "finding", "findings")
+        + " in "
+        + Phrases.count(PlacedFinding.partitions(own).size(), "partition", "partitions");
+  }
+
+  private Map<String, List<PlacedFinding>> grouped(Function<PlacedFinding, String> by) {
+    return findings.stream()
+        .collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList()));
   }
 
   private static String broker(PlacedFinding placed) {

@@ -299,6 +299,38 @@ final class MissedRecords implements Cause {
         : "The leader" + missed + ".";
   }
 
+  /** When the broker was out of the ISR, or else what the files show of that time. */
+  String outageInShort() {
+    if (findings.stream()
+        .map(placed -> placed.finding().fault())
+        .allMatch(fault -> fault != null && fault.event() == LifeEvent.MADE_ANEW)) {
+      return broker
+          + " was reassigned or rebuilt, and fetched from a leader that had these losses.";
+    }
+    Optional<String> outages = outages();
+    if (outages.isPresent()) {
+      return broker
+          + (outages.get().startsWith("since") ? " has been" : " was")
+          + " out of the ISR "
+          + outages.get()
+          + ".";
+    }
+    List<TimelineEntry> written =
+        findings.stream().flatMap(placed -> placed.finding().timeline().stream().limit(1)).toList();
+    String unknown = "The files do not show when " + broker + " was out of the ISR";
+    return written.isEmpty()
+        ? unknown + "."
+        : unknown
+            + "; the missed records are from "
+            + Times.readable(
+                written.stream().mapToLong(TimelineEntry::fromMs).min().orElseThrow(),
+                written.stream()
+                    .mapToLong(each -> Objects.requireNonNullElse(each.untilMs(), each.fromMs()))
+                    .max()
+                    .orElseThrow())
+            + ".";
+  }
+
   private String untilReturn() {
     boolean hasTombstones = findings.stream().anyMatch(MissedRecords::isOfTombstone);
     boolean hasMarkers = !findings.stream().allMatch(MissedRecords::isOfTombstone);

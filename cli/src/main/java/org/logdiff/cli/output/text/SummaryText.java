@@ -18,6 +18,9 @@ public final class SummaryText {
   /** From so many lines on, what does not affect the verdict is only counted. */
   private static final int CROWDED_LINES = 40;
 
+  /** From so many lines of text on, a table's screen does without the tip on muting findings. */
+  private static final int SCREEN_LINES = 24;
+
   private static final int MOST_FAILURES = 3;
 
   private final Page page;
@@ -67,9 +70,12 @@ public final class SummaryText {
     if (certainty.isPresent()) {
       page.paragraph(2, "How sure: " + certainty.get() + ".");
     }
-    page.heading(
-        2, Style.FAINT, "Causes, times, effects on applications and the proof: --verbose.");
-    fingerprints(summary.causes().fingerprints());
+    if (page.linesOnTerminal() < CROWDED_LINES) {
+      page.heading(2, Style.FAINT, "All causes, and the proof: --verbose.");
+    }
+    if (page.linesOnTerminal() < SCREEN_LINES) {
+      fingerprints(summary.causes().fingerprints());
+    }
   }
 
   /** What comes before the plan. */

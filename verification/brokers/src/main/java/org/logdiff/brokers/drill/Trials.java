@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.logdiff.brokers.capture.AbortTrial;
 import org.logdiff.brokers.capture.AccidentTrial;
 import org.logdiff.brokers.capture.AlarmTrial;
+import org.logdiff.brokers.capture.ApplicationTrial;
 import org.logdiff.brokers.capture.FullDisk;
 import org.logdiff.brokers.capture.LargeClusterTrial;
 import org.logdiff.brokers.capture.ManyPartitionsTrial;
@@ -38,6 +39,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "repairs in two rounds with SASL_SSL and ACLs, an interruption and a reverting operator",
               SecuredRepairTrial::main),
+          new Trial(
+              "applications",
+              "",
+              "carries out the plan's last steps on a Connect worker and a Streams store that have read a wrong replica",
+              ApplicationTrial::main),
           new Trial(
               "state",
               "[4.4.0] [3.9.1]",

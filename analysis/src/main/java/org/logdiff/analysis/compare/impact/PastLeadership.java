@@ -1,0 +1,71 @@
+package org.logdiff.analysis.compare.impact;
+
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Impact.Leadership;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/** Decides whether a replica has been the leader since it has had a loss. */
+final class PastLeadership {
+  private PastLeadership() {}
+
+  /**
+   * @param findings of that replica
+   * @param events of the partition, by the cluster's metadata
+   */
+  static Leadership of(
+      Optional<Integer> nodeId, List<Finding> findings, List<PartitionEvent> events) {
+    Leadership gravest = Leadership.HAS_NOT_LED;
+    for (Finding finding : findings) {
+      Leadership own = of(nodeId, finding, events);
+      gravest = own.compareTo(gravest) < 0 ? own : gravest;
+    }
+    return gravest;
+  }
+
+  private static Leadership of(
+      Optional<Integer> nodeId, Finding finding, List<PartitionEvent> events) {
+    boolean isKnown = nodeId.isPresent() && !events.isEmpty();
+    if (isKnown && events.get(events.size() - 1).leader() == nodeId.get()) {
+      return Leadership.HAS_LED;
+    }
+    if (KindMeaning.of(finding).isOfReplicaBehind()) {
+      return Leadership.HAS_NOT_LED; // it has not been in the ISR since
+    }
+    if (!isKnown) {
+      return Leadership.MAY_HAVE_LED;
+    }
+    // The loss is from one of these outages, and the evidence may not say from which.
+    List<Long> outagesMs =
+        finding.timeline().stream()
+            .filter(TimelineEntry::isAbsence)
+            .map(TimelineEntry::fromMs)
+            .sorted()
+            .toList();
+    long lastLedMs =
+        events.stream()
+            .filter(event -> event.leader() == nodeId.get())
+            .mapToLong(PartitionEvent::timestampMs)
+            .max()
+            .orElse(Long.MIN_VALUE);
+    if (!outagesMs.isEmpty() && lastLedMs > outagesMs.get(outagesMs.size() - 1)) {
+      return Leadership.HAS_LED;
+    }
+    long wrongFromMs = outagesMs.isEmpty() ? Long.MIN_VALUE : outagesMs.get(0);
+    boolean isPastHidden =
+        events.stream()
+            .anyMatch(
+                event ->
+                    event.kind() == PartitionEvent.Kind.SNAPSHOT
+                        && event.timestampMs() > wrongFromMs);
+    // A replica that was copied got its loss from a leader that had it.
+    boolean isCopied = finding.fault() != null && finding.fault().event() == LifeEvent.MADE_ANEW;
+    return lastLedMs > wrongFromMs || isPastHidden || isCopied
+        ? Leadership.MAY_HAVE_LED
+        : Leadership.HAS_NOT_LED;
+  }
+}

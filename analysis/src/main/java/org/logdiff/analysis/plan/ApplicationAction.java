@@ -1,0 +1,41 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.report.Impact;
+
+/** What is done, after the repair, for an application that may have read a wrong replica. */
+public enum ApplicationAction implements ActionType {
+  CHECK_CONSUMER_GROUPS,
+  RESTART_SCHEMA_REGISTRY,
+  RESTART_CONNECT_WORKERS,
+  RESTORE_STREAMS_STORES;
+
+  /** Empty if the impact ends by itself when a coordinator loads a correct replica. */
+  static Optional<ApplicationAction> after(Impact impact) {
+    return switch (impact.kind()) {
+      case COORDINATOR_CANNOT_LOAD, OFFSET_PENDING, OFFSET_DIFFERS, GROUP_RETURNS ->
+          Optional.of(CHECK_CONSUMER_GROUPS);
+      case STREAMS_RESTORE -> Optional.of(RESTORE_STREAMS_STORES);
+      case CONNECT_RESTORE -> Optional.of(RESTART_CONNECT_WORKERS);
+      case SCHEMA_REGISTRY_RESTORE -> Optional.of(RESTART_SCHEMA_REGISTRY);
+      case TRANSACTION_RETURNS, MEMBERS_RETURN, GROUP_DIFFERS, TRANSACTIONAL_ID_DIFFERS ->
+          Optional.empty();
+    };
+  }
+
+  @Override
+  public Phase phase() {
+    return Phase.APPLICATIONS;
+  }
+
+  @Override
+  public Effect effect() {
+    return Effect.CHANGES;
+  }
+
+  @Override
+  public List<Precondition> preconditions() {
+    return List.of(Precondition.COMPARISON_CLEAN);
+  }
+}

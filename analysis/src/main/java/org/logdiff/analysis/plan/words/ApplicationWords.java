@@ -1,0 +1,119 @@
+package org.logdiff.analysis.plan.words;
+
+import static org.logdiff.analysis.plan.Provision.APPLICATION_MAY_BE_ONLY_COPY;
+import static org.logdiff.analysis.plan.Provision.CORRECT_CONSUMED_OFFSETS;
+import static org.logdiff.analysis.plan.Provision.RESTART_BLOCKED_CONSUMERS;
+import static org.logdiff.analysis.plan.Provision.WRONG_REPLICA_HAS_LED;
+
+import org.logdiff.analysis.plan.ApplicationAction;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.report.Impact;
+import org.logdiff.analysis.report.Words;
+
+/** The words for the applications that keep what they have read from a wrong replica. */
+record ApplicationWords(Subject subject) {
+
+  Advice of(ApplicationAction action) {
+    return switch (action) {
+      case CHECK_CONSUMER_GROUPS -> groups();
+      case RESTART_SCHEMA_REGISTRY -> registry();
+      case RESTART_CONNECT_WORKERS -> connect();
+      case RESTORE_STREAMS_STORES -> streams();
+    };
+  }
+
+  private Advice groups() {
+    return begun(
+            "Check the consumer groups of " + subject.partitions(),
+            "The coordinator loads a partition again when its leadership moves, so no broker needs a restart.")
+        .say(
+            "The comparison names the groups under \"Effect on applications\", with --verbose --show-keys. After the repair, run it on the backup.")
+        .sayIf(
+            subject.has(RESTART_BLOCKED_CONSUMERS),
+            "The consumers of "
+                + subject.partitions(RESTART_BLOCKED_CONSUMERS)
+                + " could not join their groups or get their offsets. See that they make progress, and restart those that have given up.")
+        .sayIf(
+            subject.has(CORRECT_CONSUMED_OFFSETS),
+            "A consumer that started from a wrong offset has committed later offsets since, and the repair keeps those. If it has skipped records that its owners need, stop the group, and set the correct offset with kafka-consumer-groups.sh --reset-offsets --to-offset (kafka-share-groups.sh for a share group). The group then reads everything after that offset again.")
+        .build();
+  }
+
+  /** Source: {@code KafkaStoreReaderThread} of Confluent Schema Registry. */
+  private Advice registry() {
+    return begun(
+            "Restart the Schema Registry instances that use " + subject.topics(),
+            "An instance reads the whole topic only when it starts, and keeps what it has read in memory.")
+        .say(
+            "First save each instance's answer to GET /schemas?deleted=true, because an instance may have schemas that the topic lacks. Then restart the instances one after the other.")
+        .say(
+            "Compare their answers with the saved ones. If an id has two different schemas, it was given out twice: tell the owners of both subjects.")
+        .build();
+  }
+
+  /** A worker's {@code KafkaBasedLog} reads from the start only once (Kafka 4.4.0). */
+  private Advice connect() {
+    return begun(
+            "Restart the Connect workers that use "
+                + subject.topics()
+                + ", before you resume or create a connector",
+            "A worker reads its topics from the start only when it starts, and keeps what it has read in memory. Restarting a connector or a task is not enough.")
+        .sayIf(
+            subject.has(APPLICATION_MAY_BE_ONLY_COPY),
+            onlyCopy("worker")
+                + " First save each worker's answers to GET /connectors?expand=info and GET /connectors/NAME/offsets.")
+        .say("Restart the workers one after the other.")
+        .say(
+            "Check GET /connectors, and GET /connectors/NAME/offsets for each source connector. A connector that has run from a wrong offset has stored later offsets since: stop it, and set or reset its offsets again.")
+        .build();
+  }
+
+  private Advice streams() {
+    return begun(
+            "Have Kafka Streams restore the state stores of " + subject.topics() + " again",
+            "An instance that restored a store in that time keeps the wrong state on its disk, also through a restart. That includes standby tasks.")
+        .sayIf(
+            subject.has(APPLICATION_MAY_BE_ONLY_COPY),
+            onlyCopy("instance") + " Agree on this step with the application's owners.")
+        .say(
+            "Stop one instance, move the application's whole directory out of state.dir, and start the instance. When it has restored its stores, go on with the next. Keep the moved directories: a store without a changelog cannot be restored.")
+        .say(
+            "Do not use kafka-streams-application-reset.sh, which deletes the changelogs. Results that were computed from the wrong state stay in the changelog and in the output topics: give the owners the keys from the comparison's --keys FILE.")
+        .risk("An instance's tasks process nothing until their stores are restored.");
+  }
+
+  private String onlyCopy(String holder) {
+    return "No replica of "
+        + subject.partitions(APPLICATION_MAY_BE_ONLY_COPY)
+        + " is known to be correct, so a running "
+        + holder
+        + " may have the only correct state.";
+  }
+
+  private AdviceBuilder begun(String title, String why) {
+    String brokers =
+        Words.or(
+            subject.targets().stream()
+                .flatMap(target -> target.servedImpacts().stream())
+                .map(Impact::replica)
+                .distinct()
+                .sorted()
+                .toList());
+    String cause =
+        subject.has(WRONG_REPLICA_HAS_LED)
+            ? "A wrong replica has been the leader of "
+                + subject.partitions(WRONG_REPLICA_HAS_LED)
+                + ". "
+            : "Skip this step if you know that "
+                + brokers
+                + " has not been the leader of "
+                + subject.partitions()
+                + " since its replica went wrong. The evidence does not show that. ";
+    return new AdviceBuilder(
+            subject.has(WRONG_REPLICA_HAS_LED)
+                ? title
+                : "If " + brokers + " has been the leader, " + PlanWords.asClause(title))
+        .say(cause + why)
+        .say(subject.checks(Precondition.COMPARISON_CLEAN));
+  }
+}
