@@ -70,7 +70,7 @@ class ApplicationsTest {
             .toList();
     assertEquals(
         List.of(
-            "Check the consumer groups of __consumer_offsets-0.",
+            "Check the consumer groups that are stored in __consumer_offsets-0.",
             "Have Kafka Streams restore the state stores of carts-items-changelog again."),
         steps.subList(steps.size() - 2, steps.size()));
   }

@@ -24,15 +24,15 @@ record ApplicationWords(Subject subject) {
 
   private Advice groups() {
     return begun(
-            "Check the consumer groups of " + subject.partitions(),
+            "Check the consumer groups that are stored in " + subject.partitions(),
             "The coordinator loads a partition again when its leadership moves, so no broker needs a restart.")
         .say(
-            "The comparison names the groups under \"Effect on applications\", with --verbose --show-keys. After the repair, run it on the backup.")
+            "The report names the groups under \"Effect on applications\". To see all their names and offsets after the repair, compare the backup with --verbose --show-keys.")
         .sayIf(
             subject.has(RESTART_BLOCKED_CONSUMERS),
-            "The consumers of "
+            "Groups in "
                 + subject.partitions(RESTART_BLOCKED_CONSUMERS)
-                + " could not join their groups or get their offsets. See that they make progress, and restart those that have given up.")
+                + " had no coordinator or got no offsets while that replica was the leader. See that their consumers make progress, and restart those that have given up.")
         .sayIf(
             subject.has(CORRECT_CONSUMED_OFFSETS),
             "A consumer that started from a wrong offset has committed later offsets since, and the repair keeps those. If it has skipped records that its owners need, stop the group, and set the correct offset with kafka-consumer-groups.sh --reset-offsets --to-offset (kafka-share-groups.sh for a share group). The group then reads everything after that offset again.")

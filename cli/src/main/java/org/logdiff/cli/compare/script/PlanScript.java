@@ -280,10 +280,10 @@ public final class PlanScript {
   /** The script shows the action. It asks only where there is work that it cannot see. */
   private static Call byHand(Action action, ScriptText script) {
     Integer broker = action.broker() == null ? null : action.broker().nodeId();
-    String function =
-        action.type() instanceof Note || action.phase() == Phase.APPLICATIONS
-            ? "remark"
-            : "by_hand_while_paused";
+    if (action.phase() == Phase.APPLICATIONS) {
+      return new Call("for_owners", script.lines(PlanWords.of(action)));
+    }
+    String function = action.type() instanceof Note ? "remark" : "by_hand_while_paused";
     if (action.type() instanceof ClusterAction type) {
       function =
           switch (type) {

@@ -4,6 +4,12 @@
 
 remark() { cat "$work/text"; }
 
+# For a step on an application, which comes after all that the script does.
+for_owners() {
+  remark
+  printf ' %s' "$step" >>"$work/for-owners"
+}
+
 # For a step whose result only a new comparison can use.
 for_next_round() {
   remark
@@ -213,7 +219,7 @@ step() {
   status=$?
   set -e
   if ((status == 0)); then
-    is_repeated "$1" || [ "$1" = remark ] || mark_done "$step"
+    is_repeated "$1" || [[ $1 == remark || $1 == for_owners ]] || mark_done "$step"
   elif ((status == 4)) || ! "$acts"; then
     left_out=1
   else
@@ -314,6 +320,8 @@ main() {
   if ! "$acts"; then
     [ -n "$BOOTSTRAP_SERVER" ] || say 'No cluster was asked: give HOST:PORT to have the steps checked.'
     say 'Nothing was changed. Add --execute to carry out the plan.'
+  elif ((left_out == 0)) && [ -s "$work/for-owners" ]; then
+    say "The plan is carried out on the cluster. The steps for the applications are still to be done:$(<"$work/for-owners")."
   elif ((left_out == 0)); then
     say 'The plan is carried out.'
   fi

@@ -204,7 +204,7 @@ public final class ApplicationTrial {
       }
       script.type("yes");
     }
-    script.ends(0, "Restart the workers one after the other");
+    script.ends(0, "The steps for the applications are still to be done");
     pass("the plan's script repairs both replicas, and ends with the steps for the applications");
   }
 
