@@ -72,6 +72,7 @@ class FindingPageStepsTest {
           FindingKind.QUORUM_LOSES_METADATA,
           FindingKind.QUORUM_HAS_NO_LEADER,
           FindingKind.UNACCOUNTED_RECORDS,
+          FindingKind.FILES_DISAGREE,
           FindingKind.START_DISCARDS_DIRECTORY,
           FindingKind.VOTER_DISK_REPLACED);
 

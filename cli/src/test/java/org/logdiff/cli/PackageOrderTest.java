@@ -32,6 +32,7 @@ class PackageOrderTest {
           "transaction",
           "cleaner",
           "inspect",
+          "invariant",
           "plan",
           "check",
           "compare",

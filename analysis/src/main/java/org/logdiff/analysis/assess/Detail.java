@@ -54,6 +54,10 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
      * itself.
      */
     MAY_BE_COPIED,
+
+    /** The batches are intact, and out of order only because two segments overlap. */
+    SEGMENTS_OVERLAP,
+
     /** The broker builds the missing index by itself. */
     INDEX_IS_BUILT_AT_START,
     /** A start without the clean shutdown file costs no other partition anything. */

@@ -17,6 +17,7 @@ import org.logdiff.format.KafkaUuid;
  * @param directories the names of the unserved directories that the details describe, if any
  * @param topicId the id that the metadata has for the directory's topic; null if it is unknown or
  *     does not matter
+ * @param invariant null unless two files contradict each other
  */
 public record Hazard(
     Cause cause,
@@ -26,7 +27,8 @@ public record Hazard(
     List<String> details,
     Restore restore,
     List<String> directories,
-    String topicId) {
+    String topicId,
+    Invariant invariant) {
   public Hazard {
     details = details == null ? List.of() : List.copyOf(details); // null in older slim copies
     // Older slim copies have these names only at the beginning of the details.
@@ -46,7 +48,19 @@ public record Hazard(
       String seen,
       List<String> details,
       Restore restore) {
-    this(cause, path, offsets, seen, details, restore, List.of(), null);
+    this(cause, path, offsets, seen, details, restore, List.of(), null, null);
+  }
+
+  public Hazard(
+      Cause cause,
+      Path path,
+      OffsetRange offsets,
+      String seen,
+      List<String> details,
+      Restore restore,
+      List<String> directories,
+      String topicId) {
+    this(cause, path, offsets, seen, details, restore, directories, topicId, null);
   }
 
   public Hazard(Cause cause, Path path, OffsetRange offsets, String seen) {
@@ -67,7 +81,13 @@ public record Hazard(
         details,
         new Restore(null, List.of(), List.of(lines)),
         directories,
-        topicId);
+        topicId,
+        invariant);
+  }
+
+  /** The same hazard as the violation of an invariant. */
+  public Hazard violating(Invariant violated) {
+    return new Hazard(cause, path, offsets, seen, details, restore, directories, topicId, violated);
   }
 
   /** The same hazard with the id that its directory should have, if the metadata shows it. */
@@ -83,7 +103,8 @@ public record Hazard(
                     details,
                     restore,
                     directories,
-                    id.toString()))
+                    id.toString(),
+                    invariant))
         .orElse(this);
   }
 
@@ -115,6 +136,7 @@ public record Hazard(
     LOG_DIR_OFFLINE,
     RECORDS_SET_ASIDE,
     UNACCOUNTED,
+    FILES_DISAGREE,
     DIRECTORY_DISCARDED,
     DOES_NOT_VOTE,
     BELOW_HIGH_WATERMARK,
@@ -135,6 +157,7 @@ public record Hazard(
     NO_PERMISSION(Result.LOG_DIR_OFFLINE),
     VOTER_DISK_REPLACED(Result.DOES_NOT_VOTE),
     DUPLICATE_DIRECTORY(Result.PROCESS_ENDS),
+    SAME_DIRECTORY(Result.PROCESS_ENDS),
     UNREADABLE_BATCH(Result.PROCESS_ENDS),
     UNREADABLE_INDEX(Result.PROCESS_ENDS),
     /** Most such logs end the process; which ones is not replayed. */
@@ -156,6 +179,7 @@ public record Hazard(
     RECOVERY_TRUNCATES(Result.RECORDS_LOST),
     METADATA_TRUNCATED(Result.RECORDS_LOST),
     INDEX_HIDES_END(Result.RECORDS_LOST),
+    EMPTY_SEGMENT_HIDES_RECORDS(Result.RECORDS_LOST),
     OFFSETS_GO_BACK(Result.RECORDS_LOST),
     APPENDS_BEHIND_DAMAGE(Result.RECORDS_LOST),
     LOG_START_BEYOND_END(Result.RECORDS_LOST),
@@ -189,6 +213,7 @@ public record Hazard(
     PARTITIONS_NOT_GIVEN(Result.UNACCOUNTED),
     UNEXPLAINED_STRAY(Result.UNACCOUNTED),
     MARKED_FOR_DELETION(Result.UNACCOUNTED),
+    FILES_DISAGREE(Result.FILES_DISAGREE),
     STRAY_HOLDS_RECORDS(Result.RECORDS_SET_ASIDE),
     STRAY_OF_UNKNOWN_TOPIC(Result.RECORDS_SET_ASIDE),
     TOPIC_IS_GONE(Result.DIRECTORY_DISCARDED),

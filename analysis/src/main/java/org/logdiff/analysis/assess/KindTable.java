@@ -32,6 +32,17 @@ public record KindTable(
    * A replica that holds another partition's log has nothing that only it has: it lacks its own.
    */
   public static KindTable of(Finding finding) {
+    if (finding.detail().has(Detail.Fact.SEGMENTS_OVERLAP)) {
+      KindTable row = of(finding.kind());
+      return new KindTable(
+          row.verdict,
+          row.meaning,
+          row.lack,
+          row.divergence,
+          row.event,
+          Consequence.FILES_DISAGREE,
+          row.followUp);
+    }
     return of(
         finding.detail().has(Detail.Fact.IS_OTHER_PARTITIONS_LOG)
             ? FindingKind.UNEXPLAINED_LOSS
@@ -367,6 +378,15 @@ public record KindTable(
               Divergence.NONE,
               NO_EVENT,
               Consequence.NO_QUORUM_LEADER,
+              FollowUp.NONE);
+      case FILES_DISAGREE ->
+          new KindTable(
+              Verdict.UNDETERMINED,
+              KindMeaning.NONE,
+              Lack.NONE,
+              Divergence.NONE,
+              NO_EVENT,
+              Consequence.FILES_DISAGREE,
               FollowUp.NONE);
       case UNACCOUNTED_RECORDS ->
           new KindTable(

@@ -21,6 +21,7 @@ import org.logdiff.analysis.check.start.Examination;
 import org.logdiff.analysis.check.start.LogDirStart;
 import org.logdiff.analysis.check.start.StartFindings;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.invariant.LinkedFiles;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Result;
@@ -194,6 +195,9 @@ public final class Checkup {
         replica.checked().ifPresent(checked -> clusters.add(replica.source(), checked));
       }
       absentPartitions(job).ifPresent(notes::add);
+      LinkedFiles.amongActiveSegments(job.broker().whole(), List.of())
+          .values()
+          .forEach(each -> notes.add(each.openNote(job.broker().name())));
       notes.addAll(job.coordinator().notes());
       notes.addAll(job.metadata().notes());
     }
@@ -330,7 +334,11 @@ public final class Checkup {
         checkup.check(broker.whole().get(i));
         hazards =
             StartFindings.ofKnownFormats(
-                hazardsOf(broker.whole().get(i), broker, metadata), checkup.notes());
+                Stream.concat(
+                        hazardsOf(broker.whole().get(i), broker, metadata).stream(),
+                        (i == 0 ? sameDirectories(broker) : List.<Hazard>of()).stream())
+                    .toList(),
+                checkup.notes());
       } catch (IOException e) {
         failures.add(path + ": " + Unreadable.why(e));
       }
@@ -371,6 +379,12 @@ public final class Checkup {
                     hazard ->
                         !hazard.concernsPendingDeletion() || logDir.stoppedCleanly().orElse(false))
                 .toList();
+  }
+
+  private List<Hazard> sameDirectories(CheckTargets.Broker broker) {
+    return LinkedFiles.amongLogDirs(view, broker.whole()).stream()
+        .map(each -> each.hazard(Hazard.Cause.SAME_DIRECTORY))
+        .toList();
   }
 
   private CheckedLogDir quoted(SlimCopy copy, CheckTargets.Broker broker, Path path)

@@ -6,11 +6,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.invariant.CompletedTransactions;
+import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -34,6 +37,7 @@ final class Coordinator {
   private final BrokerNames names;
   private final CopyTimes copyTimes;
   private final Map<Path, List<NotExamined>> undecided = new ConcurrentHashMap<>();
+  private final Map<Path, Contradiction> contradictions = new ConcurrentHashMap<>();
   private Outlooks outlooks;
 
   Coordinator(EvidenceView view, List<Path> logDirs, BrokerNames names) {
@@ -52,6 +56,10 @@ final class Coordinator {
       ProducerReplay replay)
       throws IOException {
     List<Outlooks.Judged> judged = judgeSuspects(source, replica, metadata, open, replay);
+    for (Outlooks.Judged each : judged) {
+      CompletedTransactions.of(source.partition(), replica, metadata, each)
+          .ifPresent(found -> contradictions.putIfAbsent(source.directory(), found));
+    }
     for (ProducerReplay.State producer : open) {
       boolean isDecided =
           judged.stream()
@@ -121,6 +129,11 @@ final class Coordinator {
               view, logDirs, producerId -> true, OptionalInt.empty(), RunningBrokers.NONE, names);
     }
     return outlooks;
+  }
+
+  /** Present if the replica ends inside a transaction that its coordinator has completed. */
+  Optional<Contradiction> contradictionIn(ReplicaSource source) {
+    return Optional.ofNullable(contradictions.get(source.directory()));
   }
 
   /** The notes about a replica's transactions below the log start that may or may not end. */

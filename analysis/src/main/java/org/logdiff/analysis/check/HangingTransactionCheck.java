@@ -56,6 +56,8 @@ final class HangingTransactionCheck implements ReplicaCheck {
     return Optional.ofNullable(
         switch (outlook.reason()) {
           case LATE_DATA, NOT_RUNNING -> "has no transaction to which the data belongs";
+          case NO_COORDINATOR ->
+              "no longer finds it, because __transaction_state has got more partitions";
           case FORGOTTEN -> "has forgotten the producer";
           case FINISHED, MAY_BE_COMMITTED -> "has ended it";
           // Other checks report what the log shows by itself.
@@ -85,7 +87,7 @@ final class HangingTransactionCheck implements ReplicaCheck {
                     .formatted(data.firstOffset(), data.lastOffset(), data.epoch()))
             .observed(statement(judged))
             .inferred(
-                (outlook.eventMs() == null
+                (outlook.eventMs() == null || outlook.reason() == Outlook.Reason.NO_COORDINATOR
                         ? ""
                         : "all its markers were written by "
                             + Instant.ofEpochMilli(outlook.eventMs())

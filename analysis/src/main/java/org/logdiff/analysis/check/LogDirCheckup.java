@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.invariant.LinkedFiles;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.FindingKind;
@@ -187,7 +188,8 @@ final class LogDirCheckup {
     }
     holders.forEach(
         (partition, paths) -> {
-          if (paths.size() > 1) {
+          // Moving one of two names for a directory away would remove both.
+          if (paths.size() > 1 && LinkedFiles.amongDirectories(view, paths).isEmpty()) {
             FindingDraft draft =
                 new FindingDraft(
                         context,

@@ -1,5 +1,9 @@
 package org.logdiff.analysis.check;
 
+import java.io.IOException;
+import java.util.Optional;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.replica.walk.SegmentOverlap;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
@@ -24,7 +28,14 @@ final class OffsetOrderCheck extends DamageCheck {
   }
 
   @Override
-  FindingDraft draft(WalkedSpan first, long lengthBytes, boolean reachesLogEnd) {
+  FindingDraft draft(WalkedSpan first, long lengthBytes, boolean reachesLogEnd) throws IOException {
+    Optional<SegmentOverlap> overlap =
+        SegmentOverlap.behind(context().replica(), first.file(), first.damage());
+    if (overlap.isPresent()) {
+      return draft(FindingKind.OFFSET_OUT_OF_ORDER, overlap.get().inWords())
+          .detail(Detail.of(Detail.Fact.SEGMENTS_OVERLAP))
+          .effect(SegmentOverlap.EFFECT);
+    }
     long base = context().replica().segments().get(first.segment()).baseOffset();
     boolean isBelowName = first.offset() < base;
     return draft(

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.PartitionAccount;
 import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.check.start.StartFindings;
 import org.logdiff.analysis.config.ConfigKey;
@@ -116,6 +117,9 @@ final class PartitionCheckup {
       if (target.isWhole() && bytes.total == 0 && account.isPresent()) {
         addMissingSegments(findings);
         addAbsentOffsets(replica, findings);
+        coordinator
+            .contradictionIn(source)
+            .ifPresent(each -> notes.add(each.openNote(replica.name())));
       }
       return new CheckedPartition(
           source.partition().toString(),
@@ -186,8 +190,12 @@ final class PartitionCheckup {
       return;
     }
     boolean isInUse = target.stored().isInUse();
-    for (Entry entry :
-        account.orElseThrow().of(target.source().partition(), replica, List.of()).entries()) {
+    PartitionAccount own =
+        account.orElseThrow().of(target.source().partition(), replica, List.of());
+    own.contradictions().stream()
+        .filter(any -> !isInUse)
+        .forEach(each -> notes.add(each.openNote(replica.name())));
+    for (Entry entry : own.entries()) {
       boolean isOpen =
           switch (entry.reason()) {
             case MISSING -> replica.covers(entry.offsets().first());

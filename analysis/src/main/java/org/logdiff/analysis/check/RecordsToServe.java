@@ -61,6 +61,7 @@ final class RecordsToServe {
                   .map(CheckedPartition::notExamined)
                   .orElse(List.of()),
               coordinator.undecidedIn(job.source()),
+              coordinator.contradictionIn(job.source()),
               job.failures()));
     }
     return checked;

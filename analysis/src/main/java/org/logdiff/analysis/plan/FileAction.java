@@ -1,6 +1,7 @@
 package org.logdiff.analysis.plan;
 
 import java.util.List;
+import org.logdiff.analysis.report.Effect;
 
 /**
  * What is done to the files of a stopped broker. Nothing is deleted: what is moved away is kept.
@@ -23,6 +24,8 @@ public enum FileAction implements ActionType {
   MOVE_DUPLICATE_DIRECTORY,
   MOVE_FUTURE_DIRECTORY,
   MOVE_DIRECTORY_OF_OTHER_TOPIC,
+  SEPARATE_LINKED_FILES,
+  MOVE_EMPTY_SEGMENT,
   MOVE_CHECKPOINT,
   CORRECT_LOG_START,
   WRITE_PARTITION_METADATA,

@@ -40,6 +40,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.report.Finding;
@@ -196,7 +197,10 @@ final class FindingActions {
           LEFTOVER_FILES,
           LINGERING_TOMBSTONES ->
           List.of();
-      case DAMAGED_BATCH -> finding.mayBeOfIncompleteCopy() ? List.of() : List.of(Note.CHECK_DISK);
+      case DAMAGED_BATCH ->
+          finding.mayBeOfIncompleteCopy() || finding.detail().has(Fact.SEGMENTS_OVERLAP)
+              ? List.of()
+              : List.of(Note.CHECK_DISK);
       case DIVERGED_TAIL ->
           assessment.isMetadataLog() ? List.of() : List.of(Note.KEEP_UNCOMMITTED_TAIL);
       case TORN_TAIL,
@@ -246,6 +250,7 @@ final class FindingActions {
           STRAY_HOLDS_RECORDS,
           QUORUM_LOSES_METADATA,
           QUORUM_HAS_NO_LEADER,
+          FILES_DISAGREE,
           UNACCOUNTED_RECORDS,
           START_DISCARDS_DIRECTORY,
           VOTER_DISK_REPLACED ->
@@ -359,6 +364,14 @@ final class FindingActions {
           OTHER_PARTITIONS_LOG,
           SOURCE_OF_MOVE_IS_GONE ->
           List.of(KEEP_STOPPED, RESTORE_MISSING_FILES);
+      case FILES_DISAGREE ->
+          List.of(
+              KEEP_STOPPED,
+              hazard.invariant() == Invariant.DISTINCT_FILES
+                  ? FileAction.SEPARATE_LINKED_FILES
+                  : Note.FIND_WRONG_FILE);
+      case SAME_DIRECTORY -> List.of(Note.FIND_WRONG_FILE);
+      case EMPTY_SEGMENT_HIDES_RECORDS -> List.of(FileAction.MOVE_EMPTY_SEGMENT);
       case NOT_MIGRATED -> List.of(Note.MIGRATE_FIRST);
       case PARTITIONS_NOT_GIVEN -> List.of(KEEP_STOPPED, Note.RUN_START);
       case UNEXPLAINED_STRAY -> List.of(Note.CHECK_STRAY_DIRECTORIES);

@@ -7,6 +7,7 @@ import org.logdiff.analysis.report.Effect;
 public enum Note implements ActionType {
   RUN_START(Phase.DECIDE),
   FIND_METADATA(Phase.DECIDE),
+  FIND_WRONG_FILE(Phase.DECIDE),
   USE_LAST_RELEASE(Phase.REPAIR_FILES),
   MIGRATE_FIRST(Phase.REPAIR_FILES),
   RAISE_RETENTION(Phase.REPAIR_FILES),

@@ -77,7 +77,8 @@ public enum FindingKind {
   START_DISCARDS_DIRECTORY("start-discards-directory", Severity.WARNING),
   UNACCOUNTED_RECORDS("unaccounted-records", Severity.WARNING),
   VOTER_DISK_REPLACED("voter-disk-replaced", Severity.WARNING),
-  SCHEMAS_TOPIC_NOT_COMPACTED("schemas-topic-not-compacted", Severity.WARNING);
+  SCHEMAS_TOPIC_NOT_COMPACTED("schemas-topic-not-compacted", Severity.WARNING),
+  FILES_DISAGREE("files-disagree", Severity.WARNING);
 
   private final String id;
   private final Severity severity;

@@ -295,6 +295,7 @@ public final class Export implements Closeable {
               true));
     }
     notes.addAll(pass.walk().doubts(false));
+    notes.addAll(given.extent().contradictions());
     if (!pass.holes().isEmpty() && !alternatives.isEmpty()) {
       notes.add(
           new NotExamined(

@@ -14,9 +14,11 @@ import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Location;
 import org.logdiff.analysis.check.account.PartitionAccount;
 import org.logdiff.analysis.check.account.Reason;
+import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentExtent;
@@ -182,6 +184,11 @@ final class LogExtent {
     return missing.stream()
         .filter(each -> each.offsets().first() <= last && first <= each.offsets().last())
         .findFirst();
+  }
+
+  /** The contradictions between this log and other files. */
+  List<NotExamined> contradictions() {
+    return account.contradictions().stream().map(Contradiction::note).toList();
   }
 
   long storedEndOffset() {

@@ -384,6 +384,7 @@ public final class Salvage {
       Draft draft, DirectoryWriter writer, ReplacementStart start, List<String> errors)
       throws IOException {
     notes.addAll(draft.doubts);
+    notes.addAll(given.extent().contradictions());
     noteTrust(draft);
     draft.outcomes.missingEvidence().ifPresent(notes::add);
     for (long offset : draft.markers.unusedStatements()) {

@@ -45,6 +45,7 @@ public final class ClusterMetadataLog {
   private final Optional<Path> readFrom;
   private final boolean isReadToTheEnd;
   private final long lastRecordMs;
+  private final long firstKRaftBrokerOffset;
   private final Predicate<String> hasWholeHistory;
 
   private ClusterMetadataLog(Optional<MetadataReplay> replay, List<NotExamined> notes) {
@@ -59,6 +60,8 @@ public final class ClusterMetadataLog {
     this.kraftBrokers = replay.map(r -> Set.copyOf(r.state().kraftBrokers())).orElse(Set.of());
     this.logDirs = replay.map(r -> Map.copyOf(r.state().logDirs())).orElse(Map.of());
     this.notes = List.copyOf(notes);
+    this.firstKRaftBrokerOffset =
+        replay.map(r -> r.state().firstKRaftBrokerOffset()).orElse(Long.MAX_VALUE);
     this.readFrom = replay.map(MetadataReplay::logDir);
     this.lastRecordMs = replay.map(MetadataReplay::lastRecordMs).orElse(-1L);
     for (TopicHistory topic : topics) {
@@ -260,6 +263,14 @@ public final class ClusterMetadataLog {
    */
   public boolean neverHad(String name, KafkaUuid topicId) {
     return hasWholeHistory.test(name) && !byId.containsKey(topicId);
+  }
+
+  /**
+   * Whether a topic's record shows when it was created, and not when it was migrated or
+   * snapshotted.
+   */
+  public boolean wasCreatedInKRaftMode(TopicHistory topic) {
+    return !topic.created().isSnapshot() && topic.created().offset() > firstKRaftBrokerOffset;
   }
 
   /** The latest topic of a name. */

@@ -49,6 +49,9 @@ final class MetadataState {
   /** The finalized level of {@code metadata.version}; null until a record sets it. */
   private Integer finalizedVersion;
 
+  /** Where the first broker registered in KRaft mode. A migration has copied its topics by then. */
+  private long firstKRaftBrokerOffset = Long.MAX_VALUE;
+
   private int changes;
 
   MetadataState(Predicate<String> isAskedFor) {
@@ -222,6 +225,7 @@ final class MetadataState {
         kraftBrokers.remove(broker.brokerId());
       } else {
         kraftBrokers.add(broker.brokerId());
+        firstKRaftBrokerOffset = Math.min(firstKRaftBrokerOffset, at.offset());
       }
       broker.features().stream()
           .filter(feature -> feature.name().equals("metadata.version"))
@@ -277,6 +281,10 @@ final class MetadataState {
 
   Map<Integer, List<KafkaUuid>> logDirs() {
     return logDirs;
+  }
+
+  long firstKRaftBrokerOffset() {
+    return firstKRaftBrokerOffset;
   }
 
   Integer finalizedVersion() {

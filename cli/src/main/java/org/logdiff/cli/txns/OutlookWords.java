@@ -56,7 +56,7 @@ final class OutlookWords {
   /** Whether the coordinator's times are those of this transaction. */
   private static boolean isOfThisOne(Outlook outlook) {
     return switch (outlook.reason()) {
-      case RUNNING, NO_TIMEOUT -> true;
+      case RUNNING, NO_TIMEOUT, NO_COORDINATOR, COORDINATOR_CHANGED -> true;
       case COORDINATOR_LATE, COORDINATOR_OFFLINE -> outlook.abortsAtMs() != null;
       default -> false;
     };
@@ -121,6 +121,14 @@ final class OutlookWords {
           NO
               + "the coordinators have forgotten this producer. No partition of __transaction_state has an entry for it."
               + outcome(outlook);
+      case NO_COORDINATOR ->
+          NO
+              + "__transaction_state has got more partitions, and the transactional id no longer hashes to the partition that has its Ongoing entry. The brokers were restarted since, so no coordinator will ever end it. It was never committed.";
+      case COORDINATOR_CHANGED ->
+          UNKNOWN
+              + "__transaction_state has got more partitions, and the transactional id no longer hashes to the partition that has its Ongoing entry. Its coordinator aborts it at "
+              + Times.readable(outlook.abortsAtMs())
+              + " only if that broker was not restarted since. ";
       case NO_TIMEOUT ->
           NO + "it belongs to a two-phase commit and has no timeout. Only its application ends it.";
       case COORDINATOR_LATE ->

@@ -52,6 +52,16 @@ public enum InternalTopic {
     return topic;
   }
 
+  /**
+   * The partition of a coordinator's topic that holds a group or a transactional id. Source: {@code
+   * GroupCoordinatorService.partitionFor}, {@code TransactionStateManager.partitionFor}, Kafka
+   * 4.2.1.
+   */
+  public static int partitionFor(String id, int partitionCount) {
+    int hash = id.hashCode();
+    return (hash == Integer.MIN_VALUE ? 0 : Math.abs(hash)) % partitionCount;
+  }
+
   /** Whether records have keys that say what they are. */
   public boolean isOfCoordinator() {
     return this != CLUSTER_METADATA && this != REMOTE_LOG_METADATA;

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.invariant.ForeignLogs;
+import org.logdiff.analysis.invariant.LogWitnesses;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -27,7 +29,6 @@ import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
-import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
@@ -186,14 +187,15 @@ public final class BrokerAccount {
     try (Replica replica = source == null ? null : open(source, listing).orElse(null)) {
       long start = replica == null ? 0 : replica.logStartOffset();
       List<BrokerAccount> others = replica == null ? List.of() : beside;
-      Optional<KafkaUuid> topicId = others.isEmpty() ? Optional.empty() : topicIdOf(listing);
+      Optional<KafkaUuid> topicId =
+          others.isEmpty() ? Optional.empty() : LogWitnesses.topicIdOf(listing);
       for (BrokerAccount broker : others) {
         ReplicaSource other = broker.inUse.get(partition);
         if (other == null || (start == 0 && other.logDir().fetched().isPresent())) {
           continue;
         }
         Optional<PartitionDirectory> files = list(other);
-        if (topicIdOf(files).equals(topicId)) {
+        if (LogWitnesses.topicIdOf(files).equals(topicId)) {
           String name = broker.nodeId.map(id -> "broker " + id).orElse("another broker");
           open(new ReplicaSource(name, other.logDir(), other.directory(), partition), files)
               .ifPresent(opened::add);
@@ -214,12 +216,6 @@ public final class BrokerAccount {
 
   private static Optional<PartitionDirectory> list(ReplicaSource source) throws IOException {
     return PartitionDirectory.list(source.view(), source.directory());
-  }
-
-  static Optional<KafkaUuid> topicIdOf(Optional<PartitionDirectory> listing) throws IOException {
-    return listing.isEmpty()
-        ? Optional.empty()
-        : listing.get().partitionMetadata().value().map(PartitionMetadata::topicId);
   }
 
   private static Optional<Replica> open(ReplicaSource source, Optional<PartitionDirectory> listing)
@@ -249,8 +245,9 @@ public final class BrokerAccount {
     PartitionEvidence evidence = evidenceOf(partition, listing);
     PartitionAccount ofLog =
         replica.isPresent()
-            ? LogEntries.of(evidence, replica.get(), listing, others, foreign)
-            : new PartitionAccount(partition, List.of(), 0, 0, 0);
+            ? LogEntries.of(
+                evidence, witnessesOf(evidence, replica.get(), others), listing, foreign)
+            : new PartitionAccount(partition, List.of(), List.of(), 0, 0, 0);
     List<Entry> entries = new ArrayList<>(ofLog.entries());
     for (Path directory : setAside.getOrDefault(partition, List.of())) {
       if (replica.filter(own -> isSame(own.directory(), directory)).isEmpty()) {
@@ -258,7 +255,25 @@ public final class BrokerAccount {
       }
     }
     return new PartitionAccount(
-        partition, entries, ofLog.logStartOffset(), ofLog.logEndOffset(), ofLog.storedEndOffset());
+        partition,
+        entries,
+        ofLog.contradictions(),
+        ofLog.logStartOffset(),
+        ofLog.logEndOffset(),
+        ofLog.storedEndOffset());
+  }
+
+  private LogWitnesses witnessesOf(
+      PartitionEvidence evidence, Replica replica, List<Replica> others) {
+    return new LogWitnesses(
+        evidence.partition(),
+        replica,
+        logDirs,
+        metadata,
+        evidence.history(),
+        isMetadataCurrent,
+        others,
+        others.stream().filter(other -> evidence.hasAllCommitted(other.nodeId())).toList());
   }
 
   /**
@@ -315,7 +330,7 @@ public final class BrokerAccount {
 
   private PartitionEvidence evidenceOf(
       TopicPartition partition, Optional<PartitionDirectory> listing) throws IOException {
-    Optional<KafkaUuid> topicId = topicIdOf(listing);
+    Optional<KafkaUuid> topicId = LogWitnesses.topicIdOf(listing);
     TopicConfiguration config = configOf(partition, topicId.flatMap(metadata::topic));
     return new PartitionEvidence(
         partition,
@@ -328,7 +343,7 @@ public final class BrokerAccount {
         config.isTiered().orElse(false)
             ? uploads().uploadedEndOffset(topicId, partition)
             : OptionalLong.empty(),
-        PartitionEvidence.historyOf(metadata, partition, topicId),
+        LogWitnesses.historyOf(metadata, partition, topicId),
         isMetadataCurrent,
         Math.max(lastWriteMs, listing.map(own -> lastWriteMs(own.entries())).orElse(0L)));
   }

@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.invariant.ForeignLogs;
+import org.logdiff.analysis.invariant.LeadershipClaims;
+import org.logdiff.analysis.invariant.LogBounds;
+import org.logdiff.analysis.invariant.LogWitnesses;
 import org.logdiff.analysis.replica.Availability;
 import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
@@ -28,6 +30,8 @@ final class LogEntries {
       "the given part of __remote_log_metadata shows no finished upload of them to tiered storage";
 
   private final PartitionEvidence evidence;
+  private final LogWitnesses witnesses;
+  private final LogBounds bounds;
   private final Replica replica;
   private final Optional<PartitionDirectory> listing;
   private final List<Replica> others;
@@ -36,16 +40,15 @@ final class LogEntries {
   private final List<Entry> entries = new ArrayList<>();
 
   private LogEntries(
-      PartitionEvidence evidence,
-      Replica replica,
-      Optional<PartitionDirectory> listing,
-      List<Replica> others)
+      PartitionEvidence evidence, LogWitnesses witnesses, Optional<PartitionDirectory> listing)
       throws IOException {
     this.evidence = evidence;
-    this.replica = replica;
+    this.witnesses = witnesses;
     this.listing = listing;
-    this.others = others;
+    replica = witnesses.replica();
+    others = witnesses.others();
     orphanedIndexes = listing.map(SegmentOpener::orphanedBaseOffsets).orElse(List.of());
+    bounds = LogBounds.of(witnesses, orphanedIndexes);
     for (SegmentFiles files : listing.map(PartitionDirectory::leftoverSegments).orElse(List.of())) {
       if (files.leftover().orElseThrow() == LeftoverSuffix.DELETED) {
         StoredSegment.of(replica.view(), files)
@@ -60,12 +63,12 @@ final class LogEntries {
    */
   static PartitionAccount of(
       PartitionEvidence evidence,
-      Replica replica,
+      LogWitnesses witnesses,
       Optional<PartitionDirectory> listing,
-      List<Replica> others,
       ForeignLogs foreign)
       throws IOException {
-    LogEntries log = new LogEntries(evidence, replica, listing, others);
+    Replica replica = witnesses.replica();
+    LogEntries log = new LogEntries(evidence, witnesses, listing);
     log.addExpiredSegments();
     log.addHead();
     log.addBody();
@@ -83,6 +86,7 @@ final class LogEntries {
     return new PartitionAccount(
         evidence.partition(),
         log.entries,
+        witnesses.contradictions(log.bounds),
         replica.logStartOffset(),
         replica.logEndOffset(),
         storedEnd);
@@ -95,7 +99,7 @@ final class LogEntries {
   /** Whether tiered storage has the offsets before the first segment. */
   private Availability remote() {
     boolean hasEarlierOffsets =
-        replica.leaderEpochs().firstStartOffset().orElse(Long.MAX_VALUE) < firstOffset();
+        bounds.epochs().firstStartOffset().orElse(Long.MAX_VALUE) < firstOffset();
     return evidence
         .config()
         .isTiered()
@@ -120,7 +124,7 @@ final class LogEntries {
     List<StoredSegment> gone = takeDeleted(0, firstOffset());
     long remoteStart =
         remote() == Availability.PRESENT
-            ? replica.leaderEpochs().firstStartOffset().orElse(Long.MAX_VALUE)
+            ? bounds.epochs().firstStartOffset().orElse(Long.MAX_VALUE)
             : Long.MAX_VALUE;
     List<StoredSegment> tiered =
         gone.stream().filter(segment -> segment.baseOffset() >= remoteStart).toList();
@@ -184,7 +188,7 @@ final class LogEntries {
    * and deletes the indexes with their log ({@code UnifiedLog.deleteSegments}, Kafka 4.4.0).
    */
   private void addHead() throws IOException {
-    long epochsFrom = replica.leaderEpochs().firstStartOffset().orElse(Long.MAX_VALUE);
+    long epochsFrom = bounds.epochs().firstStartOffset().orElse(Long.MAX_VALUE);
     long indexesFrom = orphanedIndexes.isEmpty() ? Long.MAX_VALUE : orphanedIndexes.get(0);
     Availability remote = remote();
     boolean isStartMoved = replica.logStartOffset() > firstOffset();
@@ -350,7 +354,7 @@ final class LogEntries {
    */
   private long addTail(LeadershipClaims leaders) throws IOException {
     long end = replica.logEndOffset();
-    long stored = storedEndOffset();
+    long stored = bounds.storedEndOffset();
     addMissing(
         end,
         stored,
@@ -392,31 +396,17 @@ final class LogEntries {
             committed);
       }
     }
-    if (older.isPresent()
-        && others.stream().noneMatch(other -> evidence.hasAllCommitted(other.nodeId()))) {
+    if (isOwn && replica.fetched().isEmpty()) {
       long from = Math.max(end, stored);
-      add(from, from + 1, Location.NOWHERE, Reason.END_UNKNOWN, older.get());
+      leaders
+          .whyAllOlder(witnesses)
+          .ifPresent(why -> add(from, from + 1, Location.NOWHERE, Reason.END_UNKNOWN, why));
     }
     return stored;
   }
 
   private static long committedEnd(Replica replica) {
     return Math.min(replica.highWatermark().orElse(0), replica.logEndOffset());
-  }
-
-  /** A number that no segment of this log could reach is itself damaged. */
-  private long storedEndOffset() {
-    long limit = replica.logEndOffset() + Integer.MAX_VALUE;
-    return Stream.<LongStream>of(
-            replica.highWatermark().stream(),
-            replica.lastStop().recoveryPoint().stream(),
-            orphanedIndexes.stream().mapToLong(Long::longValue),
-            replica.snapshots().stream().mapToLong(Replica.SnapshotAt::offset),
-            replica.leaderEpochs().entries().stream().mapToLong(LeaderEpochs.Entry::startOffset))
-        .flatMapToLong(offsets -> offsets)
-        .filter(offset -> offset < limit)
-        .max()
-        .orElse(0);
   }
 
   /**

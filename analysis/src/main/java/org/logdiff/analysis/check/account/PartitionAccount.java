@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.TopicPartition;
@@ -16,6 +17,7 @@ import org.logdiff.format.TopicPartition;
  * reads its batches, and enters the {@link Balance} of that reader.
  *
  * @param entries by first offset; those of different directories may overlap
+ * @param contradictions between the log in use and other files
  * @param logStartOffset of the log in use; 0 if there is none
  * @param logEndOffset likewise
  * @param storedEndOffset how far the log in use went at least, by its checkpoints, indexes and
@@ -24,6 +26,7 @@ import org.logdiff.format.TopicPartition;
 public record PartitionAccount(
     TopicPartition partition,
     List<Entry> entries,
+    List<Contradiction> contradictions,
     long logStartOffset,
     long logEndOffset,
     long storedEndOffset) {

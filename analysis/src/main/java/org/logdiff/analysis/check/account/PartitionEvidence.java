@@ -7,7 +7,6 @@ import java.util.Set;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 
@@ -31,20 +30,6 @@ record PartitionEvidence(
     List<PartitionEvent> history,
     boolean isMetadataCurrent,
     long lastWriteMs) {
-
-  /**
-   * @param topicId of the directory; if empty, the latest topic of that name counts
-   */
-  static List<PartitionEvent> historyOf(
-      ClusterMetadataLog metadata, TopicPartition partition, Optional<KafkaUuid> topicId) {
-    return metadata
-        .topic(partition.topic())
-        .filter(topic -> topic.removed().isEmpty())
-        .filter(topic -> topicId.orElse(topic.topicId()).equals(topic.topicId()))
-        .map(topic -> topic.partitions().get(partition.partition()))
-        .map(PartitionHistory::events)
-        .orElse(List.of());
-  }
 
   /** Whether the metadata says that a node has every committed record: it is in the ISR or ELR. */
   boolean hasAllCommitted(Optional<Integer> node) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
@@ -22,13 +23,19 @@ import org.logdiff.format.layout.SmallFile;
 final class BrokerLogDirs {
   private final String name;
   private final List<LogDirectory> listings;
+  private final List<Contradiction> aliases;
   private final Map<Path, Optional<MetaProperties>> metas = new HashMap<>();
   private final Map<TopicPartition, List<Path>> directories = new HashMap<>();
   private final Map<TopicPartition, Long> highWatermarks = new HashMap<>();
   private final Map<TopicPartition, Long> recoveryPoints = new HashMap<>();
 
-  BrokerLogDirs(String name, List<LogDirectory> listings) throws IOException {
+  /**
+   * @param aliases the paths that were left out, because each is one of these log dirs
+   */
+  BrokerLogDirs(String name, List<LogDirectory> listings, List<Contradiction> aliases)
+      throws IOException {
     this.name = name;
+    this.aliases = aliases;
     this.listings = listings;
     for (LogDirectory listing : listings) {
       metas.put(listing.path(), listing.metaProperties().value());
@@ -57,6 +64,10 @@ final class BrokerLogDirs {
 
   List<LogDirectory> listings() {
     return listings;
+  }
+
+  List<Contradiction> aliases() {
+    return aliases;
   }
 
   List<Path> paths() {

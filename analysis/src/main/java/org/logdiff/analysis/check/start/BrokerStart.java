@@ -18,12 +18,18 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Reason;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.invariant.ClusterWitnesses;
+import org.logdiff.analysis.invariant.Contradiction;
+import org.logdiff.analysis.invariant.LinkedFiles;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -60,7 +66,7 @@ final class BrokerStart {
   private final List<LogDirStart> logDirs = new ArrayList<>();
   private final List<LoadedLog> logs = new ArrayList<>();
   private final List<Hazard> hazards = new ArrayList<>();
-  private final Set<TopicPartition> replacedByShorter = new HashSet<>();
+  private final Set<TopicPartition> knownToBeShort = new HashSet<>();
 
   /** Those of the replay, by the name of their directory. */
   private final Map<String, List<Finding>> findings = new TreeMap<>();
@@ -75,7 +81,8 @@ final class BrokerStart {
       Map<BrokerLogDirs, BrokerAccount> accounts,
       ClusterMetadataLog metadata,
       boolean isDeciding,
-      Quorum quorum) {}
+      Quorum quorum,
+      ClusterWitnesses witnesses) {}
 
   /**
    * @param newDisks the empty log dirs that the broker has besides its own
@@ -118,6 +125,8 @@ final class BrokerStart {
             .ifPresent(hazard -> tell(hazard, StartFindings.LOG_DIR));
       }
     }
+    own.aliases()
+        .forEach(each -> tell(each.hazard(Hazard.Cause.SAME_DIRECTORY), StartFindings.LOG_DIR));
     own.unknownEnds().ifPresent(notes::add);
     RenamedSegments.note(view, name, logs).ifPresent(notes::add);
     inQuorum();
@@ -133,7 +142,45 @@ final class BrokerStart {
     }
     if (!node.hasWrongId()) {
       asLeader(served, accountForLogs());
+      againstOtherNodes();
     }
+  }
+
+  /** The invariants that concern several partitions or several nodes. */
+  private void againstOtherNodes() {
+    List<LogDirectory> beside =
+        cluster.nodes().stream()
+            .filter(node -> node != own)
+            .flatMap(node -> node.listings().stream())
+            .toList();
+    LinkedFiles.amongActiveSegments(own.listings(), beside)
+        .forEach((partition, each) -> tell(each.hazard(), partition));
+    ClusterWitnesses witnesses = cluster.witnesses();
+    int node = nodeId().orElse(-1);
+    witnesses
+        .misplaced(node)
+        .forEach((partition, each) -> tell(each.hazard(), partition.toString()));
+    boolean isOnZooKeeper = metadata.isOnZooKeeper(own.meta(own.first()));
+    if (!cluster.isDeciding()
+        || cluster.quorum().hazard().isPresent()
+        || (isOnZooKeeper && !request.config().isMigrating())) {
+      return;
+    }
+    // The simulation has told what becomes of a KRaft broker's own directories of unknown topics.
+    Stream.of(
+            witnesses
+                .laterEpochs(node)
+                .filter(
+                    any ->
+                        hazards.stream()
+                            .noneMatch(each -> each.invariant() == Invariant.LEADER_EPOCHS)),
+            witnesses.unknownTopics(
+                other ->
+                    other == node
+                        ? isOnZooKeeper && !request.startsInKRaftMode(nodeId())
+                        : !own.hasData()))
+        .flatMap(Optional::stream)
+        .forEach(each -> tell(each.hazard(), StartFindings.LOG_DIR));
   }
 
   String name() {
@@ -165,7 +212,10 @@ final class BrokerStart {
   /** Has every record read that the broker will serve. */
   Map<Path, Examination.CheckedLog> read(Examination examination) {
     return examination.read(
-        own.paths(),
+        cluster.nodes().stream()
+            .filter(node -> node == own || !FetchManifest.isIn(view, node.first()))
+            .flatMap(node -> node.paths().stream())
+            .toList(),
         servedLogs().map(log -> account.sourceOf(name, log.partition(), log.directory())).toList(),
         metadata);
   }
@@ -192,6 +242,14 @@ final class BrokerStart {
     Broker broker = new Broker(name, nodeId().orElse(null));
     ServedReplicas served = new ServedReplicas(view, broker, compared, facts, notes);
     for (LoadedLog log : servedLogs().toList()) {
+      // A log that is known to have lost its end needs no second witness.
+      Optional.ofNullable(checked.get(log.directory()))
+          .flatMap(Examination.CheckedLog::contradiction)
+          .filter(
+              any ->
+                  findings.getOrDefault(log.partition().toString(), List.of()).stream()
+                      .allMatch(each -> each.kind() == FindingKind.FILES_DISAGREE))
+          .ifPresent(each -> tell(each.hazard(), log.partition().toString()));
       served.add(
           new ServedDamage(
               log,
@@ -277,6 +335,9 @@ final class BrokerStart {
           } else {
             tell(hazard, log.partition().toString());
           }
+          if (hazard.cause() == Hazard.Cause.EMPTY_SEGMENT_HIDES_RECORDS) {
+            knownToBeShort.add(log.partition());
+          }
         }
       }
     }
@@ -348,6 +409,7 @@ final class BrokerStart {
    */
   private void comeFromZooKeeper() throws IOException {
     if (!request.startsInKRaftMode(nodeId())) {
+      boolean hasFile = request.config().nodeFile(nodeId()).isPresent();
       notes.add(
           new NotExamined(
               name,
@@ -355,7 +417,9 @@ final class BrokerStart {
                   + (request.config().describedPartitions().isEmpty()
                       ? ", and whether it lacks a partition altogether"
                       : ""),
-              "its log dirs are those of ZooKeeper mode; give its server.properties and the output of kafka-topics.sh --describe with --config",
+              "its log dirs are those of ZooKeeper mode; give "
+                  + (hasFile ? "" : "its server.properties and ")
+                  + "the output of kafka-topics.sh --describe with --config",
               false));
       return;
     }
@@ -426,7 +490,10 @@ final class BrokerStart {
   }
 
   private void requireOne(TopicPartition partition, List<LoadedLog> same) {
-    if (same.size() > 1) {
+    List<Contradiction> linked =
+        LinkedFiles.amongDirectories(view, same.stream().map(LoadedLog::directory).toList());
+    linked.forEach(each -> tell(each.hazard(Hazard.Cause.SAME_DIRECTORY), partition.toString()));
+    if (same.size() > 1 && linked.isEmpty()) {
       List<PartitionCopy> copies =
           PartitionCopy.latestFirst(
               same.stream()
@@ -460,7 +527,7 @@ final class BrokerStart {
   private void asLeader(
       Map<TopicPartition, List<LoadedLog>> served, Map<TopicPartition, List<Hazard>> missingEnds)
       throws IOException {
-    Set<TopicPartition> told = new HashSet<>(replacedByShorter);
+    Set<TopicPartition> told = new HashSet<>(knownToBeShort);
     for (LoadedLog log : logs) {
       if ((log.use() == LoadedLog.Use.RENAMED_TO_STRAY
               && !isEmptied(view, log)
@@ -655,7 +722,7 @@ final class BrokerStart {
       logs.set(logs.indexOf(future), promoted);
       served.put(future.partition(), List.of(promoted));
       if (isShorter) {
-        replacedByShorter.add(future.partition());
+        knownToBeShort.add(future.partition());
         tell(
             new Hazard(
                 Hazard.Cause.SHORT_FUTURE_LOG,

@@ -3,6 +3,8 @@ package org.logdiff.analysis.check.start;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
@@ -20,7 +22,7 @@ public interface Examination {
   /**
    * Checks the records and indexes of one broker's logs, as {@code check} does.
    *
-   * @param logDirs all of that broker
+   * @param logDirs of all stopped brokers, in which the transaction coordinators' logs are sought
    * @return by partition directory
    */
   Map<Path, CheckedLog> read(
@@ -39,11 +41,13 @@ public interface Examination {
    *
    * @param openTransactions those that begin below the log start, if it is unknown whether they
    *     will end
+   * @param contradiction between the log and the transaction coordinator
    * @param failures what could not be read
    */
   record CheckedLog(
       List<Finding> findings,
       List<NotExamined> notes,
       List<NotExamined> openTransactions,
+      Optional<Contradiction> contradiction,
       List<String> failures) {}
 }

@@ -46,7 +46,10 @@ final class HazardWords {
               + ". The node cannot join under this id, and a broker renames its partitions to -stray";
       case NOT_FORMATTED ->
           "the broker does not start: " + hazard.seen() + ", and KRaft needs meta.properties in it";
-      case LOG_DIR_NOT_LOADED -> hazard.seen();
+      case LOG_DIR_NOT_LOADED, FILES_DISAGREE -> hazard.seen();
+      case SAME_DIRECTORY -> "the broker does not start: " + hazard.seen();
+      case EMPTY_SEGMENT_HIDES_RECORDS ->
+          hazard.seen() + ". The broker does not serve these offsets while the empty file is there";
       case VOTER_DISK_REPLACED ->
           hazard.seen()
               + ". It starts as an observer, and the quorum has one vote less until it is added again";

@@ -6,14 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Location;
 import org.logdiff.analysis.check.account.PartitionAccount;
 import org.logdiff.analysis.check.account.Reason;
+import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectoryName;
@@ -87,6 +90,9 @@ final class LogAccounting {
       }
     }
     expiring.ifPresent(this::addExpiring);
+    if (isServed) {
+      addContradictions(account);
+    }
     boolean isInUse = log.directory().endsWith(log.partition().toString());
     Balance balance =
         Balance.of(
@@ -100,6 +106,24 @@ final class LogAccounting {
         Optional.of(balance),
         hazards,
         certainlyExpiring.map(gone -> gone.offsets().last() + 1).orElse(log.logStartOffset()));
+  }
+
+  private void addContradictions(PartitionAccount account) throws IOException {
+    for (Contradiction each : account.contradictions()) {
+      DirectoryEntry file =
+          each.invariant() == Invariant.SEGMENT_ORDER ? view.describe(each.doubted()) : null;
+      if (file != null && file.sizeBytes() == 0) {
+        // The offsets that seem to be lost are in the segment before.
+        hazards.removeIf(
+            hazard ->
+                hazard.cause() == Hazard.Cause.NOT_LOADED
+                    || hazard.cause() == Hazard.Cause.MISSING_END
+                    || hazard.cause() == Hazard.Cause.MISSING_SEGMENTS);
+        hazards.add(each.hazard(Hazard.Cause.EMPTY_SEGMENT_HIDES_RECORDS));
+      } else if (log.hazards().stream().noneMatch(Hazard::leavesLogEndInDoubt)) {
+        hazards.add(each.hazard());
+      }
+    }
   }
 
   /** Retention deletes the segments on both sides of such a gap. */

@@ -60,7 +60,11 @@ public final class PlannedStarts {
   /** What the account finds in a partition, and the command that examined it does not. */
   private static final Set<Hazard.Cause> BEYOND_EXAMINATION =
       EnumSet.of(
-          DELETED_SEGMENTS, DOUBTFUL_DELETED_SEGMENTS, TRUNCATED_SEGMENTS, RETENTION_LOWERED);
+          DELETED_SEGMENTS,
+          DOUBTFUL_DELETED_SEGMENTS,
+          TRUNCATED_SEGMENTS,
+          RETENTION_LOWERED,
+          Hazard.Cause.FILES_DISAGREE);
 
   /**
    * A copy of a running broker has these, since its files are copied one after the other, and
@@ -72,6 +76,7 @@ public final class PlannedStarts {
           MAY_LEAD_WITH_SHORT_LOG,
           MISSING_END,
           OLDER_THAN_METADATA,
+          Hazard.Cause.FILES_DISAGREE,
           DOUBTFUL_DELETED_SEGMENTS,
           MARKED_FOR_DELETION);
 
@@ -299,7 +304,9 @@ public final class PlannedStarts {
 
   private boolean matters(Finding finding, String partition, Broker broker, boolean isDown) {
     Hazard hazard = finding.detail().hazard();
-    if (!finding.kind().isOfStart() && finding.kind() != FindingKind.UNACCOUNTED_RECORDS) {
+    if (!finding.kind().isOfStart()
+        && finding.kind() != FindingKind.UNACCOUNTED_RECORDS
+        && finding.kind() != FindingKind.FILES_DISAGREE) {
       return false;
     }
     if (!isDown && OF_RUNNING_COPY.contains(hazard.cause())) {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -158,6 +159,10 @@ final class ServedReplicas {
   /** The account takes damage at the end of a segment for a gap, and only doubts a copy. */
   private static boolean isExplainedBy(EvidenceView view, List<Finding> damage, Finding finding) {
     Hazard hazard = finding.detail().hazard();
+    if (finding.kind() == FindingKind.FILES_DISAGREE
+        && hazard.invariant() == Invariant.SEGMENT_ORDER) {
+      return damage.stream().anyMatch(error -> error.detail().has(Detail.Fact.SEGMENTS_OVERLAP));
+    }
     if (hazard != null && hazard.cause() == Hazard.Cause.OTHER_PARTITIONS_LOG) {
       return damage.stream()
           .anyMatch(error -> error.detail().has(Detail.Fact.IS_OTHER_PARTITIONS_LOG));

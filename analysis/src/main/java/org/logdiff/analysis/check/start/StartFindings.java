@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.replica.finding.Fingerprint;
@@ -62,6 +63,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
           case NO_LEADER -> FindingKind.QUORUM_HAS_NO_LEADER;
           case DOES_NOT_VOTE -> FindingKind.VOTER_DISK_REPLACED;
           case UNACCOUNTED -> FindingKind.UNACCOUNTED_RECORDS;
+          case FILES_DISAGREE -> FindingKind.FILES_DISAGREE;
           case DIRECTORY_DISCARDED -> FindingKind.START_DISCARDS_DIRECTORY;
           case BELOW_HIGH_WATERMARK -> FindingKind.HIGH_WATERMARK_BEYOND_LOG_END;
           case BELOW_RECOVERY_POINT -> FindingKind.RECOVERY_POINT_BEYOND_LOG_END;
@@ -85,18 +87,19 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                     : partition + "/")
                 + hazard.path().getFileName();
     OffsetRange offsets = hazard.offsets();
+    Invariant invariant = hazard.invariant();
     return Optional.of(
         new FindingBuilder(
                 kind,
                 Fingerprint.of(
                     kind,
-                    file + " " + hazard.cause(),
+                    file + " " + (invariant == null ? hazard.cause() : invariant),
                     null,
                     Fingerprint.node(nodeId, broker),
                     null,
                     0),
                 broker,
-                isOfMany ? happens : file + ": " + happens)
+                isOfMany || invariant != null ? happens : file + ": " + happens)
             .confidence(Confidence.DERIVED)
             .among(offsets == null ? null : offsets.first(), Stream.ofNullable(offsets).toList())
             .reasoning(
@@ -106,13 +109,23 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                                 Confidence.DERIVED,
                                 SlimCopies.of(view).originalOf(hazard.path())
                                     + ": "
-                                    + hazard.seen(),
+                                    + (invariant == null
+                                        ? hazard.seen()
+                                        : "in a healthy cluster, "
+                                            + invariant.statement()
+                                            + " (invariant "
+                                            + invariant.id()
+                                            + ")"),
                                 "docs/reference/start.md")),
                         hazard.details().stream()
                             .map(detail -> new Step(Confidence.OBSERVED, detail, null)))
                     .toList())
             .assumptions(
-                List.of("these files equal the broker's own, and it runs Kafka 3.9 to 4.4"))
+                Stream.concat(
+                        Stream.of(
+                            "these files equal the broker's own, and it runs Kafka 3.9 to 4.4"),
+                        Stream.ofNullable(invariant).map(Invariant::tolerance))
+                    .toList())
             .detail(Detail.of(hazard))
             .build());
   }

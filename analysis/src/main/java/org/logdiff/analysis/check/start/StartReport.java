@@ -109,10 +109,13 @@ public record StartReport(
           absent);
     }
 
-    /** Whether records may drop out that the evidence does not account for. */
+    /** Whether records may drop out that the evidence does not account for, or files disagree. */
     public boolean hasUnaccountedRecords() {
       return findings.stream()
-          .anyMatch(finding -> finding.kind() == FindingKind.UNACCOUNTED_RECORDS);
+          .anyMatch(
+              finding ->
+                  finding.kind() == FindingKind.UNACCOUNTED_RECORDS
+                      || finding.kind() == FindingKind.FILES_DISAGREE);
     }
 
     /** Whether the start itself does harm, or fails. */

@@ -14,8 +14,11 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.check.account.BrokerAccount;
-import org.logdiff.analysis.check.account.ForeignLogs;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.invariant.ClusterWitnesses;
+import org.logdiff.analysis.invariant.Contradiction;
+import org.logdiff.analysis.invariant.ForeignLogs;
+import org.logdiff.analysis.invariant.LinkedFiles;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Result;
@@ -25,6 +28,7 @@ import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.intake.SameNode;
 import org.logdiff.analysis.replica.request.DirectoryNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.MetadataCopy;
@@ -242,12 +246,15 @@ public final class Starts {
     List<BrokerLogDirs> nodes = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       List<LogDirectory> listings = new ArrayList<>();
-      for (Path path : all.get(i)) {
+      List<Contradiction> aliases = LinkedFiles.amongDirectories(view, all.get(i));
+      List<Path> paths = new ArrayList<>(all.get(i));
+      aliases.forEach(alias -> paths.remove(alias.doubted()));
+      for (Path path : paths) {
         listings.add(
             LogDirectory.list(view, path)
                 .orElseThrow(() -> new NoSuchFileException(path.toString())));
       }
-      BrokerLogDirs node = new BrokerLogDirs(names.get(i), listings);
+      BrokerLogDirs node = new BrokerLogDirs(names.get(i), listings, aliases);
       for (BrokerLogDirs earlier : nodes) {
         List<Path> copies =
             earlier.nodeId().equals(node.nodeId())
@@ -323,7 +330,24 @@ public final class Starts {
               .among(logDirs, foreign));
     }
     return new BrokerStart.Cluster(
-        all, accounts, metadata, deciding.isPresent() && metadata.isReadToTheEnd(), quorum);
+        all,
+        accounts,
+        metadata,
+        deciding.isPresent() && metadata.isReadToTheEnd(),
+        quorum,
+        new ClusterWitnesses(
+            metadata,
+            all.stream()
+                .filter(
+                    node -> node.nodeId().isPresent() && !FetchManifest.isIn(view, node.first()))
+                .filter(
+                    node ->
+                        SlimCopies.of(view)
+                            .holding(node.first())
+                            .filter(SlimCopy::isPartial)
+                            .isEmpty())
+                .map(node -> new ClusterWitnesses.Node(node.nodeId().get(), node.listings()))
+                .toList()));
   }
 
   /** Of all topics, since a broker may have lost every trace of one. */
@@ -360,6 +384,15 @@ public final class Starts {
       notes.add(
           new NotExamined(
               null, "the replicas of the topics", "the nodes do not agree on the cluster", true));
+      return false;
+    }
+    if (all.stream().anyMatch(node -> !node.aliases().isEmpty())) {
+      notes.add(
+          new NotExamined(
+              null,
+              "the replicas of the topics",
+              "two log dirs of a broker are one directory",
+              true));
       return false;
     }
     return failures.isEmpty() && shareAPartition(all);

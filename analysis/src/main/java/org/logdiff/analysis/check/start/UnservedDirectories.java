@@ -119,6 +119,7 @@ final class UnservedDirectories {
                   all.stream()
                       .map(each -> each.count().directory().getFileName().toString())
                       .toList(),
+                  null,
                   null));
         });
     return hazards;

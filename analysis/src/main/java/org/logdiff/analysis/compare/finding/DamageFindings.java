@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.scan.DamagedStretches;
 import org.logdiff.analysis.compare.scan.DamagedTails;
@@ -16,6 +17,7 @@ import org.logdiff.analysis.replica.TailCase;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.replica.finding.MissingSegmentFinding;
 import org.logdiff.analysis.replica.walk.MissingSegment;
+import org.logdiff.analysis.replica.walk.SegmentOverlap;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Exhibit;
@@ -50,6 +52,7 @@ final class DamageFindings {
     Optional<TailCase> tail = tails.caseOf(stretch.source());
     boolean isTorn = tail.map(TailCase::isTorn).orElse(false);
     FindingKind kind = isTorn ? FindingKind.TORN_TAIL : FindingKind.DAMAGED_BATCH;
+    Optional<SegmentOverlap> overlap = SegmentOverlap.behind(replica, span.file(), damage);
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
@@ -76,12 +79,22 @@ final class DamageFindings {
                 null,
                 position),
             replica.name(),
-            summary(
-                replica,
-                replica.originalLength(span.file(), damage.position(), damage.length()),
-                isTorn))
+            overlap
+                .map(SegmentOverlap::inWords)
+                .orElse(
+                    summary(
+                        replica,
+                        replica.originalLength(span.file(), damage.position(), damage.length()),
+                        isTorn)))
+        .detail(Detail.NONE.with(Detail.Fact.SEGMENTS_OVERLAP, overlap.isPresent()))
         .reasoning(steps)
-        .effects(List.of(new Effect(replica.name(), null, effect(tail), null)))
+        .effects(
+            List.of(
+                new Effect(
+                    replica.name(),
+                    null,
+                    overlap.isPresent() ? SegmentOverlap.EFFECT : effect(tail),
+                    null)))
         .exhibits(
             List.of(
                 new Exhibit(

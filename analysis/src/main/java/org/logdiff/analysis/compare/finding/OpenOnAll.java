@@ -199,6 +199,14 @@ public record OpenOnAll(
               NEVER + ": its coordinator has finished it",
               "the coordinator's log has no transaction of the producer left to end in this partition"
                   + (Boolean.TRUE.equals(outlook.isCommitted()) ? ", and says COMMIT" : ""));
+      case NO_COORDINATOR ->
+          new Prospect(
+              NEVER + ": no coordinator finds it",
+              "__transaction_state has got more partitions, and the transactional id no longer hashes to the partition that has the transaction");
+      case COORDINATOR_CHANGED ->
+          new Prospect(
+              "read_committed consumers wait, and it is not known whether it will end",
+              "__transaction_state has got more partitions, so its coordinator no longer finds it after a restart");
       case NO_TIMEOUT ->
           new Prospect(
               NEVER + ": it has no timeout",

@@ -90,6 +90,8 @@ record FileWords(Subject subject) {
       case MOVE_DUPLICATE_DIRECTORY -> new DirectoryWords(subject).moveDuplicate();
       case MOVE_FUTURE_DIRECTORY -> new DirectoryWords(subject).moveFuture();
       case MOVE_DIRECTORY_OF_OTHER_TOPIC -> new DirectoryWords(subject).moveOfOtherTopic();
+      case SEPARATE_LINKED_FILES -> new ContradictionWords(subject).separateLinkedFiles();
+      case MOVE_EMPTY_SEGMENT -> new ContradictionWords(subject).moveEmptySegment();
       case MOVE_CHECKPOINT ->
           move(
                   "While " + broker + " is stopped, move " + files() + " out of its log dir",

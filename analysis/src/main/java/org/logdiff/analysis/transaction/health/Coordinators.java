@@ -10,14 +10,17 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.transaction.health.MissingState.Why;
+import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
+import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.message.InternalTopic;
 
 /**
  * Decides whether the copies of {@code __transaction_state} are recent enough to speak of some data
@@ -30,7 +33,18 @@ public final class Coordinators {
   private final EvidenceView view;
   private final List<Path> logDirs;
   private final OptionalInt partitionCount;
-  private Map<Integer, PartitionHistory> partitions;
+  private ClusterMetadataLog metadata;
+
+  /** Whether a coordinator still finds an entry, by {@link Invariant#COORDINATOR_PARTITION}. */
+  enum Ownership {
+    OWNED,
+    /**
+     * The transactional id hashes to another partition, but its coordinator may not know that yet.
+     */
+    IN_DOUBT,
+    /** Every broker that can lead the entry's partition looks for the id in another partition. */
+    ORPHANED
+  }
 
   /**
    * @param partitionCount of {@code __transaction_state}, if a running cluster has said so
@@ -72,6 +86,11 @@ public final class Coordinators {
   public boolean hasAllPossibleOwners(TransactionCoordinatorLog log, long producerId) {
     return !log.coverage().isEmpty()
         && log.coverage().keySet().containsAll(possibleOwners(log, producerId));
+  }
+
+  /** Whether no coordinator will ever look at an entry again. */
+  public boolean isOrphaned(TransactionCoordinatorLog log, CoordinatorEntry entry) {
+    return ownership(log, entry) == Ownership.ORPHANED;
   }
 
   private List<Integer> possibleOwners(TransactionCoordinatorLog log, long producerId) {
@@ -117,6 +136,63 @@ public final class Coordinators {
         .isPresent();
   }
 
+  /**
+   * A broker reads the number of partitions once, after it has registered ({@code
+   * BrokerMetadataPublisher.initializeManagers}, Kafka 4.2.1). Until its next start it serves the
+   * ids of the old number.
+   */
+  Ownership ownership(TransactionCoordinatorLog log, CoordinatorEntry entry) {
+    String id = entry.transactionalId();
+    int number = entry.log().partition();
+    int given = log.coverage().keySet().stream().mapToInt(each -> each + 1).max().orElse(0);
+    int known = Math.max(partitionCount.orElse(0), partitions().size());
+    boolean wasRaisedFromDefault =
+        given > USUAL_PARTITIONS
+            && given == log.coverage().size()
+            && InternalTopic.partitionFor(id, USUAL_PARTITIONS) == number;
+    int count = known >= given ? known : wasRaisedFromDefault ? given : 0;
+    if (count == 0
+        || InternalTopic.partitionFor(id, count) == number
+        || IntStream.range(number + 1, count)
+            .noneMatch(old -> InternalTopic.partitionFor(id, old) == number)) {
+      return Ownership.OWNED;
+    }
+    PartitionHistory history = partitions().get(number);
+    PartitionHistory highest = partitions().get(count - 1);
+    if (history == null || highest == null || !metadata().isReadToTheEnd()) {
+      return Ownership.IN_DOUBT;
+    }
+    long raisedAtOffset = highest.events().get(0).at().offset();
+    int firstEpoch = Integer.MAX_VALUE;
+    for (int i = history.events().size() - 1; i >= 0; i--) {
+      PartitionEvent event = history.events().get(i);
+      if (event.leader() >= 0
+          && !hasRegistered(event.leader(), raisedAtOffset, event.at().offset())) {
+        break;
+      }
+      firstEpoch = event.leader() >= 0 ? event.leaderEpoch() : firstEpoch;
+    }
+    int restartedEpoch = firstEpoch;
+    // The copy must reach into that epoch, or an earlier coordinator may have decided otherwise.
+    boolean isOrphaned =
+        entry.leaderEpoch() < restartedEpoch
+            && history.last().replicas().stream()
+                .allMatch(node -> hasRegistered(node, raisedAtOffset, Long.MAX_VALUE))
+            && log.coverage().get(number).checkpoints().stream()
+                .anyMatch(copy -> copy.leaderEpoch() >= restartedEpoch);
+    return isOrphaned ? Ownership.ORPHANED : Ownership.IN_DOUBT;
+  }
+
+  /** Whether a broker has registered between two offsets of the metadata log. */
+  private boolean hasRegistered(int node, long afterOffset, long beforeOffset) {
+    return metadata().brokerEvents(node).stream()
+        .anyMatch(
+            event ->
+                event.kind() == BrokerEvent.Kind.REGISTERED
+                    && event.at().offset() > afterOffset
+                    && event.at().offset() < beforeOffset);
+  }
+
   private boolean isOffline(int number) {
     PartitionHistory history = partitions().get(number);
     return history != null && history.last().leader() < 0;
@@ -128,14 +204,17 @@ public final class Coordinators {
   }
 
   /** Of {@code __transaction_state}; none without a metadata log. */
-  private synchronized Map<Integer, PartitionHistory> partitions() {
-    if (partitions == null) {
-      partitions =
-          ClusterMetadataLog.read(view, logDirs, Set.of(TransactionCoordinatorLog.TOPIC))
-              .topic(TransactionCoordinatorLog.TOPIC)
-              .map(topic -> Map.copyOf(topic.partitions()))
-              .orElse(Map.of());
+  private Map<Integer, PartitionHistory> partitions() {
+    return metadata()
+        .topic(TransactionCoordinatorLog.TOPIC)
+        .map(TopicHistory::partitions)
+        .orElse(Map.of());
+  }
+
+  private synchronized ClusterMetadataLog metadata() {
+    if (metadata == null) {
+      metadata = ClusterMetadataLog.read(view, logDirs, Set.of(TransactionCoordinatorLog.TOPIC));
     }
-    return partitions;
+    return metadata;
   }
 }

@@ -50,9 +50,11 @@ public record Outlook(
     FORGOTTEN(Waiting.DOES_NOT_HELP),
     MAY_BE_COMMITTED(Waiting.DOES_NOT_HELP),
     NO_TIMEOUT(Waiting.DOES_NOT_HELP),
+    NO_COORDINATOR(Waiting.DOES_NOT_HELP),
     COORDINATOR_LATE(Waiting.OVERDUE),
     TOO_OLD(Waiting.OVERDUE),
     COORDINATOR_OFFLINE(Waiting.UNKNOWN),
+    COORDINATOR_CHANGED(Waiting.UNKNOWN),
     REPLICAS_DIFFER(Waiting.UNKNOWN),
     ENDED_AFTER_COPY(Waiting.UNKNOWN),
     UNREADABLE(Waiting.UNKNOWN),
@@ -130,7 +132,7 @@ public record Outlook(
             .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS);
     Detail stuck = known.with(Fact.ABANDONED, isAbandoned);
     return switch (reason) {
-      case LATE_DATA, NOT_RUNNING, FORGOTTEN ->
+      case LATE_DATA, NOT_RUNNING, FORGOTTEN, NO_COORDINATOR ->
           stuck
               .with(Fact.OPEN_ON_ALL_REPLICAS, isOnAllReplicas)
               .with(Fact.JOINS_LATER_TRANSACTION, abortsAtMs != null)
@@ -146,7 +148,12 @@ public record Outlook(
       case COORDINATOR_LATE -> known.with(Fact.COORDINATOR_IS_LATE, true);
       case REPLICAS_DIFFER, UNREADABLE, OUTDATED_SNAPSHOT ->
           known.with(Fact.MARKER_MAY_BE_ELSEWHERE, true);
-      case ENDED_AFTER_COPY, TOO_OLD, COORDINATOR_OFFLINE, ENTRY_OLDER, NO_ENTRY ->
+      case ENDED_AFTER_COPY,
+          TOO_OLD,
+          COORDINATOR_OFFLINE,
+          COORDINATOR_CHANGED,
+          ENTRY_OLDER,
+          NO_ENTRY ->
           known.with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
       case RUNNING, ENDING -> known.with(Fact.MAY_BE_RUNNING, true);
     };

@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
@@ -28,8 +29,7 @@ public final class OutlookJudge {
   /** A coordinator is late if it has not acted this long after it should have. */
   public static final long GRACE_MS = ABORT_INTERVAL_MS + 50_000;
 
-  /** The clocks of a cluster's hosts differ by less than this (docs/09-what-answers-prove.md). */
-  static final long CLOCKS_APART_MS = 45_000;
+  static final long CLOCKS_APART_MS = Invariant.CLOCKS_APART_MS;
 
   /** The transaction had a marker, so its outcome matters. */
   private static final Set<Reason> ENDED =
@@ -140,6 +140,10 @@ public final class OutlookJudge {
   }
 
   private Reason whileCoordinatorHasIt() {
+    Coordinators.Ownership ownership = ownership();
+    if (ownership == Coordinators.Ownership.ORPHANED && hasOnlyRunningTransaction()) { // t
+      return Reason.NO_COORDINATOR;
+    }
     if (isRunning() && entry.timeoutAtMs() == Long.MAX_VALUE) { // i
       return Reason.NO_TIMEOUT;
     }
@@ -152,7 +156,33 @@ public final class OutlookJudge {
     if (isPast(isRunning() ? entry.timeoutAtMs() : entry.lastUpdateMs())) { // j
       return Reason.COORDINATOR_LATE;
     }
+    if (ownership != Coordinators.Ownership.OWNED) { // u
+      return Reason.COORDINATOR_CHANGED;
+    }
     return isRunning() ? Reason.RUNNING : Reason.ENDING; // k, h
+  }
+
+  private Coordinators.Ownership ownership() {
+    return isRunning()
+        ? evidence.coordinators().ownership(log, entry)
+        : Coordinators.Ownership.OWNED;
+  }
+
+  /** The Ongoing entry, if its transactional id now hashes to another partition. */
+  public Optional<CoordinatorEntry> misplacedEntry() {
+    return ownership() == Coordinators.Ownership.OWNED ? Optional.empty() : Optional.of(entry);
+  }
+
+  /** Whether the open data cannot include a committed transaction whose marker was lost. */
+  private boolean hasOnlyRunningTransaction() {
+    boolean mayLackMarker = data.has(Sign.COMPACTED_AFTER) || data.has(Sign.MARKER_MAY_BE_LOST);
+    return entry.timeoutAtMs() != Long.MAX_VALUE
+        && !data.has(Sign.DAMAGE)
+        && data.firstEpoch() == data.epoch()
+        && (entry.speaksProtocol2()
+            || !mayLackMarker
+            || !ends.mayBeCommitted()
+            || ends.isLastMarkerBeforeData());
   }
 
   /** Row m. A copy that is much older than the coordinators' logs may just lack the end. */
@@ -277,7 +307,7 @@ public final class OutlookJudge {
   /** The rule for every abort: no coordinator will ever end the transaction. */
   private boolean isAbandoned(Reason reason) {
     return missing.isEmpty()
-        && !listsPartition()
+        && (!listsPartition() || reason == Reason.NO_COORDINATOR)
         && !data.has(Sign.DAMAGE)
         && reason.waiting() == Outlook.Waiting.DOES_NOT_HELP;
   }
@@ -308,6 +338,8 @@ public final class OutlookJudge {
                     Reason.RUNNING,
                     Reason.COORDINATOR_LATE,
                     Reason.COORDINATOR_OFFLINE,
+                    Reason.COORDINATOR_CHANGED,
+                    Reason.NO_COORDINATOR,
                     Reason.NO_TIMEOUT)
                 .contains(reason);
     boolean hasDeadline =
@@ -315,6 +347,7 @@ public final class OutlookJudge {
             && entry.status() == TransactionStatus.ONGOING
             && entry.timeoutAtMs() != Long.MAX_VALUE
             && evidence.recheck() != Recheck.ENDED
+            && reason != Reason.NO_COORDINATOR
             && (isRunning() || entry.producerEpoch() > data.epoch());
     List<CoordinatorEntry> entries = log.of(data.producerId());
     long lastEntryMs = entries.isEmpty() ? -1 : entries.get(entries.size() - 1).lastUpdateMs();

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.LongPredicate;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -41,6 +42,9 @@ public final class Outlooks {
 
   /** The partitions of the coordinators' logs that a running cluster should have served. */
   private final Set<Integer> unserved = new TreeSet<>();
+
+  /** The partitions of the coordinators' logs whose Ongoing entries may have no coordinator. */
+  private final Set<Integer> misplaced = new ConcurrentSkipListSet<>();
 
   /**
    * Reads {@code __transaction_state}.
@@ -112,6 +116,10 @@ public final class Outlooks {
     if (running != RunningBrokers.NONE) {
       judged.missing().forEach(each -> unserved.addAll(each.partitions()));
     }
+    judge
+        .misplacedEntry()
+        .filter(any -> !judged.isAbandoned())
+        .ifPresent(entry -> misplaced.add(entry.log().partition()));
     List<Exhibit> exhibits = new ArrayList<>();
     for (CoordinatorEntry entry : judge.entries()) {
       // An entry knows only the log dir that it was read from, and not that log dir's broker.
@@ -181,6 +189,7 @@ public final class Outlooks {
         && coordinator
             .presentEntryOf(producerId)
             .filter(entry -> entry.isOngoingIn(partition) && entry.producerEpoch() == epoch)
+            .filter(entry -> !coordinators.isOrphaned(coordinator, entry))
             .isEmpty();
   }
 
@@ -193,6 +202,15 @@ public final class Outlooks {
   public List<NotExamined> notes() {
     List<NotExamined> notes = new ArrayList<>(coordinator.notes());
     notes.addAll(siblings.notes());
+    if (!misplaced.isEmpty()) {
+      notes.add(
+          new NotExamined(
+              null,
+              "whether a coordinator serves the Ongoing entries in "
+                  + MissingState.inWords(List.copyOf(misplaced)),
+              "their transactional ids hash to other partitions, since the topic has got more. A broker no longer finds them after its next start. If a transaction outlasts its timeout, restart the brokers that have not been restarted, and run logdiff txns on new copies with the metadata log",
+              true));
+    }
     if (!unserved.isEmpty()) {
       notes.add(
           new NotExamined(

@@ -44,7 +44,7 @@ class FilePermissionsTest {
   void judgesByWhatTheBrokerOpens(String usual, String names, String special, String expected)
       throws IOException {
     BrokerLogDirs own =
-        new BrokerLogDirs("kafka1", List.of(LogDirectory.list(LOG_DIR).orElseThrow()));
+        new BrokerLogDirs("kafka1", List.of(LogDirectory.list(LOG_DIR).orElseThrow()), List.of());
     List<NotExamined> notes = new ArrayList<>();
     boolean isError =
         !new FilePermissions(

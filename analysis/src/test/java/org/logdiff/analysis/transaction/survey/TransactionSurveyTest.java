@@ -12,12 +12,15 @@ import static org.logdiff.format.internal.TransactionStatus.ONGOING;
 import static org.logdiff.format.internal.TransactionStatus.PREPARE_COMMIT;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
@@ -41,6 +44,7 @@ import org.logdiff.analysis.transaction.health.Figures;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
+import org.logdiff.analysis.witness.WrittenMetadata;
 import org.logdiff.format.disk.EvidenceView;
 
 /** The rows of docs/reference/transactions.md, with the plan that each leads to. */
@@ -126,6 +130,67 @@ class TransactionSurveyTest {
   /** One transaction of an older client, with its marker. */
   private static WrittenBroker ended(boolean isCommit) {
     return begun(0).decided(isCommit, 0, 12).marker(PRODUCER, 0, 12.1, isCommit);
+  }
+
+  /** Row t needs every piece of its proof. */
+  @Test
+  void noCoordinatorFindsAnEntryAfterPartitionsWereAddedAndTheBrokersRestarted()
+      throws IOException {
+    UnaryOperator<WrittenMetadata> restart = log -> log.registers(1).changes(0, 1);
+
+    Outlook orphaned = afterRaise(restart, true);
+    assertEquals(Reason.NO_COORDINATOR, orphaned.reason());
+    assertTrue(orphaned.isAbandoned());
+    for (Outlook unproven :
+        List.of(
+            afterRaise(log -> log.changes(0, 1), true),
+            afterRaise(restart, false),
+            afterRaise(log -> log.registers(1).changes(0, 1, 2), true))) {
+      assertEquals(Reason.COORDINATOR_CHANGED, unproven.reason());
+      assertFalse(unproven.isAbandoned());
+    }
+  }
+
+  /**
+   * @param isCopyLater whether the coordinator's log was copied in the next leader epoch
+   */
+  private Outlook afterRaise(UnaryOperator<WrittenMetadata> then, boolean isCopyLater)
+      throws IOException {
+    List<List<Path>> brokers = write(begun(2).goesOn(20).coordinatorGoesOn(69));
+    Path logDir = brokers.get(0).get(0);
+    WrittenMetadata metadata =
+        new WrittenMetadata("__transaction_state", ms(0)).registers(1).registers(2).partition(0, 1);
+    int count = 1;
+    while (Utils.abs(("id-" + PRODUCER).hashCode()) % count == 0) {
+      metadata.partition(count++, 1);
+    }
+    then.apply(metadata).writeTo(logDir);
+    Files.writeString(
+        logDir.resolve("replication-offset-checkpoint"),
+        "0\n2\nfoo 0 4\n__transaction_state 0 3\n");
+    if (isCopyLater) {
+      Files.writeString(
+          logDir.resolve("__transaction_state-0/leader-epoch-checkpoint"), "0\n2\n0 0\n1 3\n");
+    }
+    SurveyReport report =
+        TransactionSurvey.run(
+            EvidenceView.shared(),
+            new SurveyRequest(
+                brokers,
+                PartitionSelection.ALL,
+                TransactionFilter.ALL,
+                100,
+                1,
+                OptionalInt.empty(),
+                BrokerNames.STORED),
+            Progress.NONE::advanced);
+    Outlook outlook = report.blocked().get(0).worst();
+    assertEquals(
+        outlook.isAbandoned(),
+        steps(OpenTransactionResults.of(EvidenceView.shared(), report).plan())
+            .contains(ClusterAction.ABORT_TRANSACTION));
+    assertEquals(!outlook.isAbandoned(), report.isIncomplete());
+    return outlook;
   }
 
   @Test

@@ -92,6 +92,7 @@ final class FindingsOfKind implements Cause {
                   + ".";
           case STRAYS_HOLD_RECORDS -> "Stray directories hold records that may exist nowhere else.";
           case RECORDS_ARE_UNACCOUNTED -> "Some records are not accounted for.";
+          case FILES_DISAGREE -> "Some files contradict each other.";
           case COMPACTION_HAS_STALLED -> "Compaction has stalled.";
           case SEGMENT_IS_CORRUPT -> "A log segment is corrupt.";
           case KEYS_ARE_DISPUTED -> "The replicas disagree about some keys.";

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.account;
+package org.logdiff.analysis.invariant;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
@@ -22,7 +24,7 @@ import org.logdiff.format.checkpoint.CleanShutdownMarker;
  * Holds a log against the leaders that the metadata log names for its partition. None of these
  * checks depends on which broker will be elected next. Threads may share it.
  */
-final class LeadershipClaims {
+public final class LeadershipClaims {
   /** A broker may skip a leadership that ends this soon, as when a whole cluster shuts down. */
   private static final long SKIPPED_MS = 500;
 
@@ -54,35 +56,57 @@ final class LeadershipClaims {
    *
    * @param history of the replica's partition
    */
-  Optional<String> whyOlder(Replica replica, int node, List<PartitionEvent> history)
+  public Optional<String> whyOlder(Replica replica, int node, List<PartitionEvent> history)
       throws IOException {
-    long registeredAtOffset = Long.MAX_VALUE;
-    long aliveUntilMs = -1;
-    for (BrokerEvent event : eventsOf(node)) {
-      switch (event.kind()) {
-        case REGISTERED -> registeredAtOffset = event.at().offset();
-        case UNFENCED -> aliveUntilMs = Math.max(aliveUntilMs, event.timestampMs());
-        case CONTROLLED_SHUTDOWN ->
-            aliveUntilMs = Math.max(aliveUntilMs, event.timestampMs() - SKIPPED_MS);
-        default -> {}
-      }
-    }
+    Optional<PartitionEvent> led = provenLeadership(history, leader -> leader == node);
+    return led.isEmpty() ? Optional.empty() : whyOlder(replica, led.get());
+  }
+
+  /**
+   * The latest election whose winner has certainly taken over. It is empty if that broker or a
+   * later leader is not among the given ones, or has registered again.
+   */
+  private Optional<PartitionEvent> provenLeadership(
+      List<PartitionEvent> history, Predicate<Integer> isGiven) {
     PartitionEvent led = null;
-    for (PartitionEvent event : history) {
-      if (event.leader() >= 0 && event.leader() != node) {
-        led = null;
-      } else if (event.leader() == node
-          && event.at().offset() > registeredAtOffset
-          && event.timestampMs() <= aliveUntilMs
-          && (led == null || led.leaderEpoch() < event.leaderEpoch())) {
+    for (int i = history.size() - 1; i >= 0; i--) {
+      PartitionEvent event = history.get(i);
+      if (led != null && event.leaderEpoch() < led.leaderEpoch()) {
+        break;
+      }
+      if (event.leader() < 0) {
+        continue;
+      }
+      long registeredAtOffset = Long.MAX_VALUE;
+      long aliveUntilMs = -1;
+      for (BrokerEvent own : eventsOf(event.leader())) {
+        switch (own.kind()) {
+          case REGISTERED -> registeredAtOffset = own.at().offset();
+          case UNFENCED -> aliveUntilMs = Math.max(aliveUntilMs, own.timestampMs());
+          case CONTROLLED_SHUTDOWN ->
+              aliveUntilMs = Math.max(aliveUntilMs, own.timestampMs() - SKIPPED_MS);
+          default -> {}
+        }
+      }
+      if (!isGiven.test(event.leader()) || event.at().offset() <= registeredAtOffset) {
+        break;
+      }
+      // Only the leader itself adds a replica to the ISR.
+      boolean hasActed =
+          i > 0
+              && history.get(i - 1).leaderEpoch() == event.leaderEpoch()
+              && !history.get(i - 1).isr().containsAll(event.isr());
+      if (led != null || hasActed || event.timestampMs() <= aliveUntilMs) {
         led = event;
       }
     }
+    return Optional.ofNullable(led);
+  }
+
+  private Optional<String> whyOlder(Replica replica, PartitionEvent led) throws IOException {
+    int node = led.leader();
     int noted = replica.leaderEpochs().latest().orElse(-1);
-    if (led == null
-        || noted < 0
-        || noted >= led.leaderEpoch()
-        || endsWhereLastClosed(replica, node)) {
+    if (noted < 0 || noted >= led.leaderEpoch() || endsWhereLastClosed(replica, node)) {
       return Optional.empty();
     }
     int known =
@@ -93,12 +117,46 @@ final class LeadershipClaims {
     return known >= led.leaderEpoch()
         ? Optional.empty()
         : Optional.of(
-            "the broker was its leader in epoch %d from %s on, but this directory knows only epoch %d and ends at offset %d"
+            "by %s, broker %d was its leader in epoch %d from %s on, but %s knows only epoch %d and ends at offset %d"
                 .formatted(
+                    Contradiction.brief(led.at().sighting().file().getParent()),
+                    node,
                     led.leaderEpoch(),
                     Figures.time(led.timestampMs()),
+                    Contradiction.brief(replica.directory()),
                     known,
                     replica.logEndOffset()));
+  }
+
+  /**
+   * Why all given replicas may lack the records of the latest leader epoch, if they may. Replicas
+   * that are as old as the leader's directory do not explain it.
+   */
+  public Optional<String> whyAllOlder(LogWitnesses log) throws IOException {
+    List<Replica> all = Stream.concat(Stream.of(log.replica()), log.others().stream()).toList();
+    Map<Integer, Replica> byNode = new HashMap<>();
+    all.stream()
+        .filter(each -> each.fetched().isEmpty())
+        .forEach(each -> each.nodeId().ifPresent(node -> byNode.putIfAbsent(node, each)));
+    PartitionEvent led = provenLeadership(log.history(), byNode::containsKey).orElse(null);
+    if (led == null) {
+      return Optional.empty();
+    }
+    Replica leader = byNode.get(led.leader());
+    Optional<String> why = whyOlder(leader, led);
+    for (Replica other : why.isPresent() ? all : List.<Replica>of()) {
+      int known = other.leaderEpochs().latest().orElse(-1);
+      boolean counts = other.equals(log.replica()) || log.inSync().contains(other);
+      if (known > led.leaderEpoch()
+          || (counts
+              && (known == led.leaderEpoch()
+                  || other.fetched().isPresent()
+                  || other.logEndOffset() > leader.logEndOffset()
+                  || endsWhereLastClosed(other, other.nodeId().orElse(-1))))) {
+        return Optional.empty();
+      }
+    }
+    return why;
   }
 
   /**

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.account;
+package org.logdiff.analysis.invariant;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,7 +41,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>another replica of the partition has the same batches there</td><td>its own log</td></tr>
+ * <tr><td>a</td><td>another partition has the same segment, and more speaks for this partition</td><td>its own log</td></tr>
  * <tr><td>b</td><td>another partition has the same segment, and more speaks for that partition</td><td>a copy</td></tr>
  * <tr><td>c</td><td>another partition has the same segment, and as much speaks for either</td><td>in doubt</td></tr>
  * <tr><td>d</td><td>its leader epochs contradict the metadata log</td><td>in doubt</td></tr>
@@ -81,6 +81,8 @@ public final class ForeignLogs {
   /** What the other evidence says for a directory's being in its own place, the worst first. */
   private enum Standing {
     CONTRADICTED,
+    /** Other replicas have the same batches, but other evidence contradicts them all. */
+    SHARED,
     UNKNOWN,
     CONFIRMED
   }
@@ -95,7 +97,7 @@ public final class ForeignLogs {
     leaders = new LeadershipClaims(metadata);
   }
 
-  LeadershipClaims leaders() {
+  public LeadershipClaims leaders() {
     return leaders;
   }
 
@@ -125,18 +127,15 @@ public final class ForeignLogs {
         }
       }
     }
-    Optional<String> why = leaders.whyOfOtherLeaders(replica, historyOf(own));
-    if (why.isEmpty()) {
-      return Optional.empty();
-    }
-    Segment last = replica.segments().get(replica.segmentOf(replica.logEndOffset() - 1));
-    return standing(own, replica, last) == Standing.CONFIRMED
-        ? Optional.empty()
-        : Optional.of(
-            new Suspicion(
-                new OffsetRange(replica.logStartOffset(), replica.logEndOffset() - 1),
-                why.get(),
-                Optional.empty()));
+    // Replicas that share a copy do not confirm it.
+    return leaders
+        .whyOfOtherLeaders(replica, historyOf(own))
+        .map(
+            why ->
+                new Suspicion(
+                    new OffsetRange(replica.logStartOffset(), replica.logEndOffset() - 1),
+                    why,
+                    Optional.empty()));
   }
 
   private Optional<Suspicion> ofTwins(
@@ -146,14 +145,14 @@ public final class ForeignLogs {
     Standing theirs = standing(twin, other, last);
     long first = Math.max(replica.logStartOffset(), shared.get(0).baseOffset());
     long end = Math.min(replica.logEndOffset(), LogEnd.of(last));
-    if (ours == Standing.CONFIRMED || ours.compareTo(theirs) > 0 || end <= first) {
+    if (ours.compareTo(theirs) > 0 || end <= first) {
       return Optional.empty();
     }
     OffsetRange offsets = new OffsetRange(first, end - 1);
     String same =
         "its batches there are byte for byte those of %s in %s"
             .formatted(twin.partition(), twin.directory().getParent().getFileName());
-    if (ours == theirs) {
+    if (ours == theirs || ours == Standing.SHARED) {
       return Optional.of(
           new Suspicion(
               offsets, same + ", so one is probably a copy of the other", Optional.empty()));
@@ -336,20 +335,26 @@ public final class ForeignLogs {
   private Standing standing(Log log, Replica replica, Segment doubted) throws IOException {
     List<RecordBatchHeader> batches = dataBatchesOf(doubted, doubted.sizeBytes());
     boolean isContradicted = false;
+    boolean isShared = false;
     for (Log sibling : siblingsOf(log)) {
       try (Replica other = open(view, sibling).orElse(null)) {
+        boolean isContradictedHere = false;
         for (RecordBatchHeader batch : other == null ? List.<RecordBatchHeader>of() : batches) {
           Optional<RecordBatchHeader> there = headerAt(other, batch.baseOffset());
           if (there.equals(Optional.of(batch))) {
-            return Standing.CONFIRMED;
+            isShared = true;
+            isContradictedHere = false;
+            break;
           }
-          isContradicted |= there.isPresent();
+          isContradictedHere |= there.isPresent();
         }
+        isContradicted |= isContradictedHere;
       }
     }
-    return isContradicted || contradiction(log, replica).isPresent()
-        ? Standing.CONTRADICTED
-        : Standing.UNKNOWN;
+    if (isContradicted || contradiction(log, replica).isPresent()) {
+      return isShared ? Standing.SHARED : Standing.CONTRADICTED;
+    }
+    return isShared ? Standing.CONFIRMED : Standing.UNKNOWN;
   }
 
   /** A clean shutdown stores the log end offset as the recovery point. */
@@ -363,9 +368,9 @@ public final class ForeignLogs {
   }
 
   private List<PartitionEvent> historyOf(Log log) throws IOException {
-    return PartitionEvidence.historyOf(
+    return LogWitnesses.historyOf(
         metadata,
         log.partition(),
-        BrokerAccount.topicIdOf(PartitionDirectory.list(view, log.directory())));
+        LogWitnesses.topicIdOf(PartitionDirectory.list(view, log.directory())));
   }
 }

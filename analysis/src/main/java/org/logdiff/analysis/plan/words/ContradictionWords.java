@@ -1,0 +1,126 @@
+package org.logdiff.analysis.plan.words;
+
+import java.util.List;
+import java.util.Objects;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.Invariant;
+
+/** The words for files that contradict each other. None of them has a record deleted. */
+record ContradictionWords(Subject subject) {
+
+  Advice findWrongFile() {
+    List<Invariant> violated =
+        subject
+            .hazards()
+            .map(Hazard::invariant)
+            .filter(Objects::nonNull)
+            .distinct()
+            .sorted()
+            .toList();
+    AdviceBuilder advice =
+        new AdviceBuilder(
+            violated.size() == 1
+                ? title(violated.get(0))
+                : "Find out which of the contradicting files of "
+                    + subject.broker()
+                    + " are wrong");
+    violated.forEach(invariant -> advice.say(instruction(invariant)));
+    return advice
+        .sayIf(
+            !violated.contains(Invariant.DISTINCT_FILES),
+            "If the files were copied at different times, copy them again while the nodes are stopped. If they are as you intend, give the finding's fingerprint to --known; logdiff start --verbose shows it.")
+        .build();
+  }
+
+  private String title(Invariant invariant) {
+    String broker = subject.broker();
+    String partitions = subject.partitions();
+    return switch (invariant) {
+      case LEADER_EPOCHS, KNOWN_TOPICS ->
+          "Find out whether the metadata log is older than the partitions, before "
+              + broker
+              + " starts";
+      case LOG_START -> "Restore the log start offset of " + partitions + " on " + broker;
+      case ASSIGNMENT -> "Move " + partitions + " back to the assigned broker";
+      case DISTINCT_FILES -> "Mount the right disk on " + broker + ", and move nothing";
+      case CHECKPOINT_ENTRIES, COMPLETED_TRANSACTIONS ->
+          "Check whether " + partitions + " on " + broker + " is complete";
+      case LOG_BOUNDS, TOPIC_AGE, SEGMENT_ORDER, COORDINATOR_PARTITION ->
+          "Find out which files of " + partitions + " on " + broker + " belong to another log";
+    };
+  }
+
+  private static String instruction(Invariant invariant) {
+    return switch (invariant) {
+      case LEADER_EPOCHS ->
+          "Look for a later __cluster_metadata-0 on every node and in the backups, and give it to logdiff start with --beside. With metadata that is older than the logs, followers can truncate committed records or never rejoin the ISR. If there is no later one, back up the partitions before any broker starts. If only one partition is named, its directory or its leader-epoch-checkpoint may come from another partition instead.";
+      case KNOWN_TOPICS ->
+          "The cluster loses the topics that the controllers lack. If a migration from ZooKeeper was rolled back and ZooKeeper has the topics, move the content of every controller's log dir away, format the controllers, and delete the znode /migration before you migrate again. Otherwise look for a later __cluster_metadata-0 on every node and in the backups, and give it to logdiff start with --beside.";
+      case LOG_BOUNDS ->
+          "The first file that the finding names has less evidence behind it. If it was copied from another log, put the partition's own file back, or write a new directory with logdiff salvage, which builds these files from the batches. Do not replace another broker's replica because of it.";
+      case LOG_START ->
+          "While the broker is stopped, add the line 'TOPIC PARTITION OFFSET' with the raised offset to log-start-offset-checkpoint in the partition's log dir, and raise the count in the second line of that file by one. A new file begins with the lines 0 and 1. Otherwise consumers get the deleted records again while this broker is the leader.";
+      case CHECKPOINT_ENTRIES ->
+          "If the directory was moved or restored by hand, compare it with its source, and give its former log dir or the other brokers to logdiff start too. Their checkpoints show where the log began and ended.";
+      case COMPLETED_TRANSACTIONS ->
+          "The log had a transaction marker after its present end, so its last segments are missing. Put them back from where the directory was moved or copied. Do not abort the open transaction, which may have been committed.";
+      case TOPIC_AGE ->
+          "The records may be those of an earlier topic with the same name. Look at them with logdiff inspect. If they are, put the present topic's directory back, and keep this one outside the log dir.";
+      case ASSIGNMENT ->
+          "A broker renames a partition that is not assigned to it to -stray, and the assigned broker begins an empty log. While both brokers are stopped, move the directory into a log dir of the assigned broker, under the partition's plain name. To move the partition for good, reassign it once both brokers run.";
+      case DISTINCT_FILES ->
+          "Moving a partition out of either path would remove it from both. Look at the links and mounts with ls -l and findmnt. If a disk is missing, mount it at its own path. If the second path is only a link or a repeated entry of log.dirs, remove that link or entry.";
+      case SEGMENT_ORDER ->
+          "Each broker begins its segments at its own offsets, so the directory may hold the files of two replicas. logdiff salvage writes a new directory that has each batch once.";
+      case COORDINATOR_PARTITION -> "";
+    };
+  }
+
+  Advice separateLinkedFiles() {
+    return subject
+        .stopped(
+            "Give "
+                + subject.partitions()
+                + " on "
+                + subject.broker()
+                + " separate active segments")
+        .say(
+            "If this is a copy, see first whether the broker's own files have several links (ls -l). Replace each file with a copy of itself, as root or as the user that runs Kafka.",
+            forSegments("cp -p \"$file\" unlinking.tmp && mv unlinking.tmp \"$file\"", ""))
+        .say(
+            "Keep deduplication tools away from the log dirs. If the broker has already written to a linked file, run logdiff check.")
+        .build();
+  }
+
+  Advice moveEmptySegment() {
+    return subject
+        .stopped(
+            "Move the empty segment of "
+                + subject.partitions()
+                + " on "
+                + subject.broker()
+                + " away")
+        .say(
+            "The records are still in the segment before it. The command moves nothing if the segment is no longer empty.",
+            forSegments(
+                "mv \"$file\" \"$to\"",
+                "[ ! -s %s.log ] && to=" + BrokerFiles.newFolder("moved") + " &&"))
+        .build();
+  }
+
+  /**
+   * @param before a command that ends in {@code &&}, with {@code %s} for the base offset; or empty
+   */
+  private List<Command> forSegments(String command, String before) {
+    return subject.files().stream()
+        .map(
+            file -> {
+              String directory = file.substring(0, file.indexOf('/'));
+              String base = file.substring(directory.length() + 1).replaceFirst("\\..*", "");
+              return Command.of("(cd " + BrokerFiles.LOG_DIR + "/" + Shell.word(directory) + " &&")
+                  .and(before.isEmpty() ? List.of() : List.of(before.replace("%s", base)))
+                  .and("for file in " + base + ".*; do", command + " || exit; done)");
+            })
+        .toList();
+  }
+}

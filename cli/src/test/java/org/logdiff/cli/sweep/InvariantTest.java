@@ -1,0 +1,428 @@
+package org.logdiff.cli.sweep;
+
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.cli.Program;
+import org.logdiff.cli.TestConsole;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/**
+ * Breaks one witness of a healthy sample for each invariant. The answer must not be green, and must
+ * name that file. {@code -Dlogdiff.seed} chooses the broker and the offsets.
+ */
+class InvariantTest {
+
+  private static final String FOO = "foo-0";
+  private static final String EPOCHS = "leader-epoch-checkpoint";
+  private static final String HIGH_WATERMARKS = "replication-offset-checkpoint";
+  private static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
+  private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
+
+  /** Before any record of the samples expires. */
+  private static final String AT = "--at=2026-12-01T00:00:00Z";
+
+  @TempDir Path folder;
+
+  private final Random random = new Random(Long.getLong("logdiff.seed", 1));
+  private Sample sample;
+  private Path own;
+  private String out;
+  private int outputs;
+
+  private void take(String name) throws IOException {
+    sample = Samples.named(name).copyTo(folder.resolve(name));
+    own = sample.brokers().get(random.nextInt(sample.brokers().size()));
+  }
+
+  private int run(Object... words) {
+    List<String> arguments = new ArrayList<>();
+    for (Object word : words) {
+      (word instanceof List<?> several ? several : List.of(word))
+          .forEach(each -> arguments.add(each.toString()));
+    }
+    TestConsole console = TestConsole.pipe();
+    int status = Program.run(console.console, arguments.toArray(String[]::new));
+    out = console.out() + console.err();
+    return status;
+  }
+
+  private void says(int status, String text, Object... words) {
+    assertEquals(status, run(words), () -> out);
+    assertTrue(out.contains(text), out);
+  }
+
+  private List<Object> beside() {
+    return Stream.<Object>concat(
+            Stream.of("--beside"), sample.brokers().stream().filter(each -> !each.equals(own)))
+        .toList();
+  }
+
+  /** The other brokers do not make the violation go away. */
+  private void startNames(int status, Invariant invariant, String file) {
+    for (List<Object> others : List.of(List.of(), beside())) {
+      says(status, own.getFileName() + "/" + file, "start", own, AT, "--verbose", others);
+      assertTrue(out.contains("(invariant " + invariant.id() + ")"), out);
+    }
+  }
+
+  private List<Object> into() {
+    return List.of("--out", folder.resolve("output" + outputs++));
+  }
+
+  private static String segment(long baseOffset) {
+    return "%020d.log".formatted(baseOffset);
+  }
+
+  /** Rewrites the entries of a checkpoint file. */
+  private static void edit(Path file, UnaryOperator<Stream<String>> change) throws IOException {
+    List<String> entries = change.apply(Files.readAllLines(file).stream().skip(2)).toList();
+    Files.write(
+        file, Stream.concat(Stream.of("0", "" + entries.size()), entries.stream()).toList());
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.sorted().toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)), COPY_ATTRIBUTES);
+      }
+    }
+  }
+
+  private void followPlan() throws Exception {
+    for (String command : out.lines().filter(line -> line.strip().startsWith("(cd ")).toList()) {
+      ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).inheritIO();
+      shell.environment().put("BROKER_LOG_DIR", own.toString());
+      shell.environment().put("BACKUP_DIR", folder.toString());
+      assertEquals(0, shell.start().waitFor(), command);
+    }
+  }
+
+  @Test
+  void theManualListsEveryInvariant() throws IOException {
+    String chapter =
+        Files.readString(Samples.directory().resolve("../../docs/09-what-answers-prove.md"));
+    for (Invariant invariant : Invariant.values()) {
+      assertTrue(chapter.contains("| `" + invariant.id() + "` |"), invariant.id());
+    }
+  }
+
+  @Test
+  void aLogHasNoEpochThatTheMetadataLogLacks() throws IOException {
+    take("not-compacted");
+    Files.writeString(
+        own.resolve(FOO).resolve(EPOCHS), "0\n2\n0 0\n" + (9 + random.nextInt(9)) + " 40\n");
+
+    startNames(3, Invariant.LEADER_EPOCHS, FOO + "/" + EPOCHS);
+    says(3, FOO + "/" + EPOCHS, "check", own);
+  }
+
+  @Test
+  void replicasThatAreAsOldAsTheLeaderDoNotConfirmIt() throws IOException {
+    take("not-compacted");
+    for (Path logDir : sample.brokers()) {
+      edit(logDir.resolve(FOO).resolve(EPOCHS), entries -> entries.limit(1));
+      Files.delete(logDir.resolve(CLEAN_SHUTDOWN));
+    }
+
+    says(3, "kafka1/foo-0 knows only epoch 0", "start", own, AT, beside());
+  }
+
+  @Test
+  void aControllerHasEveryTopicOfItsBrokers() throws IOException {
+    Path cluster = folder.resolve("cluster");
+    copy(Samples.directory().resolveSibling("quorums/3.9/sound-static"), cluster);
+    Path controller = cluster.resolve("controller100");
+    own = cluster.resolve("kafka1");
+    assertEquals(0, run("start", controller, "--beside", own), () -> out);
+    copy(own.resolve("orders-0"), own.resolve("later-0"));
+    Files.writeString(
+        own.resolve("later-0/partition.metadata"), "version: 0\ntopic_id: c0qhth5BTCiYb1kfZt6KVw");
+
+    says(3, "kafka1/later-0 disagree", "start", controller, "--beside", own);
+  }
+
+  @Test
+  void oneFileDoesNotProveALossAgainstAllOthers() throws IOException {
+    take("not-compacted");
+    Path directory = own.resolve(FOO);
+    int end = 41 + random.nextInt(100);
+    String snapshot = "%020d.snapshot".formatted(end);
+    Files.copy(directory.resolve("%020d.snapshot".formatted(40)), directory.resolve(snapshot));
+
+    startNames(3, Invariant.LOG_BOUNDS, FOO + "/" + snapshot);
+    says(3, snapshot, "salvage", own, "-p", FOO, into());
+    says(0, snapshot, "salvage", own, "-p", FOO, into(), beside());
+
+    Files.delete(directory.resolve(snapshot));
+    Files.writeString(
+        directory.resolve(EPOCHS),
+        "0\n3\n0 0\n1 " + (7 + random.nextInt(20)) + "\n2 " + end + "\n");
+    for (List<Object> others : List.of(List.of(), beside())) {
+      says(0, FOO + "/" + EPOCHS, "salvage", own, "-p", FOO, into(), others);
+      assertFalse(out.contains("Likewise on"), out);
+    }
+  }
+
+  @Test
+  void twoKindsOfFileProveALoss() throws IOException {
+    take("not-compacted");
+    Files.write(own.resolve(FOO).resolve(segment(36)), new byte[0]);
+
+    says(1, "LOST", "salvage", own, "-p", FOO, into());
+  }
+
+  @Test
+  void theCheckpointsOfEveryLogDirCountForEveryCommand() throws IOException {
+    take("not-compacted");
+    Path second = Files.createDirectory(folder.resolve("second"));
+    Files.writeString(
+        second.resolve("meta.properties"),
+        Files.readString(own.resolve("meta.properties"))
+            .replaceFirst("directory.id=.*", "directory.id=c0qhth5BTCiYb1kfZt6KVw"));
+    for (String name : List.of(HIGH_WATERMARKS, RECOVERY_POINTS, "log-start-offset-checkpoint")) {
+      Files.writeString(second.resolve(name), "0\n0\n");
+    }
+    Files.copy(own.resolve(CLEAN_SHUTDOWN), second.resolve(CLEAN_SHUTDOWN));
+    Files.move(own.resolve(FOO), second.resolve(FOO));
+    String both = own + "," + second;
+    assertEquals(0, run("start", both, AT), () -> out);
+    assertEquals(0, run("export", both, "-p", FOO, into()), () -> out);
+
+    for (Path file : Mishap.files(second.resolve(FOO))) {
+      if (file.getFileName().toString().matches("0+(36|40)\\..*")) {
+        Files.delete(file);
+      }
+    }
+    edit(second.resolve(FOO).resolve(EPOCHS), entries -> entries.limit(1));
+    assertTrue(
+        run("start", both, AT) != 0 || out.contains("the log has lost offsets 36 to 39"), out);
+    says(1, "36-39", "salvage", both, "-p", FOO, into());
+    says(1, "36-39", "export", both, "-p", FOO, into());
+  }
+
+  @Test
+  void deletedRecordsDoNotComeBack() throws IOException {
+    take("not-compacted");
+    edit(own.resolve("log-start-offset-checkpoint"), entries -> Stream.empty());
+
+    startNames(3, Invariant.LOG_START, "log-start-offset-checkpoint");
+    says(3, "was raised to 23", "export", own, "-p", "foo-1", into());
+
+    edit(own.resolve("log-start-offset-checkpoint"), entries -> Stream.of("foo 1 23"));
+    assertEquals(0, run("start", own, AT, beside()), () -> out);
+  }
+
+  @Test
+  void aLogThatNoCheckpointListsNeedsAnotherWitness() throws IOException {
+    take("not-compacted");
+    for (String name : List.of(HIGH_WATERMARKS, RECOVERY_POINTS)) {
+      edit(own.resolve(name), entries -> entries.filter(line -> !line.startsWith("foo 0 ")));
+    }
+
+    says(3, FOO + " and " + own.getFileName() + "/" + RECOVERY_POINTS, "start", own, AT);
+    says(3, RECOVERY_POINTS, "salvage", own, "-p", FOO, into());
+  }
+
+  @Test
+  void theLastLeaderHasTheMarkerOfEveryCompletedTransaction() throws IOException {
+    take("healthy-transactions-tv2");
+    for (Path logDir : sample.brokers()) {
+      cutBeforeLastMarker(logDir);
+    }
+    List<String> answers = new ArrayList<>();
+    for (Path logDir : sample.brokers()) {
+      own = logDir;
+      if (run("start", own, AT, "--verbose", beside()) != 0) {
+        answers.add(out);
+      }
+    }
+
+    assertEquals(1, answers.size(), answers.toString());
+    assertTrue(answers.get(0).contains("(invariant completed-transactions)"), answers.get(0));
+    assertTrue(answers.get(0).contains("/foo-0 and "), answers.get(0));
+  }
+
+  /** Leaves no other trace of the lost end. */
+  private static void cutBeforeLastMarker(Path logDir) throws IOException {
+    Path directory = logDir.resolve(FOO);
+    Path cut = null;
+    int cutAt = 0;
+    long marker = 0;
+    for (Path file : Mishap.files(directory).stream().sorted().toList()) {
+      ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(file));
+      for (int at = 0;
+          file.toString().endsWith(".log") && at < log.limit();
+          at += 12 + log.getInt(at + 8)) {
+        if ((log.getShort(at + 21) & 0x20) != 0) {
+          cut = file;
+          cutAt = at;
+          marker = log.getLong(at);
+        }
+      }
+    }
+    long end = marker;
+    String base = cut.getFileName().toString().substring(0, 20);
+    Files.write(cut, Arrays.copyOf(Files.readAllBytes(cut), cutAt));
+    for (Path file : Mishap.files(directory)) {
+      String name = file.getFileName().toString();
+      if (name.startsWith("0")
+          && (name.substring(0, 20).compareTo(base) > 0 || name.matches(base + "\\..*index"))) {
+        Files.delete(file);
+      }
+    }
+    edit(
+        directory.resolve(EPOCHS),
+        entries ->
+            entries
+                .map(line -> line.split(" "))
+                .map(entry -> entry[0] + " " + Math.min(end, Long.parseLong(entry[1]))));
+    Files.deleteIfExists(logDir.resolve("cleaner-offset-checkpoint"));
+    for (String name : List.of(HIGH_WATERMARKS, RECOVERY_POINTS)) {
+      edit(
+          logDir.resolve(name),
+          entries ->
+              entries.map(
+                  line ->
+                      line.startsWith("foo 0 ")
+                          ? "foo 0 " + Math.min(end, Long.parseLong(line.substring(6)))
+                          : line));
+    }
+  }
+
+  @Test
+  void aLogIsNotOlderThanItsTopic() throws IOException {
+    take("not-compacted");
+    long earlierMs = (1 + random.nextInt(100)) * 3_600_000L;
+    for (Path logDir : sample.brokers()) {
+      Path file = logDir.resolve(FOO).resolve(segment(0));
+      ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(file));
+      log.putShort(21, (short) (log.getShort(21) | 0x08)); // LogAppendTime
+      log.putLong(35, log.getLong(35) - earlierMs);
+      CRC32C crc = new CRC32C();
+      crc.update(log.array(), 21, log.getInt(8) - 9);
+      Files.write(file, log.putInt(17, (int) crc.getValue()).array());
+    }
+
+    startNames(3, Invariant.TOPIC_AGE, FOO + "/" + segment(0));
+    says(3, "but the topic was created at", "export", own, "-p", FOO, into());
+  }
+
+  @Test
+  void replicasThatShareACopyOfAnotherPartitionDoNotConfirmIt() throws IOException {
+    take("not-compacted");
+    for (Path logDir : sample.brokers()) {
+      Files.move(logDir.resolve("foo-1"), folder.resolve("was-" + logDir.getFileName()));
+      copy(logDir.resolve(FOO), logDir.resolve("foo-1"));
+    }
+
+    says(3, "foo-1: the log may have another partition's records", "start", own, AT, beside());
+  }
+
+  @Test
+  void activeSegmentsThatAreOneFileAreSeparatedByThePlan() throws Exception {
+    take("not-compacted");
+    Path first = Files.createFile(own.resolve(FOO).resolve(segment(40)));
+    Files.createLink(own.resolve("foo-1").resolve(segment(40)), first);
+
+    startNames(3, Invariant.DISTINCT_FILES, FOO + "/" + segment(40));
+    says(3, "links to one file", "check", own);
+    run("start", own, AT, "--plan");
+    followPlan();
+    assertEquals(0, run("start", own, AT), () -> out);
+  }
+
+  @Test
+  void nothingIsMovedOutOfADirectoryThatHasTwoNames() throws IOException {
+    take("not-compacted");
+    Path link = Files.createSymbolicLink(folder.resolve("second"), own);
+    Path third = Files.createDirectory(folder.resolve("third"));
+    Files.writeString(
+        third.resolve("meta.properties"),
+        Files.readString(own.resolve("meta.properties"))
+            .replaceFirst("directory.id=.*", "directory.id=c0qhth5BTCiYb1kfZt6KVw"));
+    Files.createSymbolicLink(third.resolve(FOO), own.resolve(FOO));
+
+    for (String command : List.of("start", "check")) {
+      for (Path other : List.of(link, third)) {
+        says(1, "are one directory", command, own + "," + other, "--plan");
+        assertTrue(out.contains("and move nothing"), out);
+        assertFalse(
+            out.contains("move the other") || out.contains("mv ") || out.contains("directory.id"),
+            out);
+      }
+    }
+  }
+
+  @Test
+  void anEmptySegmentInsideAnotherIsMovedAwayByThePlan() throws Exception {
+    take("not-compacted");
+    Path directory = own.resolve(FOO);
+    Map<Long, ServedByKafka.Served> before = ServedByKafka.of(directory, folder);
+    for (long base : List.of(7L + random.nextInt(8), 37L + random.nextInt(3))) {
+      Files.createFile(directory.resolve(segment(base)));
+
+      startNames(1, Invariant.SEGMENT_ORDER, FOO + "/" + segment(base));
+      run("start", own, AT, "--plan");
+      assertFalse(out.contains("they are lost"), out);
+      followPlan();
+      assertEquals(0, run("start", own, AT), () -> out);
+      assertEquals(before, ServedByKafka.of(directory, folder));
+    }
+  }
+
+  @Test
+  void overlappingSegmentsAreNotCalledCorrupt() throws IOException {
+    take("not-compacted");
+    Path directory = own.resolve(FOO);
+    ByteBuffer first = ByteBuffer.wrap(Files.readAllBytes(directory.resolve(segment(6))));
+    int second = 12 + first.getInt(8);
+    byte[] next = Files.readAllBytes(directory.resolve(segment(16)));
+    String added = segment(first.getLong(second));
+    Files.write(
+        directory.resolve(added),
+        ByteBuffer.allocate(first.limit() - second + next.length)
+            .put(first.position(second))
+            .put(next)
+            .array());
+
+    for (List<?> command : List.of(List.of("check", own), List.of("start", own, AT, beside()))) {
+      says(1, added + " overlap", command.toArray());
+      assertFalse(out.contains("corrupt") || out.contains("Check the disk"), out);
+    }
+  }
+
+  @Test
+  void onlyFilesWithOtherRecordsLeaveTheAnswerOpen() throws IOException {
+    take("not-compacted");
+    Path directory = own.resolve(FOO);
+    Path backup = Files.copy(directory.resolve(segment(6)), directory.resolve(segment(6) + ".bak"));
+    Files.writeString(directory.resolve(segment(6) + ".txt"), "Dumping " + segment(6) + "\n");
+    assertEquals(0, run("start", own, AT), () -> out);
+
+    Files.copy(directory.resolve(segment(16)), backup, REPLACE_EXISTING);
+    says(3, segment(6) + ".bak", "start", own, AT);
+
+    Files.move(backup, Files.createDirectory(directory.resolve("restored")).resolve(segment(40)));
+    says(3, "restored of foo-0", "start", own, AT);
+  }
+}
