@@ -39,7 +39,7 @@ class NodeSettingsTest {
       delimiter = '|',
       value = {
         "kafka1 | " + BROKER + " | 0 | Not examined: listeners, certificates",
-        "kafka1 | " + BROKER + ";log.dirs=/var/lib/kafka | 0 | safe to start",
+        "kafka1 | " + BROKER + ";log.dirs=/var/lib/kafka | 0 | no fault was found",
         "kafka1 | " + BROKER + ";node.id=${ID} | 0 | has a placeholder",
         "kafka1 | " + BROKER + ";node.id=2 | 1 | set node.id=1",
         "kafka1 | " + BROKER + ";log.dirs=/data/kafka1,/data/new | 3 | /data/new",

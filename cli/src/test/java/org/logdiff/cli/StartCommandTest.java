@@ -244,7 +244,11 @@ class StartCommandTest {
         ofWrong.out());
     TestConsole ofRight = new TestConsole();
     assertEquals(1, Program.run(ofRight.console, "start", right, "--beside", wrong));
-    assertTrue(ofRight.out().contains("(kafka1): safe to start, but the other"), ofRight.out());
+    assertTrue(
+        ofRight
+            .out()
+            .matches("(?s).*\\(kafka1\\): no fault was found in \\d+ logs, but the\\s+other.*"),
+        ofRight.out());
   }
 
   @Test

@@ -1,25 +1,18 @@
 package org.logdiff.analysis.rescue;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.Comparison;
-import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.check.account.Balance;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.check.start.Examination;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.format.TopicPartition;
-import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Whether the replicas that could fill holes in a compacted log are right themselves. One that has
@@ -27,8 +20,6 @@ import org.logdiff.format.disk.EvidenceView;
  * cannot contradict it where it has its holes.
  */
 final class DonorComparison {
-  private static final long MEMORY_BYTES = 512 << 20;
-  private static final int LISTED_FINDINGS = 1000;
 
   static final DonorComparison NOT_MADE = new DonorComparison(List.of());
 
@@ -38,30 +29,8 @@ final class DonorComparison {
     this.reports = reports;
   }
 
-  /**
-   * @param all for each replica, its broker's log dirs or its own directory
-   */
-  static DonorComparison of(
-      EvidenceView view,
-      List<List<Path>> all,
-      TopicPartition partition,
-      GivenConfig config,
-      BrokerNames names,
-      Progress progress) {
-    return new DonorComparison(
-        Comparison.run(
-                view,
-                new ComparisonRequest(
-                        all,
-                        List.of(partition.toString()),
-                        List.of(),
-                        1,
-                        MEMORY_BYTES,
-                        LISTED_FINDINGS)
-                    .with(config, false)
-                    .withBrokerNames(names),
-                progress)
-            .partitions());
+  static DonorComparison of(Examination examination) {
+    return new DonorComparison(examination.compare().partitions());
   }
 
   /** Whether each donor was held against another one. */

@@ -61,6 +61,10 @@ final class GivenCluster {
     return metadata;
   }
 
+  List<Path> logDirs() {
+    return allLogDirs;
+  }
+
   GivenConfig config() {
     return config;
   }

@@ -11,9 +11,11 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.check.start.Examination;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.plan.Origin;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.replica.Replica;
@@ -223,6 +225,16 @@ final class GivenReplica implements Closeable {
   boolean isStoredEndExact() {
     return replica().lastStop().wasClean().orElse(false)
         && replica().lastStop().recoveryPoint().isPresent();
+  }
+
+  /** Whether the log ends inside a completed transaction. This reads the log once more. */
+  Optional<NotExamined> againstCoordinators(Examination examination) {
+    return logDirs().isEmpty() || isSetAside()
+        ? Optional.empty()
+        : examination.read(cluster.logDirs(), List.of(found.source()), metadata()).values().stream()
+            .flatMap(log -> log.contradiction().stream())
+            .findFirst()
+            .map(Contradiction::note);
   }
 
   ClusterMetadataLog metadata() {

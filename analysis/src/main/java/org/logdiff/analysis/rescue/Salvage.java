@@ -20,6 +20,7 @@ import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Location;
 import org.logdiff.analysis.check.account.Reason;
+import org.logdiff.analysis.check.start.Examination;
 import org.logdiff.analysis.check.start.ReplacementStart;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.plan.Replacement;
@@ -153,6 +154,9 @@ public final class Salvage {
     if (!failures.isEmpty()) {
       return Optional.empty();
     }
+    if (!unended(draft, Outcome.OPEN).isEmpty() && !draft.isFilled && draft.lost.isEmpty()) {
+      given.againstCoordinators(examination(progress)).ifPresent(notes::add);
+    }
     DirectoryWriter writer =
         new DirectoryWriter(draft, destination.isNewTopic(), output, request.nowMs());
     writer.write(destination.topicId());
@@ -229,18 +233,16 @@ public final class Salvage {
     return best;
   }
 
-  /** Only the comparison shows conflicting records, a missed tombstone, or some lost segments. */
-  private void compare(Progress progress) throws IOException {
+  private Examination examination(Progress progress) {
     List<List<Path>> all = new ArrayList<>(request.beside());
     all.add(0, request.directories());
-    comparison =
-        DonorComparison.of(
-            given.replica().view(),
-            all,
-            partition,
-            request.config(),
-            request.brokerNames(),
-            progress);
+    return new RescueExamination(
+        given.replica().view(), all, partition, request.config(), request.brokerNames(), progress);
+  }
+
+  /** Only the comparison shows conflicting records, a missed tombstone, or some lost segments. */
+  private void compare(Progress progress) throws IOException {
+    comparison = DonorComparison.of(examination(progress));
     for (OffsetRange offsets : comparison.missingOn(given)) {
       given.extent().addMissing(offsets, "the other replicas show that a segment is missing");
     }

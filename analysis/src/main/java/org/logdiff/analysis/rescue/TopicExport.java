@@ -171,12 +171,15 @@ public final class TopicExport {
     return bestFirst.size() == 1
         ? DonorComparison.NOT_MADE
         : DonorComparison.of(
-            view,
-            bestFirst.stream().map(each -> List.of(each.given().replica().directory())).toList(),
-            partition,
-            request.config(),
-            request.brokerNames(),
-            progress);
+            new RescueExamination(
+                view,
+                bestFirst.stream()
+                    .map(each -> List.of(each.given().replica().directory()))
+                    .toList(),
+                partition,
+                request.config(),
+                request.brokerNames(),
+                progress));
   }
 
   /** A replica that missed a tombstone or a marker would bring deleted or aborted records back. */

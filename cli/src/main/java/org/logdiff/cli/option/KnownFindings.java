@@ -52,7 +52,7 @@ public final class KnownFindings {
   /** A file with such a line holds the text of a report, whose other lines need no fingerprint. */
   private static final Pattern REPORT_TEXT =
       Pattern.compile(
-          "^\\*\\*logdiff|verdict|consistent|undetermined|at risk|safe to start|not start\\."
+          "^\\*\\*logdiff|verdict|consistent|undetermined|at risk|safe to start|no fault was found|not start\\."
               + "|--known\\b|no (new )?errors?\\b|\\d (errors?|warnings?)\\b");
 
   private KnownFindings() {}

@@ -90,7 +90,8 @@ public final class KnownInReport {
         report.failures(),
         withCount(report.notExamined()),
         report.partitions().stream().map(each -> each.without(hidden)).toList(),
-        report.areRecordsRead());
+        report.areRecordsRead(),
+        report.areReplicasCompared());
   }
 
   private List<NotExamined> withCount(List<NotExamined> notes) {

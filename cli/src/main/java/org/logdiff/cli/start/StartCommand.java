@@ -64,7 +64,7 @@ import picocli.CommandLine.Parameters;
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:It is safe to start: every record is served, or drops out as intended.",
+      "0:No fault was found: every record is served, or drops out as intended.",
       "1:Records or metadata would be lost, the broker or a log dir would fail, or a replica is damaged.",
       "2:Something that was asked for could not be done.",
       "3:No error was found, but records are not accounted for, or part of the startup could not be simulated."

@@ -148,7 +148,7 @@ public final class StartRenderer {
   /** One paragraph for all brokers, of which each sentence fits a line. */
   private Summary allSafe(StartReport report, NotExaminedLines gaps) {
     List<StartReport.StartedBroker> brokers = report.brokers();
-    List<LoadedLog> logs = brokers.stream().flatMap(broker -> broker.logs().stream()).toList();
+
     Recovery longest =
         brokers.stream()
             .map(broker -> Recovery.of(broker.logs()))
@@ -156,21 +156,22 @@ public final class StartRenderer {
             .orElseThrow();
     boolean isUnclean =
         brokers.stream().anyMatch(broker -> shutdown(broker).equals(Optional.of("unclean")));
-    String startup =
-        longest.estimatedMs() < NOTICED_MS
-            ? Phrases.count(logs.size(), "log", "logs")
-                + " would be loaded"
-                + (isUnclean ? ", after an unclean shutdown." : ".")
-            : "Recovery can take "
-                + Figures.duration(longest.estimatedMs() / 1000 * 1000)
-                + "; allow for it in startup probes.";
+    List<String> sentences = new ArrayList<>(List.of(agreement(report)));
+    sentences.add(
+        "The start was only simulated" + (isUnclean ? ", after an unclean shutdown." : "."));
+    if (longest.estimatedMs() >= NOTICED_MS) {
+      sentences.add(
+          "Recovery can take "
+              + Figures.duration(longest.estimatedMs() / 1000 * 1000)
+              + "; allow for it in startup probes.");
+    }
     return new Summary(
         Style.GOOD,
         Words.some(brokers.stream().map(StartReport.StartedBroker::name).toList(), FindingGroup.FEW)
             + ": "
-            + green(report)
+            + green(report, brokers)
             + ".",
-        List.of("Only simulated.", startup),
+        sentences,
         Stream.concat(
                 Stream.concat(intended(brokers, false).stream(), unverified(brokers).stream()),
                 QuorumLines.latestAmongVoters(report.quorum()).stream())
@@ -253,7 +254,7 @@ public final class StartRenderer {
                   ? "undetermined"
                   : NotExaminedLines.countKnown(report.notExamined())
                       ? "no new errors"
-                      : green(report))
+                      : green(report, List.of(broker)))
               + tally
               + (others == 0
                   ? ""
@@ -355,10 +356,26 @@ public final class StartRenderer {
                 .formatted(Phrases.count(logs, "log", "logs")));
   }
 
-  private static String green(StartReport report) {
+  /** It says what was established. No simulation can promise that a start is safe. */
+  private static String green(StartReport report, List<StartReport.StartedBroker> brokers) {
+    int logs = brokers.stream().mapToInt(broker -> broker.logs().size()).sum();
     return report.areRecordsRead()
-        ? "safe to start"
+        ? "no fault was found in " + Phrases.count(logs, "log", "logs")
         : "would start; its records were not read (--quick)";
+  }
+
+  /** The witnesses against which the logs were held. */
+  private static String agreement(StartReport report) {
+    List<String> witnesses = new ArrayList<>();
+    if (report.areReplicasCompared()) {
+      witnesses.add("the other given replicas");
+    }
+    if (!report.quorum().isEmpty()) {
+      witnesses.add("the metadata log");
+    }
+    return "The files agree with "
+        + (witnesses.isEmpty() ? "each other" : Words.and(witnesses))
+        + ".";
   }
 
   /** Damage that makes reads fail is there whether the broker runs or not. */

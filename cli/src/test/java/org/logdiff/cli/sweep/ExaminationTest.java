@@ -65,7 +65,7 @@ class ExaminationTest {
     Path logDir = after("not-compacted", "kafka2", log(16), Mishap.Kind.CORRUPTED).broker("kafka2");
     says(
         0,
-        "safe to start",
+        "no fault was found",
         "start",
         logDir,
         "--config=retention.ms=86400000",
@@ -202,7 +202,7 @@ class ExaminationTest {
   @Test
   void aFollowersDirectoryThatEndsWhereTheLeaderStoppedIsComplete() throws IOException {
     Sample sample = after("not-compacted", "kafka1", "", Mishap.Kind.OF_OTHER_BROKER);
-    says(0, "safe to start", "start", sample.broker("kafka1"));
+    says(0, "no fault was found", "start", sample.broker("kafka1"));
   }
 
   @Test
@@ -238,7 +238,7 @@ class ExaminationTest {
         shell.environment().put("BACKUP_DIR", folder.toString());
         assertEquals(0, shell.start().waitFor(), command);
       }
-      says(0, "safe to start", "start", logDir);
+      says(0, "no fault was found", "start", logDir);
       assertEquals(before, ServedByKafka.of(directory, folder));
     }
   }

@@ -254,6 +254,7 @@ class InvariantTest {
       own = logDir;
       if (run("start", own, AT, "--verbose", beside()) != 0) {
         answers.add(out);
+        says(3, "without its marker", "salvage", own, "-p", FOO, into(), beside());
       }
     }
 

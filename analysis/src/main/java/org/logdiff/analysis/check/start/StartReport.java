@@ -22,6 +22,7 @@ import org.logdiff.format.TopicPartition;
  * @param failures what was asked for and could not be done
  * @param partitions the partitions and log dirs that have findings
  * @param areRecordsRead false if only the loading was simulated
+ * @param areReplicasCompared whether other brokers' replicas were compared with these
  */
 public record StartReport(
     long atMs,
@@ -31,7 +32,8 @@ public record StartReport(
     List<String> failures,
     List<NotExamined> notExamined,
     List<PartitionFacts> partitions,
-    boolean areRecordsRead) {
+    boolean areRecordsRead,
+    boolean areReplicasCompared) {
   public StartReport {
     partitions = List.copyOf(partitions);
     brokers = List.copyOf(brokers);
@@ -133,7 +135,15 @@ public record StartReport(
   /** The same report with other forms of its brokers. */
   StartReport with(List<StartedBroker> others) {
     return new StartReport(
-        atMs, others, quorum, otherErrors, failures, notExamined, partitions, areRecordsRead);
+        atMs,
+        others,
+        quorum,
+        otherErrors,
+        failures,
+        notExamined,
+        partitions,
+        areRecordsRead,
+        areReplicasCompared);
   }
 
   public Answer answer() {

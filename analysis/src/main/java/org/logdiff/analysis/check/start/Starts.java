@@ -92,6 +92,7 @@ public final class Starts {
     List<MetadataCopy> copies = List.of();
     List<StartReport.ReplicaError> otherErrors = List.of();
     List<PartitionFacts> partitions = List.of();
+    boolean areReplicasCompared = false;
     try {
       List<Path> empty = new ArrayList<>();
       List<List<Path>> asked =
@@ -126,6 +127,9 @@ public final class Starts {
       if (examination.isPresent() && isComparable) {
         ComparisonReport comparison = examination.get().compare();
         failures.addAll(comparison.failures());
+        areReplicasCompared =
+            comparison.partitions().stream()
+                .anyMatch(each -> !each.topic().equals(PartitionStart.METADATA_TOPIC));
         compared =
             new ComparedReplicas(comparison.partitions(), cluster.metadata(), request.config());
         tellHarm(starts, compared, examination.get());
@@ -168,7 +172,8 @@ public final class Starts {
         failures,
         notes,
         partitions,
-        examination.isPresent());
+        examination.isPresent(),
+        areReplicasCompared);
   }
 
   private static void tellHarm(

@@ -28,7 +28,7 @@ final class BrokerFiles {
 
   /** How to use {@link #SIMULATE_START}. One broker's files do not show what it has missed. */
   static final String BEFORE_START =
-      "Give the other nodes' log dirs after --beside. Unless the answer is \"safe to start\", follow its plan before you start that broker.";
+      "Give the other nodes' log dirs after --beside. Unless it exits with status 0, follow its plan before you start that broker.";
 
   /** The folders that {@link #saveDeleted} has made. */
   static final String SAVED_DELETED = "\"${BACKUP_DIR:?}\"/deleted.*";

@@ -3,7 +3,9 @@ package org.logdiff.analysis.replica.walk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -14,6 +16,8 @@ import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.Damage;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
@@ -34,6 +38,8 @@ import org.logdiff.format.snapshot.ProducerEntry;
  *       by: the comparison, if something is suspicious.
  *   <li>The stretch lies above the checkpoint, and the replica never left the ISR or all others
  *       have batches there. Seen by: the same.
+ *   <li>All replicas have the same stretch, and the next snapshot shows that a transaction whose
+ *       records are left has ended in it. A cleaner keeps such a marker. Seen by: the same.
  * </ul>
  *
  * @param offsets from the base that the missing segment seems to have had, to below the next one's
@@ -59,7 +65,10 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
      */
     SNAPSHOT_AND_ALONE,
     /** Its own cleaner was not there, and it cannot have copied the gap from another. */
-    NOT_CLEANED_NOR_COPIED
+    NOT_CLEANED_NOR_COPIED,
+
+    /** All replicas have this gap, and a transaction whose records are left has ended in it. */
+    MARKER_GONE_ON_ALL
   }
 
   /**
@@ -124,6 +133,8 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
           && allHaveBatches(sources, lone.get())
           && !wasInTransaction(replica, lone.get().first())) {
         missing.add(new MissingSegment(lone.get(), Trace.SNAPSHOT_AND_ALONE));
+      } else if (isOnAll(sources, gap.get()) && hadMarker(replica, segment, gap.get())) {
+        missing.add(new MissingSegment(gap.get(), Trace.MARKER_GONE_ON_ALL));
       }
     }
     return missing;
@@ -202,6 +213,40 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
                 producer ->
                     producer.hasOpenTransaction()
                         && withoutTransaction.contains(producer.producerId()));
+  }
+
+  private static boolean isOnAll(List<Replica> sources, OffsetRange gap) throws IOException {
+    for (Replica source : sources) {
+      if (!gapAfter(source, source.segmentOf(gap.first() - 1)).equals(Optional.of(gap))) {
+        return false;
+      }
+    }
+    return !sources.isEmpty();
+  }
+
+  /** A replica that has missed the marker has the transaction open in its next snapshot. */
+  private static boolean hadMarker(Replica replica, int segment, OffsetRange gap)
+      throws IOException {
+    List<ProducerEntry> after = producersAt(replica, gap.last() + 1);
+    Map<Long, Long> open = new HashMap<>();
+    SegmentCursor spans = SegmentCursor.ofHeaders();
+    spans.open(replica.segments().get(segment).log(), replica.segments().get(segment).baseOffset());
+    while (!after.isEmpty() && spans.next() == SpanKind.BATCH) {
+      if (spans.isControl()) {
+        open.remove(spans.producerId());
+      } else if (spans.header().isTransactional() && spans.recordsCount() > 0) {
+        open.put(spans.producerId(), spans.lastOffset());
+      }
+      if (spans.nextOffset() == gap.first()) {
+        return after.stream()
+            .filter(producer -> open.containsKey(producer.producerId()))
+            .anyMatch(
+                producer ->
+                    !producer.hasOpenTransaction()
+                        || producer.currentTxnFirstOffset() > open.get(producer.producerId()));
+      }
+    }
+    return false;
   }
 
   private static List<ProducerEntry> producersAt(Replica replica, long snapshotOffset) {
