@@ -46,7 +46,9 @@ class NodeSettingsTest {
         "kafka1 | " + BROKER + ";controller.quorum.voters=101@c:9093 | 3 | last ran with [100]",
         "kafka1 | broker.id=1;zookeeper.connect=zk:2181 | 1 | is for ZooKeeper mode",
         "kafka1 | node.id=1;process.roles=controller | 1 | process.roles lacks broker",
-        "controller100 | " + CONTROLLER + ";controller.quorum.voters=100@c:9093 | 0 | safe",
+        "controller100 | "
+            + CONTROLLER
+            + ";controller.quorum.voters=100@c:9093 | 0 | no fault was found",
         "controller100 | "
             + CONTROLLER
             + ";controller.quorum.bootstrap.servers=c:9093 | 1 | set controller.quorum.voters=100@HOST:PORT",
