@@ -85,7 +85,7 @@ class ApplicationsTest {
     copy("lost-tombstone", "foo-0", partition);
     assertHas(
         run(TestConsole.pipe(), cluster, STATEMENTS),
-        "If broker 2 has been the leader, " + title + ".");
+        "If a wrong replica has been the leader, " + title + ".");
     String undecided = run(TestConsole.pipe(), cluster);
     assertEquals(undecided.contains("--cannot-answer"), !undecided.contains(title), undecided);
   }
@@ -103,7 +103,7 @@ class ApplicationsTest {
         screen.replaceAll("\\s+", " "),
         "wrong lacks partitions effect",
         "was out of the ISR from 20",
-        "Hit most, of 6 topics: b (6 findings in 3 partitions)",
+        "Hit most, of 6 topics: b (6 findings)",
         "gets no committed offset for foo-0");
     assertFalse(screen.contains("To mute"), screen);
   }

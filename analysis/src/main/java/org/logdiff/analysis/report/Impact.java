@@ -40,7 +40,7 @@ public record Impact(
   /** Whether the replica has been the leader since it has had its losses. The gravest first. */
   public enum Leadership {
     HAS_LED,
-    /** The evidence does not show it, or the losses were copied from an earlier leader. */
+    /** The evidence does not show it, or the losses may have been copied from another leader. */
     MAY_HAVE_LED,
     HAS_NOT_LED
   }

@@ -43,8 +43,11 @@ public final class SchemaOptions {
   @Option(names = VALUE_MESSAGE, paramLabel = "TYPE", description = "The same for values.")
   private String valueMessage;
 
-  /** The shell passes on where its log dirs have {@code _schemas}, which is not the user's word. */
-  @Option(names = SCHEMAS_IN_EVIDENCE, hidden = true)
+  /** Apart from {@link #SCHEMAS}, because the user has not chosen these for the topic. */
+  @Option(
+      names = SCHEMAS_IN_EVIDENCE,
+      hidden = true,
+      description = "From the shell: a replica of _schemas in its log dirs.")
   private List<Path> inEvidence = new ArrayList<>();
 
   private RecordDecoder handedOut = RecordDecoder.NONE;

@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.impact;
 
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact.Leadership;
@@ -62,8 +63,10 @@ final class PastLeadership {
                 event ->
                     event.kind() == PartitionEvent.Kind.SNAPSHOT
                         && event.timestampMs() > wrongFromMs);
-    // A replica that was copied got its loss from a leader that had it.
-    boolean isCopied = finding.fault() != null && finding.fault().event() == LifeEvent.MADE_ANEW;
+    // A replica that was copied may have its loss from a leader that has been repaired since.
+    boolean isCopied =
+        finding.detail().has(Detail.Fact.MAY_BE_COPIED)
+            || (finding.fault() != null && finding.fault().event() == LifeEvent.MADE_ANEW);
     return lastLedMs > wrongFromMs || isPastHidden || isCopied
         ? Leadership.MAY_HAVE_LED
         : Leadership.HAS_NOT_LED;

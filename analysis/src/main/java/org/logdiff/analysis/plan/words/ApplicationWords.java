@@ -108,11 +108,11 @@ record ApplicationWords(Subject subject) {
                 + brokers
                 + " has not been the leader of "
                 + subject.partitions()
-                + " since its replica went wrong. The evidence does not show that. ";
+                + " since its replica went wrong, and has not copied that replica from a wrong leader. The evidence leaves that open. ";
     return new AdviceBuilder(
             subject.has(WRONG_REPLICA_HAS_LED)
                 ? title
-                : "If " + brokers + " has been the leader, " + PlanWords.asClause(title))
+                : "If a wrong replica has been the leader, " + PlanWords.asClause(title))
         .say(cause + why)
         .say(subject.checks(Precondition.COMPARISON_CLEAN));
   }

@@ -94,29 +94,30 @@ public final class LossTable {
 
   /** The topics with the most findings. */
   private String topics() {
-    List<String> topics =
-        grouped(
-                placed ->
-                    TopicPartition.parse(placed.partition())
-                        .map(TopicPartition::topic)
-                        .orElse(placed.partition()))
-            .entrySet()
-            .stream()
-            .sorted(Comparator.comparingInt(topic -> -topic.getValue().size()))
-            .map(topic -> topic.getKey() + " (" + extent(topic.getValue()) + ")")
-            .toList();
-    if (topics.size() <= MOST_NAMED) {
-      return (topics.size() == 1 ? "Topic: " : "Topics: ") + Words.and(topics) + ".";
+    List<Map.Entry<String, List<PlacedFinding>>> topics =
+        new ArrayList<>(grouped(LossTable::topic).entrySet());
+    topics.sort(Comparator.comparingInt(topic -> -topic.getValue().size()));
+    List<String> named = new ArrayList<>();
+    for (var topic : topics.subList(0, Math.min(topics.size(), MOST_NAMED))) {
+      int count = topic.getValue().size();
+      named.add(
+          "%s (%s%s)"
+              .formatted(
+                  topic.getKey(),
+                  MissedRecords.areUnlistedAmong(topic.getValue()) ? "at least " : "",
+                  named.isEmpty() ? Phrases.count(count, "finding", "findings") : count));
     }
-    return "Hit most, of %d topics: %s."
-        .formatted(topics.size(), Words.and(topics.subList(0, MOST_NAMED)));
+    String lead =
+        topics.size() > MOST_NAMED
+            ? "Hit most, of " + topics.size() + " topics"
+            : topics.size() == 1 ? "Topic" : "Topics";
+    return lead + ": " + Words.and(named) + ".";
   }
 
-  private static String extent(List<PlacedFinding> own) {
-    return (MissedRecords.areUnlistedAmong(own) ? "at least " : "")
-        + Phrases.count(own.size(), "finding", "findings")
-        + " in "
-        + Phrases.count(PlacedFinding.partitions(own).size(), "partition", "partitions");
+  private static String topic(PlacedFinding placed) {
+    return TopicPartition.parse(placed.partition())
+        .map(TopicPartition::topic)
+        .orElse(placed.partition());
   }
 
   private Map<String, List<PlacedFinding>> grouped(Function<PlacedFinding, String> by) {

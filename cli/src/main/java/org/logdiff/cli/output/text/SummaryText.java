@@ -19,7 +19,7 @@ public final class SummaryText {
   private static final int CROWDED_LINES = 40;
 
   /** From so many lines of text on, a table's screen does without the tip on muting findings. */
-  private static final int SCREEN_LINES = 24;
+  private static final int SCREEN_LINES = 20;
 
   private static final int MOST_FAILURES = 3;
 
