@@ -22,6 +22,7 @@ import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -29,6 +30,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.analysis.witness.CommittedOffsets;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -43,6 +45,10 @@ public final class RiskAssessment {
   private final Map<String, PartitionRisk> risks = new LinkedHashMap<>();
 
   private final LongSupplier clock;
+  private final List<NotExamined> notesOfGroups = new ArrayList<>();
+
+  /** Null until a compacted partition needs them. */
+  private CommittedOffsets groups;
 
   private RiskAssessment(
       EvidenceView view, RiskRequest request, LongSupplier clock, Progress progress) {
@@ -166,7 +172,11 @@ public final class RiskAssessment {
     }
     return Results.of(
         new RiskReport(
-            clock.getAsLong(), answer(report), partitions, report.failures(), report.notExamined()),
+            clock.getAsLong(),
+            answer(report),
+            partitions,
+            report.failures(),
+            Stream.concat(report.notExamined().stream(), notesOfGroups.stream()).toList()),
         results);
   }
 
@@ -190,9 +200,21 @@ public final class RiskAssessment {
                     !placement.isr().isEmpty()
                         ? Optional.of(placement.outOfIsr())
                         : Optional.empty(),
-                    request.known()),
+                    request.known(),
+                    () -> groups(witnesses)),
                 progress::advanced)
             .run());
+  }
+
+  /** A running cluster's copy of __consumer_offsets is fetched first, and kept for all parts. */
+  private CommittedOffsets groups(Witnesses witnesses) {
+    if (groups == null) {
+      PartitionSelection selection =
+          new PartitionSelection(
+              request.comparison().partitions(), request.comparison().topicGlobs());
+      groups = new CommittedOffsets(witnesses.groupLogs(notesOfGroups), selection::takes);
+    }
+    return groups;
   }
 
   private PartitionRisk.Answer answer(ComparisonReport report) {

@@ -50,6 +50,8 @@ public final class KeyInquiry {
   /** Those of the last call. */
   private Witnesses witnesses;
 
+  private Optional<GroupLogs> groupLogs = Optional.empty();
+
   public KeyInquiry(
       EvidenceView view, BrokerNames names, GivenConfig config, KeyForm.Reader reader, long nowMs) {
     this.view = view;
@@ -109,6 +111,13 @@ public final class KeyInquiry {
         });
   }
 
+  /** Takes the groups' offsets from other log dirs than those of the last call. */
+  public void readGroupsIn(List<Path> logDirs) {
+    Map<Path, String> brokers = new LinkedHashMap<>();
+    logDirs.forEach(logDir -> brokers.put(logDir, names.ofLogDir(logDir)));
+    groupLogs = Optional.of(new GroupLogs(view, brokers, new ArrayList<>()));
+  }
+
   /** Judges what has been found. The directories of the last call must still be there. */
   public KeyDiagnosis diagnosis() {
     List<TopicFacts> topics = new ArrayList<>();
@@ -161,20 +170,21 @@ public final class KeyInquiry {
 
   private Optional<CommittedOffsets> groups(
       List<KeyAnswer> answers, List<TopicFacts.Searched> withGaps) {
-    Set<String> partitions =
+    Set<TopicPartition> partitions =
         Stream.concat(
                 withGaps.stream().map(TopicFacts.Searched::partition),
                 answers.stream()
                     .filter(answer -> answer.withValue().isEmpty())
                     .map(answer -> answer.subject().partition()))
-            .map(TopicPartition::toString)
             .collect(Collectors.toSet());
     if (partitions.isEmpty()) {
       return Optional.empty();
     }
     // The answer names the groups that it finds, and never says that there are no others.
-    GroupLogs logs = witnesses.groupLogs(new ArrayList<>());
-    return logs.isEmpty() ? Optional.empty() : Optional.of(new CommittedOffsets(logs, partitions));
+    GroupLogs logs = groupLogs.orElseGet(() -> witnesses.groupLogs(new ArrayList<>()));
+    return logs.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new CommittedOffsets(logs, partitions::contains));
   }
 
   private Map<Long, String> transactionalIds(List<KeyAnswer> answers) {

@@ -24,6 +24,7 @@ import java.util.List;
  * @param absent the replicas that do not get what is written now
  * @param compared what the comparison says, with the findings about cleaners; null if it is not at
  *     hand
+ * @param unreadTombstones by consumer group, the most urgent first; they do not change the answer
  */
 public record PartitionRisk(
     String partition,
@@ -43,9 +44,11 @@ public record PartitionRisk(
     List<NotExamined> notExamined,
     List<Finding> errors,
     List<AbsentReplica> absent,
-    PartitionReport compared) {
+    PartitionReport compared,
+    List<UnreadTombstones> unreadTombstones) {
 
   public PartitionRisk {
+    unreadTombstones = List.copyOf(unreadTombstones);
     errors = List.copyOf(errors);
     absent = List.copyOf(absent);
     replicas = List.copyOf(replicas);
@@ -55,6 +58,48 @@ public record PartitionRisk(
     findings = List.copyOf(findings);
     remedy = List.copyOf(remedy);
     notExamined = List.copyOf(notExamined);
+  }
+
+  /** Without the consumer groups. */
+  public PartitionRisk(
+      String partition,
+      String topicId,
+      Answer answer,
+      List<ReplicaBounds> replicas,
+      Integer replicasAssigned,
+      List<Setting> settings,
+      List<RecordAtRisk> atRisk,
+      long atRiskNotListed,
+      List<RecordAtRisk> kept,
+      long keptNotListed,
+      long held,
+      List<Finding> findings,
+      List<OverallRemedy.Step> remedy,
+      long errorsElsewhere,
+      List<NotExamined> notExamined,
+      List<Finding> errors,
+      List<AbsentReplica> absent,
+      PartitionReport compared) {
+    this(
+        partition,
+        topicId,
+        answer,
+        replicas,
+        replicasAssigned,
+        settings,
+        atRisk,
+        atRiskNotListed,
+        kept,
+        keptNotListed,
+        held,
+        findings,
+        remedy,
+        errorsElsewhere,
+        notExamined,
+        errors,
+        absent,
+        compared,
+        List.of());
   }
 
   /** Without the comparison. */

@@ -1,12 +1,12 @@
 package org.logdiff.analysis.witness;
 
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.logdiff.format.Internal;
+import org.logdiff.format.TopicPartition;
 
 /** The last offset that each consumer group has committed in some partitions. */
 @Internal
@@ -18,20 +18,21 @@ public final class CommittedOffsets {
 
   private final Map<String, Map<String, Commit>> byPartition = new HashMap<>();
 
-  /**
-   * Reads the logs once.
-   *
-   * @param partitions as in {@code foo-0}
-   */
-  public CommittedOffsets(GroupLogs logs, Collection<String> partitions) {
-    Map<String, Consumer<GroupPosition>> sinks = new HashMap<>();
-    partitions.forEach(partition -> sinks.put(partition, position -> add(partition, position)));
-    if (!sinks.isEmpty()) {
-      logs.read(sinks);
-    }
+  /** Reads the logs once. */
+  public CommittedOffsets(GroupLogs logs, Predicate<TopicPartition> isWanted) {
+    Map<String, Boolean> wanted = new HashMap<>();
+    logs.readInto(
+        partition ->
+            wanted.computeIfAbsent(
+                    partition, name -> TopicPartition.parse(name).filter(isWanted).isPresent())
+                ? position -> add(partition, position)
+                : null);
   }
 
   private void add(String partition, GroupPosition position) {
+    if (position.isShareGroup()) {
+      return;
+    }
     Map<String, Commit> groups = byPartition.computeIfAbsent(partition, any -> new HashMap<>());
     if (position.offset() < 0) {
       groups.remove(position.group());

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
@@ -94,6 +95,11 @@ public final class GroupLogs {
    * @param sinks by partition, as in {@code foo-0}, and for share groups as in {@code TOPIC_ID:0}
    */
   public void read(Map<String, Consumer<GroupPosition>> sinks) {
+    readInto(sinks::get);
+  }
+
+  /** The same with a function, which returns null for a partition that is not wanted. */
+  void readInto(Function<String, Consumer<GroupPosition>> sinks) {
     copies.forEach(
         (partition, all) -> {
           try {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.logdiff.analysis.replica.walk.MarkerReader;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
@@ -30,14 +31,15 @@ final class GroupRecords implements RecordVisitor {
   private final MarkerReader markers = new MarkerReader();
   private final InternalTopic topic;
   private final String broker;
-  private final Map<String, Consumer<GroupPosition>> sinks;
+  private final Function<String, Consumer<GroupPosition>> sinks;
 
   /** Offsets sent in a transaction count from its COMMIT on; by producer id. */
   private final Map<Long, List<Runnable>> pending = new HashMap<>();
 
   private String firstTrouble;
 
-  GroupRecords(InternalTopic topic, String broker, Map<String, Consumer<GroupPosition>> sinks) {
+  GroupRecords(
+      InternalTopic topic, String broker, Function<String, Consumer<GroupPosition>> sinks) {
     this.topic = topic;
     this.broker = broker;
     this.sinks = sinks;
@@ -78,7 +80,7 @@ final class GroupRecords implements RecordVisitor {
   }
 
   private void commit(SegmentCursor batch, RecordCursor record, OffsetCommitRecord commit) {
-    Consumer<GroupPosition> sink = sinks.get(commit.topic() + "-" + commit.partition());
+    Consumer<GroupPosition> sink = sinks.apply(commit.topic() + "-" + commit.partition());
     if (sink == null) {
       return;
     }
@@ -109,7 +111,7 @@ final class GroupRecords implements RecordVisitor {
       return;
     }
     Consumer<GroupPosition> sink =
-        sinks.get(
+        sinks.apply(
             ((MessageValue.Id) key.field("topicId").orElseThrow()).value()
                 + ":"
                 + number(key, "partition"));

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
@@ -191,7 +192,7 @@ public final class KeyCommand extends ConsoleCommand {
       KeySearch found =
           KeySearch.run(console.view(), brokers, selection, filter, limit, console.brokerNames());
       question.followInFiles(brokers, selection, found);
-      return tell(found, question);
+      return tell(found, question, question.diagnosis());
     }
     try (FetchedEvidence fetched = connect(selection, brokers)) {
       ClusterStream stream = fetched.stream(FetchSchedule.ALL);
@@ -201,8 +202,11 @@ public final class KeyCommand extends ConsoleCommand {
       if (selection.takesAll()) {
         console.advise(
             "Only the compacted topics of the cluster are searched; name others with --topic.");
+      } else if (!selection.partitions().isEmpty()) {
+        console.advise(
+            "Only the named partitions are searched; to find a tombstone in another one, give --topic instead.");
       }
-      return tell(
+      KeySearch found =
           fetched.showing(
               () ->
                   ClusterKeySearch.run(
@@ -213,8 +217,30 @@ public final class KeyCommand extends ConsoleCommand {
                       filter,
                       limit,
                       console.brokerNames(),
-                      question)),
-          question);
+                      question));
+      return tell(found, question, withGroups(question));
+    }
+  }
+
+  /** Fetches __consumer_offsets only if the answer has groups to name. */
+  private KeyDiagnosis withGroups(KeyQuestion question) {
+    KeyDiagnosis without = question.diagnosis();
+    if (without.mayHaveLostTombstones().isEmpty() || !cluster.wantsCoordinators()) {
+      return without;
+    }
+    PartitionSelection groups = new PartitionSelection(List.of(), List.of("__consumer_offsets"));
+    try (FetchedEvidence fetched =
+        FetchedEvidence.of(
+            console,
+            spec.commandLine(),
+            cluster,
+            FetchedEvidence.planOne(console.view(), groups, OptionalInt.empty(), false))) {
+      fetched.fetchAll();
+      question.readGroupsIn(fetched.fetch().directories());
+      return question.diagnosis();
+    } catch (IOException e) {
+      console.advise("logdiff: the groups' offsets could not be read: " + Unreadable.why(e));
+      return without;
     }
   }
 
@@ -266,13 +292,12 @@ public final class KeyCommand extends ConsoleCommand {
         FetchedEvidence.planRecords(console.view(), selection, brokers));
   }
 
-  private int tell(KeySearch found, KeyQuestion question) {
+  private int tell(KeySearch found, KeyQuestion question, KeyDiagnosis diagnosis) {
     KeySearch search =
         found.histories().isEmpty()
             ? KeySearch.joined(
                 List.of(found, new KeySearch(List.of(), 0, List.of(), decoder.undecodedKeys())))
             : found;
-    KeyDiagnosis diagnosis = question.diagnosis();
     List<Answer> answers = question.answers(diagnosis, search);
     return write(
         () -> answers, diagnosis, search, text -> renderer().render(answers, search, limit, text));

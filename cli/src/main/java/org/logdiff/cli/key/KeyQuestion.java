@@ -59,6 +59,10 @@ final class KeyQuestion {
     inquiry.follow(brokers, isWanted, keys, topicsWithKey);
   }
 
+  void readGroupsIn(List<Path> logDirs) {
+    inquiry.readGroupsIn(logDirs);
+  }
+
   KeyDiagnosis diagnosis() {
     return inquiry.diagnosis();
   }

@@ -11,6 +11,7 @@ import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.ReplicaBounds;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.RiskReport;
+import org.logdiff.analysis.report.UnreadTombstones;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.FindingJson;
 import org.logdiff.cli.output.json.KeyJson;
@@ -83,6 +84,7 @@ public record RiskJson(
       long errorsElsewhere,
       List<FindingJson> errors,
       List<AbsentJson> absent,
+      List<UnreadJson> unreadTombstones,
       List<NotExaminedJson> notExamined) {
     static PartitionRiskJson of(PartitionRisk risk, long atMs, KeyDisclosure keys) {
       return new PartitionRiskJson(
@@ -118,6 +120,7 @@ public record RiskJson(
                               ? null
                               : orNever(each.losesEarlierFromMs())))
               .toList(),
+          risk.unreadTombstones().stream().map(each -> UnreadJson.of(each, atMs)).toList(),
           risk.notExamined().stream().map(NotExaminedJson::of).toList());
     }
 
@@ -135,6 +138,27 @@ public record RiskJson(
       boolean mayBeTooLate,
       boolean given,
       Long losesEarlierFromMs) {}
+
+  /** A consumer group that has not read tombstones. */
+  record UnreadJson(
+      String group,
+      long committedOffset,
+      long committedAtMs,
+      long count,
+      long offset,
+      long earliestRemovalMs,
+      long timeLeftMs) {
+    static UnreadJson of(UnreadTombstones unread, long atMs) {
+      return new UnreadJson(
+          unread.group(),
+          unread.committedOffset(),
+          unread.committedAtMs(),
+          unread.count(),
+          unread.offset(),
+          unread.earliestRemovalMs(),
+          Math.max(0, unread.earliestRemovalMs() - atMs));
+    }
+  }
 
   /** One replica and its bounds. */
   record BoundsJson(

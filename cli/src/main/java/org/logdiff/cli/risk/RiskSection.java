@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.ReplicaBounds;
+import org.logdiff.analysis.report.UnreadTombstones;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.NotExaminedSection;
@@ -45,7 +46,14 @@ final class RiskSection {
 
   void renderInShort(PartitionRisk risk) throws IOException {
     page.heading(0, style(risk), title(risk));
+    groups(risk);
     new NotExaminedSection(page).renderBelow(risk.notExamined());
+  }
+
+  private void groups(PartitionRisk risk) throws IOException {
+    for (UnreadTombstones unread : risk.unreadTombstones()) {
+      page.paragraph(2, GroupWords.sentence(risk.partition(), unread, atMs));
+    }
   }
 
   private static Style style(PartitionRisk risk) {
@@ -128,6 +136,7 @@ final class RiskSection {
     for (PartitionRisk.AbsentReplica absent : risk.absent()) {
       page.paragraph(2, absence(absent, "", atMs));
     }
+    groups(risk);
     if (risk.topicId() != null) {
       page.paragraph(2, "topic id " + risk.topicId());
     }

@@ -89,6 +89,7 @@ final class RiskSummary {
                       "tombstones or markers that replicas need are")
                   + " safe as long as the compaction settings stay as they are."));
     }
+    GroupWords.paragraph(report).ifPresent(paragraphs::add);
     NotExaminedLines gaps = new NotExaminedLines().add(report.notExamined());
     partitions.forEach(
         risk -> gaps.add(namesPartitions ? risk.partition() : null, risk.notExamined()));

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.compare.ExaminedPartition;
@@ -32,8 +33,10 @@ import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.ReplicaBounds;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.UnreadTombstones;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.VerdictRule;
+import org.logdiff.analysis.witness.CommittedOffsets;
 
 /**
  * Finds what of a partition is about to be lost, after its comparison: a pass for the bounds, and
@@ -64,13 +67,15 @@ public final class PartitionRiskAssessment {
    * @param outOfIsr by node id, when it left if that is known; empty if the ISR is not known, or is
    *     empty itself
    * @param known fingerprints of errors that are being dealt with
+   * @param groups the committed offsets, which are read only for a compacted partition
    */
   public record Options(
       long atMs,
       int listed,
       PagePool memory,
       Optional<Map<Integer, OptionalLong>> outOfIsr,
-      Set<String> known) {}
+      Set<String> known,
+      Supplier<CommittedOffsets> groups) {}
 
   private final PartitionDraft draft;
   private final ExaminedPartition partition;
@@ -113,10 +118,24 @@ public final class PartitionRiskAssessment {
           new RemovalBounds(partition, draft.replicas(), table, traces, steps).bounds();
       NeededRecords needed = new NeededRecords(options.listed());
       if (!isCleaned()) {
-        return risk(bounds, needed, 0, List.of());
+        return risk(bounds, needed, 0, List.of(), List.of());
       }
-      long held = findNeeded(table, needed);
-      return risk(bounds, needed, held, new CleanerFindings(partition, configs, traces).findings());
+      RemovalTimes times =
+          new RemovalTimes(
+              options.atMs(),
+              configs,
+              DirtySegmentAge.latestTimestamps(partition.replicas(), configs));
+      long held = findNeeded(table, needed, times);
+      long end = partition.replicas().stream().mapToLong(Replica::logEndOffset).max().orElse(0);
+      return risk(
+          bounds,
+          needed,
+          held,
+          new CleanerFindings(partition, configs, traces).findings(),
+          GroupsBehind.of(
+              options.groups().get().notPast(draft.partition(), end - 1),
+              partition.replicas(),
+              times));
     } finally {
       table.close();
     }
@@ -128,12 +147,8 @@ public final class PartitionRiskAssessment {
   }
 
   /** Returns how many markers are held by data. */
-  private long findNeeded(KeyTable table, NeededRecords needed) throws IOException {
-    RemovalTimes times =
-        new RemovalTimes(
-            options.atMs(),
-            configs,
-            DirtySegmentAge.latestTimestamps(partition.replicas(), configs));
+  private long findNeeded(KeyTable table, NeededRecords needed, RemovalTimes times)
+      throws IOException {
     MarkerNeeds markers = new MarkerNeeds(partition);
     Deque<HashRange> ranges = new ArrayDeque<>(List.of(HashRange.ALL));
     boolean isFirst = true;
@@ -165,13 +180,16 @@ public final class PartitionRiskAssessment {
     return held;
   }
 
-  private void walk(java.util.function.Supplier<QuietScan> newScan, String step)
-      throws IOException {
+  private void walk(Supplier<QuietScan> newScan, String step) throws IOException {
     partition.walk().walk(newScan, scan -> {}, steps.progress(step));
   }
 
   private PartitionRisk risk(
-      List<ReplicaBounds> bounds, NeededRecords needed, long held, List<Finding> ofCleaners) {
+      List<ReplicaBounds> bounds,
+      NeededRecords needed,
+      long held,
+      List<Finding> ofCleaners,
+      List<UnreadTombstones> unread) {
     List<RecordAtRisk> records = needed.atRisk().sorted();
     List<RecordAtRisk> told =
         Stream.concat(records.stream(), needed.kept().sorted().stream()).toList();
@@ -238,7 +256,9 @@ public final class PartitionRiskAssessment {
         isCleaned()
             ? new AbsentReplicas(partition.replicas(), configs, options.atMs())
                 .of(options.outOfIsr())
-            : List.of());
+            : List.of(),
+        null,
+        unread);
   }
 
   /**

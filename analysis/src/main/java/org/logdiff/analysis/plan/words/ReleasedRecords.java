@@ -75,7 +75,8 @@ public final class ReleasedRecords {
         risk.notExamined(),
         withRemedies(risk.errors(), released.findings()),
         risk.absent(),
-        released);
+        released,
+        risk.unreadTombstones());
   }
 
   /**
