@@ -102,14 +102,8 @@ public final class ClusterObserver implements AutoCloseable {
             .sorted(Comparator.comparing(Brokers.Partition::name))
             .map(
                 each ->
-                    new Observation.Partition(
-                        each.name(),
-                        each.topicId(),
-                        each.leader(),
-                        each.leaderEpoch(),
-                        List.copyOf(each.replicas()),
-                        List.copyOf(each.isr()),
-                        highWatermarks.getOrDefault(each.name(), ObservedPeriod.UNKNOWN)))
+                    Observation.Partition.of(
+                        each, highWatermarks.getOrDefault(each.name(), ObservedPeriod.UNKNOWN)))
             .collect(Collectors.partitioningBy(each -> isSelected.test(each.name())));
     return new Observation(
         first.id(),

@@ -23,6 +23,7 @@ public final class ClusterTransactions {
   private final Map<TopicPartition, String> unanswered = new ConcurrentSkipListMap<>();
 
   /**
+   * @param clusterId null if the brokers report none
    * @param statePartitions how many partitions {@code __transaction_state} has; 0 if it does not
    *     exist or may not be described
    * @param asked how many partitions have answered
@@ -31,6 +32,7 @@ public final class ClusterTransactions {
    * @param unmatched the selected names and globs that match no partition
    */
   public record Answer(
+      String clusterId,
       int statePartitions,
       long asked,
       Set<TopicPartition> held,
@@ -55,7 +57,8 @@ public final class ClusterTransactions {
   }
 
   Answer ask(Optional<PartitionSelection> selection, OptionalInt broker) throws IOException {
-    List<Brokers.Partition> all = partitions();
+    Brokers.Cluster cluster = described();
+    List<Brokers.Partition> all = cluster.partitions();
     List<Brokers.Partition> selected =
         all.stream()
             .filter(each -> selection.isPresent() && selection.get().takes(each.name()))
@@ -64,6 +67,7 @@ public final class ClusterTransactions {
             .toList();
     Parallel.forEach(selected, REQUESTS_AT_ONCE, each -> ask(each, broker.orElse(each.leader())));
     return new Answer(
+        cluster.id(),
         (int) all.stream().filter(ClusterTransactions::isOfCoordinator).count(),
         selected.size() - unanswered.size(),
         Set.copyOf(held),
@@ -71,15 +75,15 @@ public final class ClusterTransactions {
         selection.map(names -> unmatched(names, all)).orElse(List.of()));
   }
 
-  private List<Brokers.Partition> partitions() throws IOException {
+  private Brokers.Cluster described() throws IOException {
     try {
-      return brokers.describeAll().partitions();
+      return brokers.describeAll();
     } catch (Refusal e) {
       throw ClusterFetch.undescribed(e);
     }
   }
 
-  private static boolean isOfCoordinator(Brokers.Partition partition) {
+  static boolean isOfCoordinator(Brokers.Partition partition) {
     return partition.name().topic().equals("__transaction_state");
   }
 

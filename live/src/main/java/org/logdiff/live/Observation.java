@@ -60,7 +60,18 @@ public record Observation(
       int leaderEpoch,
       List<Integer> replicas,
       List<Integer> isr,
-      long highWatermark) {}
+      long highWatermark) {
+    static Partition of(Brokers.Partition described, long highWatermark) {
+      return new Partition(
+          described.name(),
+          described.topicId(),
+          described.leader(),
+          described.leaderEpoch(),
+          List.copyOf(described.replicas()),
+          List.copyOf(described.isr()),
+          highWatermark);
+    }
+  }
 
   /**
    * @param wereRead whether a broker reported the settings; if not, the topic may be compacted

@@ -47,14 +47,14 @@ class ClusterTransactionsTest {
   void theLeadersAreAskedAndAPartitionWithoutOneIsNamed() throws IOException {
     assertEquals(
         new ClusterTransactions.Answer(
-            1, 2, Set.of(HELD), Map.of(OFFLINE, "it has no leader"), List.of()),
+            "model", 1, 2, Set.of(HELD), Map.of(OFFLINE, "it has no leader"), List.of()),
         ask(PartitionSelection.ALL, OptionalInt.empty()));
   }
 
   @Test
   void oneBrokerIsAskedAboutItsOwnReplicas() throws IOException {
     assertEquals(
-        new ClusterTransactions.Answer(1, 1, Set.of(IDLE), Map.of(), List.of("fo")),
+        new ClusterTransactions.Answer("model", 1, 1, Set.of(IDLE), Map.of(), List.of("fo")),
         ask(new PartitionSelection(List.of(), List.of("f*", "fo")), OptionalInt.of(2)));
   }
 }

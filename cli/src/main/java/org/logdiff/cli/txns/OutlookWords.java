@@ -117,6 +117,10 @@ final class OutlookWords {
       case MAY_BE_COMMITTED ->
           NO
               + "the coordinator has finished this producer's transactions. Either the data came after the last COMMIT, or its own COMMIT marker was lost; the brokers' clocks do not show which.";
+      case MARKER_LOST_EARLIER ->
+          NO
+              + "the state file shows that the transaction had ended on another replica, so this replica has lost its marker."
+              + (outlook.isCommitted() == null ? " It may have been committed." : outcome(outlook));
       case FORGOTTEN ->
           NO
               + "the coordinators have forgotten this producer. No partition of __transaction_state has an entry for it."

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.survey.OtherBrokers;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
 import org.logdiff.analysis.transaction.survey.SurveyRequest;
@@ -27,23 +29,34 @@ import org.logdiff.live.ClusterStream;
 import org.logdiff.live.ClusterTransactions;
 import org.logdiff.live.FetchPlan;
 import org.logdiff.live.FetchSchedule;
+import org.logdiff.live.FollowerTransactions;
 import picocli.CommandLine;
 
 /** Fetches from a running cluster what {@code txns} needs. */
 public final class TransactionFetch implements AutoCloseable {
   private final EvidenceView view;
   private final ClusterTransactions.Answer answer;
+  private final FollowerTransactions followers;
+  private final OptionalInt broker;
   private final Optional<FetchedEvidence> evidence;
 
   private TransactionFetch(
-      EvidenceView view, ClusterTransactions.Answer answer, Optional<FetchedEvidence> evidence) {
+      EvidenceView view,
+      ClusterTransactions.Answer answer,
+      FollowerTransactions followers,
+      OptionalInt broker,
+      Optional<FetchedEvidence> evidence) {
+    this.followers = followers;
+    this.broker = broker;
     this.view = view;
     this.answer = answer;
     this.evidence = evidence;
   }
 
   /**
-   * @param broker empty for the leaders
+   * @param broker empty for the leaders, and for all replicas of a partition in which a transaction
+   *     is stuck on only some of them
+   * @param isOfOne whether one replica is listed, which is then one with the stuck transaction
    * @param isOnlyOpen whether only the partitions are fetched that have an open transaction
    */
   public static TransactionFetch of(
@@ -52,13 +65,18 @@ public final class TransactionFetch implements AutoCloseable {
       ClusterOptions cluster,
       PartitionSelection selection,
       OptionalInt broker,
-      boolean isOnlyOpen)
+      boolean isOnlyOpen,
+      boolean isOfOne)
       throws IOException {
     ClusterTransactions.Answer answer =
         ClusterTransactions.ask(
             cluster.brokers(command), Optional.of(selection).filter(each -> isOnlyOpen), broker);
-    if (isOnlyOpen && answer.held().isEmpty()) {
-      return new TransactionFetch(console.view(), answer, Optional.empty());
+    FollowerTransactions followers =
+        broker.isEmpty()
+            ? FollowerTransactions.ask(cluster.brokers(command), selection)
+            : FollowerTransactions.NOT_ASKED;
+    if (isOnlyOpen && answer.held().isEmpty() && followers.stuckOn().isEmpty()) {
+      return new TransactionFetch(console.view(), answer, followers, broker, Optional.empty());
     }
     // Without a selection only compacted topics would be fetched.
     FetchPlan all =
@@ -70,16 +88,24 @@ public final class TransactionFetch implements AutoCloseable {
     // As a coordinator's log, __transaction_state is fetched from all its replicas.
     Predicate<TopicPartition> isWanted =
         isOnlyOpen
-            ? answer.held()::contains
+            ? partition ->
+                answer.held().contains(partition) || followers.stuckOn().containsKey(partition)
             : partition ->
                 !partition.topic().equals("__transaction_state")
                     || selection.partitions().contains(partition.toString());
+    FetchPlan.Replicas replicas =
+        (partition, node, leader) -> {
+          Set<Integer> stuckOn = followers.stuckOn().get(partition);
+          if (stuckOn == null || (isOfOne && followers.isOnLeader().contains(partition))) {
+            return all.replicas().takes(partition, node, leader);
+          }
+          return !isOfOne || node == stuckOn.iterator().next();
+        };
     FetchPlan plan =
-        new FetchPlan(
-            all.selection(), isWanted, all.replicas(), all.withCoordinators(), all.pace());
+        new FetchPlan(all.selection(), isWanted, replicas, all.withCoordinators(), all.pace());
     FetchedEvidence evidence = FetchedEvidence.of(console, command, cluster, plan);
     evidence.fetch().postponeTransactionState();
-    return new TransactionFetch(console.view(), answer, Optional.of(evidence));
+    return new TransactionFetch(console.view(), answer, followers, broker, Optional.of(evidence));
   }
 
   /**
@@ -154,6 +180,11 @@ public final class TransactionFetch implements AutoCloseable {
                 partition + " " + node, key -> fetch.producersNow(partition, node)));
   }
 
+  /** Null if the brokers report none. */
+  public String clusterId() {
+    return answer.clusterId();
+  }
+
   /** Empty if nothing has to be fetched. */
   public Optional<FetchedEvidence> evidence() {
     return evidence;
@@ -171,9 +202,56 @@ public final class TransactionFetch implements AutoCloseable {
         : OptionalInt.of(answer.statePartitions());
   }
 
+  FollowerTransactions followers() {
+    return followers;
+  }
+
+  /** A follower can have a transaction stuck that the leader has ended. */
+  private List<NotExamined> replicasNotAsked() {
+    List<NotExamined> notes = new ArrayList<>();
+    broker.ifPresent(
+        node ->
+            notes.add(
+                new NotExamined(
+                    null,
+                    "the replicas on other brokers",
+                    "--broker asks only broker " + node,
+                    false)));
+    followers
+        .unanswered()
+        .forEach(
+            (reason, partitions) -> {
+              List<TopicPartition> own =
+                  partitions.stream()
+                      .filter(each -> !answer.unanswered().containsKey(each))
+                      .toList();
+              if (!own.isEmpty()) {
+                notes.add(
+                    new NotExamined(
+                        null,
+                        "the followers' open transactions in " + names(own),
+                        reason.why(),
+                        !reason.isUnsupported()));
+              }
+            });
+    if (!followers.outOfSync().isEmpty()) {
+      notes.add(
+          new NotExamined(
+              null,
+              "some replicas of " + names(followers.outOfSync()),
+              "they are out of the ISR, and were not asked",
+              false));
+    }
+    return notes;
+  }
+
+  private static String names(List<TopicPartition> partitions) {
+    return Words.some(partitions.stream().map(Object::toString).toList(), 3);
+  }
+
   /** A report with the partitions that were only asked, and with those that did not answer. */
   private SurveyReport completed(SurveyReport report) {
-    List<NotExamined> notes = new ArrayList<>();
+    List<NotExamined> notes = replicasNotAsked();
     answer
         .unanswered()
         .forEach(

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import org.logdiff.analysis.TransactionListing;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.WholeTransactions;
@@ -102,6 +103,13 @@ public final class TxnsCommand extends ConsoleCommand {
   @Mixin private BrokerOption broker;
 
   @Option(
+      names = "--state",
+      paramLabel = "FILE",
+      description =
+          "With --bootstrap-server: read the state file of watch, so that no abort is planned for a transaction that has lost its COMMIT marker.")
+  private Path stateFile;
+
+  @Option(
       names = "--open",
       description =
           "Only transactions that are open. From a cluster, only their partitions are fetched.")
@@ -166,6 +174,9 @@ public final class TxnsCommand extends ConsoleCommand {
       throw problem(
           "--metrics has all transactional ids, and cannot be combined with --transactional-id");
     }
+    if (stateFile != null && !directories.isEmpty()) {
+      throw problem("--state needs --bootstrap-server HOST:PORT");
+    }
     if (directories.isEmpty()) {
       return ofCluster(selection, nodeId, detail);
     }
@@ -177,7 +188,7 @@ public final class TxnsCommand extends ConsoleCommand {
       return acrossPartitions(selection, filter, detail).code();
     }
     if (brokers.size() == 1 && isOfOneReplica(brokers.get(0), selection)) {
-      return list(request(brokers.get(0), selection), OtherBrokers.NONE, detail);
+      return list(request(brokers.get(0), selection), OtherBrokers.NONE, report -> report, detail);
     }
     return producerId != null && selection.takesAll()
         ? acrossPartitions(selection, filter, detail).code()
@@ -209,14 +220,16 @@ public final class TxnsCommand extends ConsoleCommand {
             cluster,
             selection,
             nodeId,
-            open && !aborted && !isOfOne)) {
+            open && !aborted && !isOfOne,
+            isOfOne)) {
+      LostMarkers lost = LostMarkers.of(fetch, stateFile, selection);
       if (cluster.wantsEstimate()) {
         return fetch.printEstimate(console, isOfOne);
       }
       if (isOfOne) {
         OtherBrokers others = fetch.fetchAll();
         Path logDir = fetch.evidence().orElseThrow().oneReplicaOfEach().get(0).getParent();
-        return list(request(List.of(logDir), selection), others, detail);
+        return list(request(List.of(logDir), selection), others, lost::addedTo, detail);
       }
       String objection = output.objection(List.of());
       if (objection != null) {
@@ -225,7 +238,11 @@ public final class TxnsCommand extends ConsoleCommand {
       RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
       SurveyReport found =
           fetch.survey(surveyRequest(List.of(), PartitionSelection.ALL, fetch.statePartitions()));
-      return tell(found, fetch.directories().stream().map(List::of).toList(), privacy, detail);
+      return tell(
+          lost.addedTo(found),
+          fetch.directories().stream().map(List::of).toList(),
+          privacy,
+          detail);
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
@@ -299,7 +316,11 @@ public final class TxnsCommand extends ConsoleCommand {
     return (written ? status : ExitStatus.NOT_DONE).code();
   }
 
-  private int list(TransactionsRequest request, OtherBrokers others, Detail detail) {
+  private int list(
+      TransactionsRequest request,
+      OtherBrokers others,
+      UnaryOperator<TransactionsReport> completion,
+      Detail detail) {
     String objection = output.objection(List.of(request.directories()));
     if (objection != null) {
       return refuse(objection);
@@ -308,7 +329,9 @@ public final class TxnsCommand extends ConsoleCommand {
     TransactionsReport report;
     try (ProgressLine progress = console.progress()) {
       report =
-          TransactionListing.run(console.view(), request, others, console.brokerNames(), progress);
+          completion.apply(
+              TransactionListing.run(
+                  console.view(), request, others, console.brokerNames(), progress));
     }
     report.failures().forEach(console::complain);
     if (report.failures().isEmpty() && report.isIncomplete()) {

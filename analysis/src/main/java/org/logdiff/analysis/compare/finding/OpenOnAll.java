@@ -194,7 +194,7 @@ public record OpenOnAll(
                   + (outlook.data().has(OpenData.Sign.CLEANER_KEPT_RECORDS)
                       ? "; it has kept records of it, so it was committed"
                       : ""));
-      case FINISHED, MARKER_MISSED, MAY_BE_COMMITTED ->
+      case FINISHED, MARKER_MISSED, MAY_BE_COMMITTED, MARKER_LOST_EARLIER ->
           new Prospect(
               NEVER + ": its coordinator has finished it",
               "the coordinator's log has no transaction of the producer left to end in this partition"

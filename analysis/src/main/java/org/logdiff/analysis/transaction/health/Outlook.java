@@ -49,6 +49,7 @@ public record Outlook(
     NOT_RUNNING(Waiting.DOES_NOT_HELP),
     FORGOTTEN(Waiting.DOES_NOT_HELP),
     MAY_BE_COMMITTED(Waiting.DOES_NOT_HELP),
+    MARKER_LOST_EARLIER(Waiting.DOES_NOT_HELP),
     NO_TIMEOUT(Waiting.DOES_NOT_HELP),
     NO_COORDINATOR(Waiting.DOES_NOT_HELP),
     COORDINATOR_LATE(Waiting.OVERDUE),
@@ -90,21 +91,31 @@ public record Outlook(
   }
 
   public Outlook endedBy(boolean isCommit) {
-    return new Outlook(
-        data,
-        reason,
-        transactionalId,
-        sinceMs,
-        asOfMs,
-        abortsAtMs,
-        timeoutMs,
-        eventMs,
-        isCommit,
-        isAbandoned,
-        missing);
+    return with(reason, isCommit, isAbandoned);
+  }
+
+  /** With the proof that the transaction has ended on another replica. */
+  public Outlook withMarkerElsewhere() {
+    return switch (reason) {
+      case MARKER_MISSED, CLEANER_PASSED, FINISHED -> this;
+      default -> with(Reason.MARKER_MISSED, null, false);
+    };
+  }
+
+  /**
+   * With what a state file knows: the transaction had ended on another replica.
+   *
+   * @param isCommit false if the outcome is not known
+   */
+  public Outlook withLostMarker(boolean isCommit) {
+    return with(Reason.MARKER_LOST_EARLIER, isCommit ? Boolean.TRUE : null, isAbandoned);
   }
 
   public Outlook because(Reason other) {
+    return with(other, isCommitted, false);
+  }
+
+  private Outlook with(Reason other, Boolean outcome, boolean abandoned) {
     return new Outlook(
         data,
         other,
@@ -114,8 +125,8 @@ public record Outlook(
         abortsAtMs,
         timeoutMs,
         eventMs,
-        isCommitted,
-        false,
+        outcome,
+        abandoned,
         missing);
   }
 
@@ -143,6 +154,11 @@ public record Outlook(
       case MAY_BE_COMMITTED ->
           known
               .with(Fact.MAY_BE_COMMITTED, true)
+              .with(Fact.MARKER_MAY_BE_ELSEWHERE, !isOnAllReplicas);
+      case MARKER_LOST_EARLIER ->
+          stuck
+              .with(Fact.MAY_BE_COMMITTED, isCommitted == null)
+              .with(Fact.MARKER_WAS_WRITTEN, !isOnAllReplicas)
               .with(Fact.MARKER_MAY_BE_ELSEWHERE, !isOnAllReplicas);
       case NO_TIMEOUT -> known.with(Fact.HAS_NO_TIMEOUT, true);
       case COORDINATOR_LATE -> known.with(Fact.COORDINATOR_IS_LATE, true);

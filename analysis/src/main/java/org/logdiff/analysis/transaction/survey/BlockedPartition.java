@@ -71,6 +71,11 @@ public record BlockedPartition(
         && heldOn.size() >= (placement.isKnown() ? placement.replicas().size() : 2);
   }
 
+  public BlockedPartition withOpen(List<Outlook> others) {
+    return new BlockedPartition(
+        partition, directory, heldOn, notHeldOn, placement, logEndOffset, others, groups);
+  }
+
   BlockedPartition with(List<Group> readers) {
     return new BlockedPartition(
         partition, directory, heldOn, notHeldOn, placement, logEndOffset, open, readers);

@@ -68,6 +68,21 @@ public record SurveyReport(
         Stream.concat(notes.stream(), notExamined.stream()).distinct().toList());
   }
 
+  /** The same with other outlooks of the blocked partitions, and with further notes. */
+  public SurveyReport revised(List<BlockedPartition> others, List<NotExamined> notes) {
+    return new SurveyReport(
+        brokers,
+        isOfCluster,
+        partitions,
+        others.stream().sorted(BlockedPartition.WORST_FIRST).toList(),
+        aborts,
+        abortsNotListed,
+        topics,
+        producers,
+        failures,
+        Stream.concat(notes.stream(), notExamined.stream()).toList());
+  }
+
   /** In how many partitions the worst open transaction has this outlook. */
   public long blockedWhere(Outlook.Waiting waiting) {
     Map<String, Outlook.Waiting> worst = new HashMap<>();
