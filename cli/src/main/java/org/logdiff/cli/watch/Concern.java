@@ -8,7 +8,7 @@ import org.logdiff.analysis.plan.words.Command;
  *
  * @param headline a sentence that follows the word of the level, so it is not capitalised
  * @param facts paragraphs
- * @param actions what to do, in order; never empty
+ * @param actions what to do, in order; empty only if all is well
  */
 record Concern(Level level, String headline, List<String> facts, List<Step> actions) {
   /** Whole sentences, and the commands that follow them. */

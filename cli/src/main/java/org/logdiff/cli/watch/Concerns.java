@@ -167,7 +167,7 @@ final class Concerns {
       steps.add(
           0,
           step(
-              "For the next command, name the brokers, and the properties of a client with the AlterConfigs permission:",
+              "For the next command, set these variables. Replace admin.properties with an administrator's client properties, or leave it out if the brokers need no login:",
               Command.of(
                   "BOOTSTRAP_SERVER=" + Shell.word(arguments.bootstrapServer()),
                   "COMMAND_CONFIG=admin.properties")));
@@ -329,6 +329,9 @@ final class Concerns {
                   Math.max(state.knownFindings(), forecast.known()), "finding", "findings")
               + ".");
     }
+    if (actions.isEmpty()) {
+      facts.add(0, "Nothing needs to be done.");
+    }
     all.add(
         new Concern(
             Level.HEALTHY,
@@ -339,7 +342,7 @@ final class Concerns {
                     + " are consistent, and "
                     + (outages.isEmpty() ? "nothing is at risk." : "no warning is due yet."),
             facts,
-            actions.isEmpty() ? List.of(step("Nothing.")) : actions));
+            actions));
   }
 
   /** The command that compares some partitions with the same cluster and state file. */

@@ -56,9 +56,9 @@ final class StatusPage {
   }
 
   private String subtitle() {
-    return "logdiff watch: cluster "
+    return "logdiff watch on "
         + status.setup().runName()
-        + (status.clusterId().isEmpty() ? "" : " (" + status.clusterId() + ")")
+        + (status.clusterId().isEmpty() ? "" : " (cluster id " + status.clusterId() + ")")
         + " at "
         + Times.readable(nowMs)
         + "."
@@ -81,14 +81,21 @@ final class StatusPage {
     for (String fact : concern.facts()) {
       html.element("p", fact);
     }
+    if (!concern.actions().isEmpty()) {
+      actions(concern.actions());
+    }
+    html.endLine();
+  }
+
+  private void actions(List<Step> steps) throws IOException {
     html.begin("div", "class", "plan").element("h3", "What to do");
-    for (Step each : concern.actions()) {
+    for (Step each : steps) {
       html.element("p", each.text());
       for (Command command : each.commands()) {
         html.element("pre", command.text(), "class", "command");
       }
     }
-    html.end().endLine();
+    html.end();
   }
 
   /** Relative links work behind a proxy too. */

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -21,6 +23,14 @@ import org.logdiff.cli.clean.CleanedDirectories;
 
 class OutputFileTest {
   @TempDir Path folder;
+
+  /** The JDK's own image is a read-only file system that every machine has. */
+  @Test
+  void aReadOnlyFileSystemIsNotCalledAMissingPermission() {
+    Path file = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/orders.state");
+    assertEquals(Optional.of("the file system is read-only"), OutputFile.whyNotWritable(file));
+    assertEquals(Optional.empty(), OutputFile.whyNotWritable(folder.resolve("orders.state")));
+  }
 
   @Test
   void nothingIsWrittenBelowEvidenceHoweverItIsReached() throws IOException {

@@ -263,15 +263,20 @@ final class Control {
 
   /** Reassigns a partition, and waits until that is over. */
   void assign(TopicPartition partition, List<Integer> replicas) throws Exception {
+    beginAssigning(partition, replicas);
+    Waiting.until(
+        "reassignment over",
+        WAIT_MS,
+        () -> admin.listPartitionReassignments(Set.of(partition)).reassignments().get().isEmpty());
+  }
+
+  /** A reassignment to a stopped broker does not end before that broker is back. */
+  void beginAssigning(TopicPartition partition, List<Integer> replicas) throws Exception {
     admin
         .alterPartitionReassignments(
             Map.of(partition, Optional.of(new NewPartitionReassignment(replicas))))
         .all()
         .get();
-    Waiting.until(
-        "reassignment over",
-        WAIT_MS,
-        () -> admin.listPartitionReassignments(Set.of(partition)).reassignments().get().isEmpty());
   }
 
   /** Elects a broker that is the preferred leader. */

@@ -373,7 +373,7 @@ public final class WatchTrial {
 
   private void pageEndsAfterRepair() throws Exception {
     Matcher command =
-        Pattern.compile("<pre>(logdiff [^<]*--plan-script[^<]*)</pre>")
+        Pattern.compile("<pre[^>]*>(logdiff [^<]*--plan-script[^<]*)</pre>")
             .matcher(Prometheus.get(address + "/"));
     expect(true, command.find(), "whether the status page says how to get the script");
     String report = tools.start(command.group(1).replace("&#39;", "'")).ends(1, "");

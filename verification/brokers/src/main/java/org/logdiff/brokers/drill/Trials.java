@@ -8,6 +8,7 @@ import org.logdiff.brokers.capture.AlarmTrial;
 import org.logdiff.brokers.capture.ApplicationTrial;
 import org.logdiff.brokers.capture.FullDisk;
 import org.logdiff.brokers.capture.LargeClusterTrial;
+import org.logdiff.brokers.capture.MaintenanceTrial;
 import org.logdiff.brokers.capture.ManyPartitionsTrial;
 import org.logdiff.brokers.capture.OversizedBatch;
 import org.logdiff.brokers.capture.RepairTrial;
@@ -59,6 +60,11 @@ final class Trials {
               "[MINUTES [3.9.1]]",
               "runs logdiff watch under the prometheus on the PATH, through restarts, a loss and its repair",
               WatchTrial::main),
+          new Trial(
+              "maintenance",
+              "[4.4.0] [3.9.1]",
+              "follows the status page of logdiff watch through reassignments, also of a stopped broker",
+              MaintenanceTrial::main),
           new Trial(
               "many-partitions",
               "",
