@@ -221,10 +221,13 @@ final class GivenReplica implements Closeable {
     return extent.storedEndOffset();
   }
 
-  /** A clean shutdown stores the log end as the recovery point. */
+  /**
+   * A clean shutdown stores the log end as the recovery point; else another replica can show it.
+   */
   boolean isStoredEndExact() {
-    return replica().lastStop().wasClean().orElse(false)
-        && replica().lastStop().recoveryPoint().isPresent();
+    return (replica().lastStop().wasClean().orElse(false)
+            && replica().lastStop().recoveryPoint().isPresent())
+        || extent.isBeyondAllCommitted(Math.max(storedEndOffset(), replica().logEndOffset()));
   }
 
   /** Whether the log ends inside a completed transaction. This reads the log once more. */

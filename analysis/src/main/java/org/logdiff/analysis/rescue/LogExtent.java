@@ -17,6 +17,7 @@ import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
@@ -49,6 +50,10 @@ final class LogExtent {
   private final List<Entry> missing = new ArrayList<>();
   private final Set<Long> damagedEnds = new HashSet<>();
   private PartitionAccount account;
+
+  /** No committed record lies at or beyond this offset, as another replica shows. */
+  private long committedLimit = Long.MAX_VALUE;
+
   private Replica replica;
 
   LogExtent(BrokerAccount broker, TopicPartition partition, Replica stored, Deleted deleted)
@@ -87,6 +92,29 @@ final class LogExtent {
       account = broker.of(partition, stored, others.stream().map(LogExtent::stored).toList());
       settle();
     }
+    for (LogExtent other : others) {
+      if (hasAllCommitted(other) && other.endsInWholeBatch()) {
+        committedLimit = Math.min(committedLimit, other.stored.logEndOffset());
+      }
+    }
+  }
+
+  private boolean endsInWholeBatch() throws IOException {
+    Segment last = stored.segments().get(stored.segments().size() - 1);
+    return storedEndOffset() <= stored.logEndOffset()
+        && (last.sizeBytes() == 0
+            || new BatchLocator()
+                .holding(stored, stored.logEndOffset() - 1)
+                .filter(
+                    batch ->
+                        batch.segment().equals(last)
+                            && batch.position() + batch.header().sizeBytes() == last.sizeBytes())
+                .isPresent());
+  }
+
+  /** Whether a replica in the ISR or the ELR shows that nothing was committed from an offset on. */
+  boolean isBeyondAllCommitted(long offset) {
+    return offset >= committedLimit;
   }
 
   /** Takes offsets between two segments for missing, on evidence that the account does not have. */
@@ -225,7 +253,7 @@ final class LogExtent {
   }
 
   /** Whether the metadata says that another replica has every committed record. */
-  boolean hasAllCommitted(LogExtent other) throws IOException {
+  private boolean hasAllCommitted(LogExtent other) throws IOException {
     return broker.hasAllCommitted(partition, other.stored);
   }
 

@@ -212,14 +212,10 @@ public final class Salvage {
         best = draft;
       }
     }
-    boolean reachesCommittedEnd = false;
-    for (OtherReplica donor : best.donors) {
-      reachesCommittedEnd |=
-          given.extent().hasAllCommitted(donor.given().extent())
-              && donor.given().replica().logEndOffset() <= best.endOffset
-              && !donor.hasHoles();
-    }
-    if (isEndUnknown && !best.hasUnknownEnd() && !reachesCommittedEnd) {
+
+    if (isEndUnknown
+        && !best.hasUnknownEnd()
+        && !given.extent().isBeyondAllCommitted(best.endOffset)) {
       notes.add(
           new NotExamined(
               null,

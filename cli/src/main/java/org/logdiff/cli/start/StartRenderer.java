@@ -366,16 +366,14 @@ public final class StartRenderer {
 
   /** The witnesses against which the logs were held. */
   private static String agreement(StartReport report) {
-    List<String> witnesses = new ArrayList<>();
+    List<String> witnesses = new ArrayList<>(List.of("each other"));
     if (report.areReplicasCompared()) {
       witnesses.add("the other given replicas");
     }
     if (!report.quorum().isEmpty()) {
       witnesses.add("the metadata log");
     }
-    return "The files agree with "
-        + (witnesses.isEmpty() ? "each other" : Words.and(witnesses))
-        + ".";
+    return "The files agree with " + Words.and(witnesses) + ".";
   }
 
   /** Damage that makes reads fail is there whether the broker runs or not. */

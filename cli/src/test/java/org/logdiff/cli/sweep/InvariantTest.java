@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -410,6 +411,20 @@ class InvariantTest {
       says(1, added + " overlap", command.toArray());
       assertFalse(out.contains("corrupt") || out.contains("Check the disk"), out);
     }
+  }
+
+  @Test
+  void aReplicaInTheIsrShowsThatZerosAfterACrashHideNoRecord() throws IOException {
+    take("not-compacted");
+    own = sample.broker("kafka3");
+    Files.delete(own.resolve(CLEAN_SHUTDOWN));
+    Files.write(
+        own.resolve(FOO).resolve(segment(36)),
+        new byte[100 + random.nextInt(5000)],
+        StandardOpenOption.APPEND);
+
+    says(3, "how far the log went", "salvage", own, "-p", FOO, into());
+    says(0, "No records were lost", "salvage", own, "-p", FOO, into(), beside());
   }
 
   @Test

@@ -39,8 +39,8 @@ public final class MissingSegmentFinding {
                   + ", the next one names a batch among these offsets, and the cleaner has not been there";
           case SNAPSHOT_AND_ALONE ->
               snapshot + ", and all other replicas have batches among these offsets";
-          case MARKER_GONE_ON_ALL ->
-              "the next producer snapshot shows that a transaction has ended there, and compaction keeps that marker while the transaction has records. All other replicas have the same gap";
+          case MARKER_GONE ->
+              "the next producer snapshot shows that a transaction has ended there, and compaction keeps that marker while the transaction has records";
           case NOT_CLEANED_NOR_COPIED ->
               "its own cleaner has not been there, and it cannot have copied that gap from another replica";
         };
@@ -55,9 +55,7 @@ public final class MissingSegmentFinding {
                 null,
                 offsets.first()),
             replica.name(),
-            (missing.trace() == MissingSegment.Trace.MARKER_GONE_ON_ALL
-                    ? "%3$s had offsets %1$d to %2$d, but their segment is missing on all replicas; the records are lost, unless it was only left out of every copy"
-                    : "offsets %d to %d are missing on %s, which is exactly one segment; check whether the copy is complete")
+            "offsets %d to %d are missing on %s, which is exactly one segment; check whether the copy is complete"
                 .formatted(offsets.first(), offsets.last(), replica.name()))
         .confidence(Confidence.INFERRED)
         .among(offsets.first(), List.of(offsets))

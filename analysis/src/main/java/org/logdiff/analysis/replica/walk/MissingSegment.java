@@ -38,8 +38,8 @@ import org.logdiff.format.snapshot.ProducerEntry;
  *       by: the comparison, if something is suspicious.
  *   <li>The stretch lies above the checkpoint, and the replica never left the ISR or all others
  *       have batches there. Seen by: the same.
- *   <li>All replicas have the same stretch, and the next snapshot shows that a transaction whose
- *       records are left has ended in it. A cleaner keeps such a marker. Seen by: the same.
+ *   <li>The next snapshot shows that a transaction whose records are left has ended in it. A
+ *       cleaner keeps such a marker. Seen by: the same.
  * </ul>
  *
  * @param offsets from the base that the missing segment seems to have had, to below the next one's
@@ -67,8 +67,8 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
     /** Its own cleaner was not there, and it cannot have copied the gap from another. */
     NOT_CLEANED_NOR_COPIED,
 
-    /** All replicas have this gap, and a transaction whose records are left has ended in it. */
-    MARKER_GONE_ON_ALL
+    /** A transaction whose records are left has ended in the stretch. */
+    MARKER_GONE
   }
 
   /**
@@ -133,8 +133,8 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
           && allHaveBatches(sources, lone.get())
           && !wasInTransaction(replica, lone.get().first())) {
         missing.add(new MissingSegment(lone.get(), Trace.SNAPSHOT_AND_ALONE));
-      } else if (isOnAll(sources, gap.get()) && hadMarker(replica, segment, gap.get())) {
-        missing.add(new MissingSegment(gap.get(), Trace.MARKER_GONE_ON_ALL));
+      } else if (!sources.isEmpty() && hadMarker(replica, segment, gap.get())) {
+        missing.add(new MissingSegment(gap.get(), Trace.MARKER_GONE));
       }
     }
     return missing;
@@ -213,15 +213,6 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
                 producer ->
                     producer.hasOpenTransaction()
                         && withoutTransaction.contains(producer.producerId()));
-  }
-
-  private static boolean isOnAll(List<Replica> sources, OffsetRange gap) throws IOException {
-    for (Replica source : sources) {
-      if (!gapAfter(source, source.segmentOf(gap.first() - 1)).equals(Optional.of(gap))) {
-        return false;
-      }
-    }
-    return !sources.isEmpty();
   }
 
   /** A replica that has missed the marker has the transaction open in its next snapshot. */
