@@ -347,6 +347,7 @@ public final class ClusterComparison {
     List<PartitionDraft> drafts =
         examined.stream().flatMap(each -> each.draft().stream()).map(PartitionDraft::copy).toList();
     if (sequel == Sequel.NONE) {
+      Readers.addMisplaced(drafts, view, resolver.logDirs(), witnesses::metadata, request.config());
       Readers.addTo(
           drafts,
           new GroupLogs(view, resolver.logDirs(), notes),

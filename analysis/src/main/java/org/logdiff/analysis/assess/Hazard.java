@@ -51,18 +51,6 @@ public record Hazard(
     this(cause, path, offsets, seen, details, restore, List.of(), null, null);
   }
 
-  public Hazard(
-      Cause cause,
-      Path path,
-      OffsetRange offsets,
-      String seen,
-      List<String> details,
-      Restore restore,
-      List<String> directories,
-      String topicId) {
-    this(cause, path, offsets, seen, details, restore, directories, topicId, null);
-  }
-
   public Hazard(Cause cause, Path path, OffsetRange offsets, String seen) {
     this(cause, path, offsets, seen, List.of(), null);
   }

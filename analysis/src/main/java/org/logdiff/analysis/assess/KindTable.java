@@ -242,6 +242,7 @@ public record KindTable(
           LINGERING_TOMBSTONES,
           FUTURE_TIMESTAMP,
           SPLIT_TRANSACTION,
+          MISPLACED_GROUP_OFFSETS,
           SCHEMAS_TOPIC_NOT_COMPACTED,
           START_DISCARDS_DIRECTORY,
           VOTER_DISK_REPLACED ->
@@ -378,6 +379,15 @@ public record KindTable(
               Divergence.NONE,
               NO_EVENT,
               Consequence.NO_QUORUM_LEADER,
+              FollowUp.NONE);
+      case SEGMENT_LOST_ON_ALL_REPLICAS ->
+          new KindTable(
+              Verdict.INCONSISTENT,
+              KindMeaning.NONE,
+              Lack.NONE,
+              Divergence.NONE,
+              NO_EVENT,
+              Consequence.LOST_ON_ALL_REPLICAS,
               FollowUp.NONE);
       case FILES_DISAGREE ->
           new KindTable(

@@ -78,7 +78,9 @@ public enum FindingKind {
   UNACCOUNTED_RECORDS("unaccounted-records", Severity.WARNING),
   VOTER_DISK_REPLACED("voter-disk-replaced", Severity.WARNING),
   SCHEMAS_TOPIC_NOT_COMPACTED("schemas-topic-not-compacted", Severity.WARNING),
-  FILES_DISAGREE("files-disagree", Severity.WARNING);
+  FILES_DISAGREE("files-disagree", Severity.WARNING),
+  MISPLACED_GROUP_OFFSETS("misplaced-group-offsets", Severity.WARNING),
+  SEGMENT_LOST_ON_ALL_REPLICAS("segment-lost-on-all-replicas", Severity.ERROR);
 
   private final String id;
   private final Severity severity;

@@ -193,7 +193,9 @@ class TrackerHistoriesTest {
     done(new SetText("foo-1/partition.metadata", "version: 0\ntopic_id: c0qhth5BTCiYb1kfZt6KVw"));
     shows("foo-1 topic-id-mismatch");
     deleteMetadata();
-    shows("topic-id-mismatch");
+    shows(
+        "topic-id-mismatch",
+        "foo-1 open: whether kafka3/foo-1 or kafka3/recovery-point-offset-checkpoint is right");
   }
 
   @Test

@@ -15,7 +15,7 @@ public final class WrittenMetadata {
   public static final Uuid TOPIC_ID = Uuid.fromString("c0qhth5BTCiYb1kfZt6KVw");
 
   private final InternalLog log = new InternalLog();
-  private final long timestampMs;
+  private long timestampMs;
   private long nextOffset;
 
   public WrittenMetadata(String topic, long timestampMs) {
@@ -25,6 +25,12 @@ public final class WrittenMetadata {
 
   private WrittenMetadata add(ApiMessage message) {
     log.metadata(nextOffset++, timestampMs, message, 0);
+    return this;
+  }
+
+  /** The time of the records that follow. */
+  public WrittenMetadata at(long laterMs) {
+    timestampMs = laterMs;
     return this;
   }
 

@@ -428,6 +428,17 @@ class InvariantTest {
   }
 
   @Test
+  void aSegmentThatAllReplicasLackIsLostAndNoReplicaIsBlamed() throws IOException {
+    take("not-compacted");
+    for (Path logDir : sample.brokers()) {
+      Files.delete(logDir.resolve(FOO).resolve(segment(16)));
+    }
+
+    says(1, "lack the segment with offsets 16 to 25", sample.brokers(), "-p", FOO, "--plan");
+    assertTrue(out.contains("from a backup") && !out.contains("Rebuild"), out);
+  }
+
+  @Test
   void onlyFilesWithOtherRecordsLeaveTheAnswerOpen() throws IOException {
     take("not-compacted");
     Path directory = own.resolve(FOO);

@@ -104,6 +104,9 @@ public final class PartitionFindings {
           MissingSegmentFinding.of(
               context.partition(), context.topicId(), missing.replica(), missing.segment()));
     }
+    if (context.areAllGiven()) {
+      MissingSegmentFinding.join(context.partition(), context.topicId(), findings, replicas.size());
+    }
     new GapLaw(replicas, ranges).enforce(findings, notes);
     new InheritedOpenFindings(evidence, notes)
         .noteUnexplained(open, findings.stream().anyMatch(Trust::needsHealing));

@@ -1,13 +1,21 @@
 package org.logdiff.analysis.compare.reader;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.invariant.MisplacedGroups;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupLogs;
+import org.logdiff.analysis.witness.GroupPlacement;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Adds the groups to the partitions of a run, with one pass over their logs. */
 public final class Readers {
@@ -15,6 +23,29 @@ public final class Readers {
   private static final long ALWAYS_READ_BYTES = 16 << 20;
 
   private Readers() {}
+
+  /** Adds to the partitions of {@code __consumer_offsets} the groups that now hash elsewhere. */
+  public static void addMisplaced(
+      List<PartitionDraft> drafts,
+      EvidenceView view,
+      Map<Path, String> logDirs,
+      Supplier<ClusterMetadataLog> metadata,
+      GivenConfig config) {
+    List<PartitionDraft> ofGroups =
+        drafts.stream()
+            .filter(
+                draft ->
+                    !draft.replicas().isEmpty()
+                        && draft.topicPartition().topic().equals(GroupPlacement.TOPIC))
+            .toList();
+    if (!ofGroups.isEmpty()) {
+      Map<String, List<Finding>> misplaced =
+          MisplacedGroups.in(view, logDirs, metadata.get(), config);
+      ofGroups.stream()
+          .filter(draft -> misplaced.containsKey(draft.partition()))
+          .forEach(draft -> draft.addFindings(misplaced.get(draft.partition())));
+    }
+  }
 
   /**
    * @param events of a partition, by the cluster's metadata

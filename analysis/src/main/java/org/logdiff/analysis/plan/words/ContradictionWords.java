@@ -76,6 +76,36 @@ record ContradictionWords(Subject subject) {
     };
   }
 
+  Advice restoreSegment() {
+    return new AdviceBuilder(
+            "Restore the missing segment of "
+                + subject.partitions()
+                + " from a backup, or accept its loss")
+        .say(
+            "See first whether the brokers have the files, and only the copies lack them. If a backup has the segment, put it back with its indexes on every replica, each while its broker is stopped. A rebuild from another replica does not help.")
+        .say(
+            "Otherwise tell the topic's consumers, find out what has deleted the files, and give the finding's fingerprint to --known.")
+        .build();
+  }
+
+  Advice commitOffsetsAgain() {
+    return new AdviceBuilder(
+            "Set the groups' offsets again; --verbose lists each group with its offsets")
+        .say(
+            "Stop the groups' consumers. All brokers agree on a group's coordinator only if each of them was restarted after __consumer_offsets had got more partitions.")
+        .say(
+            "Leave out each partition for which kafka-consumer-groups.sh --describe shows a current offset: the group has read on since, and may have skipped or repeated records. Set the others to the offsets in the findings.",
+            Command.of(
+                "kafka-consumer-groups.sh",
+                "--bootstrap-server \"$BOOTSTRAP_SERVER\"",
+                "--command-config \"${COMMAND_CONFIG:-/dev/null}\"",
+                "--reset-offsets --execute",
+                "--group GROUP",
+                "--topic TOPIC:PARTITION",
+                "--to-offset OFFSET"))
+        .build();
+  }
+
   Advice separateLinkedFiles() {
     return subject
         .stopped(

@@ -23,6 +23,8 @@ record NoteWords(Subject subject) {
               "It may be in metadata.log.dir, on a controller, on another broker or in a backup. If this is a copy, see whether it was left out. Give it to logdiff start with --beside: restoring it brings back all topics with their settings.",
               "Do not delete the topics' directories. They survive a start as -stray.");
       case FIND_WRONG_FILE -> new ContradictionWords(subject).findWrongFile();
+      case RESTORE_SEGMENT_FROM_BACKUP -> new ContradictionWords(subject).restoreSegment();
+      case COMMIT_OFFSETS_AGAIN -> new ContradictionWords(subject).commitOffsetsAgain();
       case USE_LAST_RELEASE ->
           note(
               "Start " + broker + " with the Kafka release that has run last",

@@ -1,7 +1,10 @@
 package org.logdiff.analysis.replica.finding;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.MissingSegment;
 import org.logdiff.analysis.report.Confidence;
@@ -17,6 +20,46 @@ import org.logdiff.analysis.report.Step;
  */
 public final class MissingSegmentFinding {
   private MissingSegmentFinding() {}
+
+  /**
+   * Replaces the warnings about a segment that all replicas lack with one error. A copy hardly
+   * leaves out the same segment of every replica.
+   */
+  public static void join(String partition, String topicId, List<Finding> findings, int replicas) {
+    Map<List<OffsetRange>, List<Finding>> byOffsets = new LinkedHashMap<>();
+    findings.stream()
+        .filter(each -> each.kind() == FindingKind.MISSING_SEGMENT)
+        .forEach(
+            each ->
+                byOffsets
+                    .computeIfAbsent(each.candidateOffsets(), any -> new ArrayList<>())
+                    .add(each));
+
+    byOffsets.forEach(
+        (offsets, ofEach) -> {
+          if (ofEach.stream().map(Finding::replica).distinct().count() == replicas) {
+            findings.removeAll(ofEach);
+            findings.add(onAll(partition, topicId, offsets.get(0), ofEach));
+          }
+        });
+  }
+
+  private static Finding onAll(
+      String partition, String topicId, OffsetRange offsets, List<Finding> ofEach) {
+    FindingKind kind = FindingKind.SEGMENT_LOST_ON_ALL_REPLICAS;
+    return new FindingBuilder(
+            kind,
+            Fingerprint.of(kind, partition, topicId, "", null, offsets.first()),
+            null,
+            "all replicas lack the segment with offsets %d to %d, so its records are lost"
+                .formatted(offsets.first(), offsets.last()))
+        .confidence(Confidence.INFERRED)
+        .among(offsets.first(), List.of(offsets))
+        .reasoning(ofEach.stream().flatMap(each -> each.reasoning().stream()).distinct().toList())
+        .assumptions(List.of("the segment was not left out of every copy"))
+        .exhibits(ofEach.stream().flatMap(each -> each.exhibits().stream()).toList())
+        .build();
+  }
 
   /**
    * @param topicId null if unknown

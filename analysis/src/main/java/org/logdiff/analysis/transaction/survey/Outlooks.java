@@ -208,7 +208,7 @@ public final class Outlooks {
               null,
               "whether a coordinator serves the Ongoing entries in "
                   + MissingState.inWords(List.copyOf(misplaced)),
-              "their transactional ids hash to other partitions, since the topic has got more. A broker no longer finds them after its next start. If a transaction outlasts its timeout, restart the brokers that have not been restarted, and run logdiff txns on new copies with the metadata log",
+              "their transactional ids hash to other partitions, since the topic has got more. A broker no longer finds them after its next start. If a transaction outlasts its timeout, restart the brokers that have not been restarted, and run logdiff txns on new copies with the metadata log. Only that log proves the restarts, so if that plan has an abort, run it although this plan has none",
               true));
     }
     if (!unserved.isEmpty()) {

@@ -5,10 +5,13 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupLogs;
+import org.logdiff.analysis.witness.GroupPlacement;
 import org.logdiff.analysis.witness.GroupPosition;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -32,12 +35,25 @@ final class WaitingGroups {
     if (logs.isEmpty()) {
       return blocked;
     }
+    GroupPlacement placement =
+        new GroupPlacement(
+            view,
+            logDirs.keySet(),
+            ClusterMetadataLog.read(
+                view, List.copyOf(logDirs.keySet()), Set.of(GroupPlacement.TOPIC)),
+            List.of());
     Map<String, Map<String, GroupPosition>> latest = new HashMap<>();
     Map<String, Consumer<GroupPosition>> sinks = new HashMap<>();
     for (BlockedPartition each : blocked) {
       Map<String, GroupPosition> byGroup =
           latest.computeIfAbsent(each.partition(), none -> new TreeMap<>());
-      sinks.put(each.partition(), position -> byGroup.put(position.group(), position));
+      sinks.put(
+          each.partition(),
+          position -> {
+            if (!placement.isMisplaced(position)) {
+              byGroup.put(position.group(), position);
+            }
+          });
     }
     logs.read(sinks);
     return blocked.stream()

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.invariant.MisplacedGroups;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.ReplicaSummaries;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -25,6 +26,7 @@ import org.logdiff.analysis.report.ExaminedFile;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
@@ -401,7 +403,10 @@ public final class Redaction {
         finding.candidateOffsets(),
         finding.key(),
         finding.producerId(),
-        of(finding.summary()),
+        of(
+            finding.kind() == FindingKind.MISPLACED_GROUP_OFFSETS
+                ? MisplacedGroups.withGroup(finding.summary(), names::group)
+                : finding.summary()),
         steps(finding.reasoning()),
         texts(finding.assumptions()),
         finding.effects().stream()
@@ -461,7 +466,8 @@ public final class Redaction {
                     restore.to().stream().map(this::of).toList(),
                     texts(restore.identities())),
             texts(hazard.directories()),
-            hazard.topicId()));
+            hazard.topicId(),
+            hazard.invariant()));
   }
 
   private Path of(Path path) {

@@ -1,0 +1,105 @@
+package org.logdiff.analysis.invariant;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.GroupLogs;
+import org.logdiff.analysis.witness.GroupPlacement;
+import org.logdiff.analysis.witness.GroupPosition;
+import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.message.InternalTopic;
+
+/** The findings of {@link Invariant#COORDINATOR_PARTITION} for consumer groups. */
+public final class MisplacedGroups {
+
+  private static final int NAMED = 3;
+  private static final String BEFORE_GROUP = "group ";
+  private static final String AFTER_GROUP = " has committed offset ";
+
+  private MisplacedGroups() {}
+
+  /**
+   * By the name of the partition of {@code __consumer_offsets} that has the commits.
+   *
+   * @param logDirs the brokers' names by log dir
+   */
+  public static Map<String, List<Finding>> in(
+      EvidenceView view,
+      Map<Path, String> logDirs,
+      ClusterMetadataLog metadata,
+      GivenConfig config) {
+    GroupPlacement placement =
+        new GroupPlacement(view, logDirs.keySet(), metadata, config.describedPartitions());
+    Map<String, List<Finding>> findings = new TreeMap<>();
+    // The command has reported what it cannot read of these partitions.
+    placement
+        .misplacedIn(new GroupLogs(view, logDirs, new ArrayList<>()))
+        .forEach(
+            (stored, commits) ->
+                findings
+                    .computeIfAbsent(stored.log().toString(), any -> new ArrayList<>())
+                    .add(finding(stored, commits, placement.count())));
+    return findings;
+  }
+
+  /** The summary with another name for the group, which no other part of the finding names. */
+  public static String withGroup(String summary, UnaryOperator<String> renaming) {
+    int end = summary.lastIndexOf(AFTER_GROUP);
+    return BEFORE_GROUP
+        + renaming.apply(summary.substring(BEFORE_GROUP.length(), end))
+        + summary.substring(end);
+  }
+
+  private static Finding finding(
+      GroupPlacement.Stored stored, Map<String, GroupPosition> commits, int count) {
+    List<String> offsets =
+        commits.entrySet().stream()
+            .map(each -> each.getValue().offset() + " of " + each.getKey())
+            .toList();
+    FindingKind kind = FindingKind.MISPLACED_GROUP_OFFSETS;
+    return new FindingBuilder(
+            kind,
+            Fingerprint.of(kind, stored.log() + " " + stored.group(), null, "", null, 0),
+            null,
+            BEFORE_GROUP
+                + stored.group()
+                + AFTER_GROUP
+                + "%s in %s, but its coordinator now reads %s-%d"
+                    .formatted(
+                        Words.some(offsets, NAMED),
+                        stored.log(),
+                        GroupPlacement.TOPIC,
+                        InternalTopic.partitionFor(stored.group(), count)))
+        .confidence(Confidence.DERIVED)
+        .reasoning(
+            List.of(
+                new Step(
+                    Confidence.OBSERVED,
+                    "the group's latest commits are offset " + Words.and(offsets),
+                    null),
+                new Step(
+                    Confidence.DERIVED,
+                    "%s now has %d partitions, and in a healthy cluster %s"
+                        .formatted(
+                            GroupPlacement.TOPIC,
+                            count,
+                            Invariant.COORDINATOR_PARTITION.statement()),
+                    null)))
+        .assumptions(List.of(Invariant.COORDINATOR_PARTITION.tolerance()))
+        .exhibits(commits.values().stream().limit(1).map(GroupPosition::exhibit).toList())
+        .build();
+  }
+}
