@@ -46,16 +46,30 @@ public record KeyAnswer(
   /** What explains the two partitions. Empty unless the tombstone has the value's bytes. */
   public List<PartitionCounts.Fit> fits(StoredKey left) {
     StoredKey other = misdirected.orElseThrow();
-    return !left.key().bytes().equals(other.key().bytes())
-        ? List.of()
-        : topic
-            .counts()
-            .fits(
-                left.key().bytes(),
-                left.partition().partition(),
-                left.value().orElseThrow().timestampMs(),
-                other.partition().partition(),
-                other.tombstone().orElseThrow().timestampMs());
+    if (!left.key().bytes().equals(other.key().bytes())) {
+      return List.of();
+    }
+    Write value = left.value().orElseThrow();
+    Write tombstone = other.tombstone().orElseThrow();
+    // With few partitions, a hash often fits by chance. But one producer has only one partitioner,
+    // and a key that has moved was not in its new partition before.
+    boolean isOneProducer = value.producerId() >= 0 && value.producerId() == tombstone.producerId();
+    boolean hasMoved = other.earliestMs() >= value.timestampMs();
+    return topic
+        .counts()
+        .fits(
+            left.key().bytes(),
+            left.partition().partition(),
+            value.timestampMs(),
+            other.partition().partition(),
+            tombstone.timestampMs())
+        .stream()
+        .filter(
+            fit ->
+                fit.isByAddedPartitions()
+                    ? hasMoved || fit.addedAtMs().isPresent()
+                    : !isOneProducer)
+        .toList();
   }
 
   /** How added partitions can have made a tombstone miss the subject's value. */
@@ -90,10 +104,16 @@ public record KeyAnswer(
       doubt = Doubt.SAME_TIMESTAMP;
     } else if (!left.key().isCertainly(other.key())) {
       doubt = Doubt.KEY_NOT_DECODED;
-    } else if (isElsewhere && !(isPlacedByHash(left) && isPlacedByHash(other))) {
+    } else if (isElsewhere && !arePartitionsExplained(left, other)) {
       doubt = Doubt.NO_PARTITIONER_FITS;
     }
     return Optional.ofNullable(doubt);
+  }
+
+  private boolean arePartitionsExplained(StoredKey left, StoredKey other) {
+    return left.key().bytes().equals(other.key().bytes())
+        ? !fits(left).isEmpty()
+        : isPlacedByHash(left) && isPlacedByHash(other);
   }
 
   private boolean isPlacedByHash(StoredKey stored) {

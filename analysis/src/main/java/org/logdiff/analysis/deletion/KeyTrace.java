@@ -16,11 +16,14 @@ final class KeyTrace {
 
   Write uncommittedTombstone;
 
+  long earliestMs = Long.MAX_VALUE;
+
   KeyTrace(KeyForm key) {
     this.key = key;
   }
 
   void add(Write write) {
+    earliestMs = Math.min(earliestMs, write.timestampMs());
     boolean counts = write.outcome() == Outcome.NONE || write.outcome() == Outcome.COMMITTED;
     if (write.isTombstone() && counts) {
       tombstone = Write.later(tombstone, write);

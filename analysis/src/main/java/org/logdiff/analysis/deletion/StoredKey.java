@@ -20,6 +20,7 @@ import org.logdiff.format.TopicPartition;
  * @param servedBy the value that each replica serves, without the replicas that are only behind
  * @param deletedValueOn the replicas that still have a value before the tombstone
  * @param isStable whether the latest record is below the last stable offset
+ * @param earliestMs the lowest timestamp of its records
  */
 public record StoredKey(
     TopicPartition partition,
@@ -29,7 +30,8 @@ public record StoredKey(
     Optional<Write> uncommitted,
     Map<String, Optional<Write>> servedBy,
     List<String> deletedValueOn,
-    boolean isStable) {
+    boolean isStable,
+    long earliestMs) {
 
   static StoredKey of(TopicPartition partition, KeyForm key, List<ReplicaScan> scans) {
     ReplicaScan longest =
@@ -66,7 +68,8 @@ public record StoredKey(
         traces.keySet().stream()
             .filter(name -> value == null && traces.get(name).value != null)
             .toList(),
-        latest == null || latest.offset() < longest.lastStableOffset);
+        latest == null || latest.offset() < longest.lastStableOffset,
+        traces.values().stream().mapToLong(trace -> trace.earliestMs).min().orElseThrow());
   }
 
   private static Write ifAborted(Write write) {

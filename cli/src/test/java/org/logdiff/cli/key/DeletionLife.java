@@ -46,6 +46,7 @@ final class DeletionLife implements AutoCloseable {
     DELETES_AND_WRITES_AGAIN,
     DELETES_AND_WRITES_AGAIN_AFTER_PARTITIONS_WERE_ADDED,
     DELETES_AND_ABORTS_A_NEW_VALUE,
+    KEEPS_IT_IN_TWO_PARTITIONS_AND_DELETES_ONE,
     WRITES_EMPTY_VALUE,
     WRITES_TEXT_NULL
   }
@@ -61,7 +62,7 @@ final class DeletionLife implements AutoCloseable {
     Place value;
     Place tombstone;
 
-    /** What was written after the value, other than a tombstone. */
+    /** A further value. */
     Place later;
 
     Key(Deed deed, String typed, byte[] bytes) {
@@ -186,6 +187,13 @@ final class DeletionLife implements AutoCloseable {
         delete(key, key.bytes);
         key.later = transact(partition, key.bytes, VALUE, ControlRecordType.ABORT);
       }
+      case KEEPS_IT_IN_TWO_PARTITIONS_AND_DELETES_ONE -> {
+        int other = (partition + 1) % partitions.size();
+        long id = nextProducerId++;
+        key.later = sendAs(id, 0, other, key.bytes, VALUE);
+        key.value = sendAs(id, 0, partition, key.bytes, VALUE);
+        key.tombstone = sendAs(id, 1, other, key.bytes, null);
+      }
       case WRITES_EMPTY_VALUE -> key.later = send(partition, key.bytes, new byte[0]);
       case WRITES_TEXT_NULL -> key.later = send(partition, key.bytes, "null".getBytes(UTF_8));
     }
@@ -198,6 +206,17 @@ final class DeletionLife implements AutoCloseable {
   private Place send(int partition, byte[] key, byte[] value) throws IOException {
     SimpleRecord record = new SimpleRecord(clockMs += 1000, key, value);
     return append(partition, -1, at -> MemoryRecords.withRecords(at, Compression.NONE, 0, record));
+  }
+
+  private Place sendAs(long id, int sequence, int partition, byte[] key, byte[] value)
+      throws IOException {
+    SimpleRecord record = new SimpleRecord(clockMs += 1000, key, value);
+    return append(
+        partition,
+        id,
+        at ->
+            MemoryRecords.withIdempotentRecords(
+                at, Compression.NONE, id, (short) 0, sequence, 0, record));
   }
 
   /**

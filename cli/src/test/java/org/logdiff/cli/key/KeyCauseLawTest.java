@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -84,10 +85,17 @@ class KeyCauseLawTest {
       case OTHER_PARTITION ->
           assertTrue(
               details.contains(
-                  key.deed == Deed.DELETES_WITH_OTHER_PARTITIONER
-                      ? "different partitioners"
-                      : "Partitions may have been added"),
+                  switch (key.deed) {
+                    case DELETES_WITH_OTHER_PARTITIONER -> "different partitioners";
+                    case DELETES_AFTER_PARTITIONS_WERE_ADDED -> "Partitions may have been added";
+                    default -> life.has(key.later) ? "on purpose" : "partition";
+                  }),
               context);
+      case "not-compacted-yet" -> {
+        assertTrue(details.contains("On broker"), context);
+        String disabled = run(life, key.typed, "-c", "log.cleaner.enable=false").toString();
+        assertTrue(disabled.contains("log.cleaner.enable=false stops all compaction"), context);
+      }
       case OTHER_BYTES ->
           assertEquals(
               switch (key.deed) {
@@ -130,6 +138,7 @@ class KeyCauseLawTest {
           DELETES_WITHOUT_SCHEMA_ID,
           DELETES_WITH_FIELDS_IN_OTHER_ORDER ->
           isThere ? OTHER_BYTES : withoutTrace;
+      case KEEPS_IT_IN_TWO_PARTITIONS_AND_DELETES_ONE -> isThere ? OTHER_PARTITION : withoutTrace;
       case DELETES_AND_ABORTS -> isThere ? "tombstone-aborted" : withoutTrace;
       case DELETES_AND_STAYS_OPEN -> "tombstone-in-open-transaction";
       case DELETES_AND_WRITES_AGAIN, DELETES_AND_WRITES_AGAIN_AFTER_PARTITIONS_WERE_ADDED ->
@@ -152,27 +161,36 @@ class KeyCauseLawTest {
 
   /** The script deletes the values that were left behind, and no key that is in use. */
   private void checkWholeTopic(DeletionLife life, String context) throws Exception {
-    Set<String> leftBehind = new HashSet<>();
+    Set<String> listed = new HashSet<>();
+    Set<String> needed = new HashSet<>();
+    Set<String> inUse = new HashSet<>();
     for (Key key : life.keys) {
       if (Set.of(OTHER_PARTITION, OTHER_BYTES).contains(expected(life, key))) {
-        leftBehind.add(key.value.partition() + " " + Bytes.wrap(key.bytes));
+        String row = key.value.partition() + " " + Bytes.wrap(key.bytes);
+        listed.add(row);
+        if (key.deed == Deed.KEEPS_IT_IN_TWO_PARTITIONS_AND_DELETES_ONE) {
+          // Once the other partition's value is gone, only the script's question protects this one.
+          if (life.has(key.later)) {
+            inUse.add(row);
+          }
+        } else if (key.deed != Deed.DELETES_WITHOUT_SCHEMA_ID) {
+          needed.add(row); // no schema proves which key a tombstone with bare Avro means
+        }
       }
     }
     Path script = folder.resolve("remedy.sh");
     JsonNode answers =
         run(life, "--misdirected", "--remedy-script", script.toString()).get("answers");
-    assertEquals(leftBehind.size(), answers.size() - 1, context);
+    assertEquals(listed.size(), answers.size() - 1, context);
     Set<String> rows =
         Files.readAllLines(script).stream()
             .filter(row -> row.matches(DeletionLife.TOPIC + "\t\\d.*"))
             .map(row -> row.split("\t", -1))
             .map(row -> row[1] + " " + row[4])
             .collect(Collectors.toSet());
-    assertTrue(leftBehind.containsAll(rows), context);
-    // A tombstone with bare Avro has no schema that would prove which key it means.
-    leftBehind.removeAll(rows);
-    assertTrue(leftBehind.stream().allMatch(row -> row.contains("\\x00\\x01")), context);
-    assertEquals(leftBehind.isEmpty(), !Files.readString(script).contains("# Left out"), context);
+    assertTrue(listed.containsAll(rows) && rows.containsAll(needed), context);
+    assertTrue(Collections.disjoint(rows, inUse), context);
+    assertEquals(listed.equals(rows), !Files.readString(script).contains("# Left out"), context);
     assertEquals(answersWithRoomFor(life, 1 << 20), answersWithRoomFor(life, 1), context);
   }
 

@@ -35,7 +35,7 @@ public final class MisdirectionWords {
       case KEY_NOT_DECODED ->
           "no schema shows for certain that the tombstone's key is the same key; give the schemas with --schemas";
       case NO_PARTITIONER_FITS ->
-          "the application chooses the partitions itself, and may keep the same key in several of them";
+          "no default partitioner explains the partitions, so the application may keep the key in both on purpose";
     };
   }
 
@@ -56,7 +56,7 @@ public final class MisdirectionWords {
     List<Fit> fits = facts.fits(facts.subject());
     answer.detail(
         fits.isEmpty()
-            ? "Neither murmur2 (Java clients) nor CRC32 (librdkafka) explains both partitions. A producer has chosen the partition itself, or uses another partitioner."
+            ? "Neither murmur2 (Java clients) nor CRC32 (librdkafka) explains both partitions. A producer has chosen the partition itself, or uses another partitioner. If the application keeps the key in both partitions on purpose, nothing is wrong."
             : fits.stream()
                 .map(fit -> fit(fit, value.bytes()))
                 .collect(Collectors.joining(" The partitions also fit another cause. ")));
@@ -127,7 +127,7 @@ public final class MisdirectionWords {
     List<Fit> fits = facts.fits(subject);
     if (fits.isEmpty() || !fits.get(0).isByAddedPartitions()) {
       answer.advise(
-          "Make the producers agree on the key's bytes and partition, or further tombstones will miss too. Any such change moves the keys that the changed producer has written so far.");
+          "If both are meant to be one key, make the producers agree on its bytes and partition, or further tombstones will miss too. Any such change moves the keys that the changed producer has written so far.");
     }
   }
 
