@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.finding.Fingerprint;
@@ -19,6 +20,7 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.analysis.witness.GroupPlacement;
 import org.logdiff.analysis.witness.GroupPosition;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.message.InternalTopic;
 
@@ -28,6 +30,9 @@ public final class MisplacedGroups {
   private static final int NAMED = 3;
   private static final String BEFORE_GROUP = "group ";
   private static final String AFTER_GROUP = " has committed offset ";
+
+  private static final String ALL_COMMITS = "the group's latest commits are offset ";
+  private static final Pattern COMMIT = Pattern.compile("(?<=[0-9] of )[A-Za-z0-9._-]+-[0-9]+\\b");
 
   private MisplacedGroups() {}
 
@@ -63,6 +68,23 @@ public final class MisplacedGroups {
         + summary.substring(end);
   }
 
+  /**
+   * A text of these findings with other names for the committed partitions; other texts as they
+   * are.
+   */
+  public static String withPartitions(String text, UnaryOperator<TopicPartition> renaming) {
+    return text.contains(AFTER_GROUP) || text.startsWith(ALL_COMMITS)
+        ? COMMIT
+            .matcher(text)
+            .replaceAll(
+                name ->
+                    TopicPartition.parse(name.group())
+                        .map(renaming)
+                        .map(Object::toString)
+                        .orElse(name.group()))
+        : text;
+  }
+
   private static Finding finding(
       GroupPlacement.Stored stored, Map<String, GroupPosition> commits, int count) {
     List<String> offsets =
@@ -86,10 +108,7 @@ public final class MisplacedGroups {
         .confidence(Confidence.DERIVED)
         .reasoning(
             List.of(
-                new Step(
-                    Confidence.OBSERVED,
-                    "the group's latest commits are offset " + Words.and(offsets),
-                    null),
+                new Step(Confidence.OBSERVED, ALL_COMMITS + Words.and(offsets), null),
                 new Step(
                     Confidence.DERIVED,
                     "%s now has %d partitions, and in a healthy cluster %s"

@@ -19,6 +19,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.InternalLog;
 import org.logdiff.analysis.witness.WrittenMetadata;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
 /** The offsets topic had one partition, and has two. */
@@ -78,6 +79,11 @@ class MisplacedGroupsTest {
     assertEquals(
         "group x" + rest,
         MisplacedGroups.withGroup(summaries().get(0), name -> name.replace(moved, "x")));
+
+    assertEquals(
+        "group " + moved + rest.replace("foo-0", "bar-0"),
+        MisplacedGroups.withPartitions(
+            summaries().get(0), partition -> new TopicPartition("bar", 0)));
 
     InternalLog added = new InternalLog();
     commit(added, 0, moved, 9, 5000);

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.collect.TransactionalIds;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.invariant.MisplacedGroups;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.intake.PartitionNames;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -282,6 +283,10 @@ public final class HiddenNames {
     for (Map.Entry<Pattern, String> broker : brokers.entrySet()) {
       hidden = broker.getKey().matcher(hidden).replaceAll(broker.getValue());
     }
+    // A group's commits can name topics that none of the given brokers has.
+    hidden =
+        MisplacedGroups.withPartitions(
+            hidden, partition -> topics.containsKey(partition.topic()) ? partition : of(partition));
     return WORD.matcher(hidden).replaceAll(word -> Matcher.quoteReplacement(inWord(word.group())));
   }
 
