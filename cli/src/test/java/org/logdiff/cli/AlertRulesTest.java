@@ -1,12 +1,7 @@
 package org.logdiff.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,10 +27,7 @@ class AlertRulesTest {
 
   @BeforeAll
   static void needsPromtool() {
-    assumeTrue(
-        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch(directory -> Files.isExecutable(Path.of(directory, "promtool"))),
-        "promtool is not installed");
+    InstalledTool.assume("promtool");
   }
 
   @ParameterizedTest
@@ -234,8 +226,6 @@ class AlertRulesTest {
   }
 
   private static void promtool(ProcessBuilder command) throws IOException, InterruptedException {
-    Process process = command.redirectErrorStream(true).start();
-    String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, process.waitFor(), printed);
+    InstalledTool.run(0, command);
   }
 }
