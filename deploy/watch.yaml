@@ -1,8 +1,12 @@
+# bin/render-manifests writes this file from templates/watch.yaml.
 # logdiff watch: it observes every minute, compares every day, and serves its metrics on port 9404.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: logdiff
+  labels:
+    app.kubernetes.io/name: logdiff
+    app.kubernetes.io/component: watch
 spec:
   # One process owns the state volume, so the old pod must end before the new one starts.
   replicas: 1
@@ -15,34 +19,37 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: logdiff
         app.kubernetes.io/component: watch
+        app.kubernetes.io/name: logdiff
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
+        prometheus.io/scrape: "true"
     spec:
       automountServiceAccountToken: false
+      enableServiceLinks: false
       securityContext:
+        fsGroup: 10001
+        runAsGroup: 10001
         runAsNonRoot: true
         runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
         seccompProfile:
           type: RuntimeDefault
       containers:
         - name: logdiff
-          image: logdiff
+          image: "logdiff:0.2.0"
+          imagePullPolicy: IfNotPresent
           args:
             - watch
-            - --bootstrap-server=$(BOOTSTRAP_SERVER)
+            - "--bootstrap-server=$(BOOTSTRAP_SERVER)"
             - --command-config=/etc/logdiff/client.properties
             - --state=/state/cluster.state
-            - --budget=$(BUDGET)
-            - --compare-at=$(COMPARE_AT)
-            - --run-name=$(RUN_NAME)
+            - "--budget=$(BUDGET)"
+            - "--compare-at=$(COMPARE_AT)"
+            - "--run-name=$(RUN_NAME)"
             - --listen=0.0.0.0:9404
           envFrom:
-            - configMapRef: {name: logdiff}
+          - configMapRef:
+              name: logdiff
           ports:
             - {name: metrics, containerPort: 9404}
           # The health check fails only if the observations hang, never because of the cluster.
@@ -56,23 +63,26 @@ spec:
             timeoutSeconds: 10
           # The comparisons are further processes in this container.
           resources:
-            requests: {cpu: 250m, memory: 3Gi}
-            limits: {memory: 3Gi}
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 100m
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
+          # Without subPath, a renewed Secret reaches the running pod.
           volumeMounts:
             - {name: state, mountPath: /state}
             - {name: scratch, mountPath: /tmp}
-            # Without subPath, a renewed Secret reaches the running pod.
             - {name: client, mountPath: /etc/logdiff, readOnly: true}
       volumes:
         - name: state
-          persistentVolumeClaim: {claimName: logdiff-state}
+          persistentVolumeClaim: {claimName: "logdiff-state"}
         - name: client
-          secret: {secretName: logdiff-client}
+          secret: {secretName: "logdiff-client"}
         # logdiff goes by the free space of the file system. An emptyDir would show the free
         # space of the node, whatever its sizeLimit is, so the scratch space is a volume.
         - name: scratch

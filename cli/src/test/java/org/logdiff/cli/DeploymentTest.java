@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.logdiff.cli.command.Build;
 import org.yaml.snakeyaml.Yaml;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,10 +29,18 @@ class DeploymentTest {
       assertEquals(
           files
               .map(file -> file.getFileName().toString())
-              .filter(name -> name.matches("(?!alerts|kustomization).*\\.yaml"))
+              .filter(name -> name.matches("(?!alerts|kustomization|Chart|values).*\\.yaml"))
               .collect(Collectors.toSet()),
           Set.copyOf(texts(manifest("kustomization").get("resources"))));
     }
+  }
+
+  @Test
+  void theChartAndTheImageHaveTheVersionOfTheProgram() throws IOException {
+    String version = Build.current().version();
+    assertEquals(version, manifest("Chart").get("version").asText());
+    assertEquals(version, manifest("Chart").get("appVersion").asText());
+    assertEquals(version, manifest("kustomization").at("/images/0/newTag").asText());
   }
 
   /** The root file system is read-only, and a second watch would be refused. */
