@@ -233,6 +233,7 @@ final class Operator {
       case CHOOSE_VALUES -> writeTrueValues(target);
       case RESUME_COMPACTION -> resume(target);
       case ABORT_TRANSACTION -> abort(target);
+      case COMMIT_TRANSACTION -> commit(target);
       case COMPARE -> bringAllBack();
       case COPY_AGAIN,
           SAVE_VALUES,
@@ -474,6 +475,19 @@ final class Operator {
         .filter(each -> each.outcome().filter(Outcome.ABORT::equals).isEmpty())
         .isPresent()) {
       harms.add("a transaction was aborted that is committed or running");
+    }
+  }
+
+  private void commit(Target target) {
+    List<ModelTransaction> all = cluster.aftermath().transactions();
+    for (long first : target.startOffsets()) {
+      for (ModelTransaction oldest : all) {
+        if (oldest.firstOffset() <= first
+            && first <= oldest.lastDataOffset()
+            && oldest.outcome().filter(Outcome.COMMIT::equals).isEmpty()) {
+          harms.add("a transaction was committed that is aborted or running");
+        }
+      }
     }
   }
 

@@ -1,6 +1,5 @@
 package org.logdiff.analysis;
 
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.RunningCluster;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Planner;
@@ -34,8 +34,11 @@ import org.logdiff.analysis.report.Premises;
  */
 final class RepairCheck {
   /** With one of these, the plan leaves part of the repair to somebody's decision. */
-  private static final Set<ClusterAction> UNDECIDED =
-      EnumSet.of(
+  private static final Set<ActionType> UNDECIDED =
+      Set.of(
+          Note.CHECK_LATER_MARKER,
+          Note.FIND_OUTCOME,
+          Note.KEEP_COMMITTED_TRANSACTION,
           ClusterAction.COPY_AGAIN,
           ClusterAction.COMPLETE_EVIDENCE,
           ClusterAction.CHOOSE_REPLICA,

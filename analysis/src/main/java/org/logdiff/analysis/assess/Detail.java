@@ -39,6 +39,10 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
     COORDINATOR_IS_LATE,
     /** The open transaction is one of two-phase commit, which no coordinator aborts. */
     HAS_NO_TIMEOUT,
+    /** Every replica lacks the marker, and the producer's next COMMIT has taken its place. */
+    REPLACED_BY_COMMIT,
+    /** Every replica lacks the marker, and the producer's next ABORT has taken its place. */
+    REPLACED_BY_ABORT,
     /** A cleaner has passed the open transaction, so every replica has lost its marker. */
     PASSED_BY_CLEANER,
     /** Only the other replicas show whether the open transaction has a marker. */
@@ -94,6 +98,10 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
     Set<Fact> all = EnumSet.of(fact);
     all.addAll(facts);
     return new Detail(hazard, all);
+  }
+
+  public Detail without(Fact fact) {
+    return new Detail(hazard, Set.copyOf(facts.stream().filter(each -> each != fact).toList()));
   }
 
   /** The same with another hazard. */

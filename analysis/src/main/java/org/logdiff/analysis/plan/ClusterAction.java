@@ -80,6 +80,14 @@ public enum ClusterAction implements ActionType {
   CHOOSE_REPLICA(Phase.WRITE, Effect.NONE, COPIES_SAVED),
   ABORT_TRANSACTION(
       Phase.WRITE, Effect.DESTROYS, SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS, LISTED_AS_HANGING),
+  /** Every replica lacks the COMMIT marker, so it is written again at the end of the log. */
+  COMMIT_TRANSACTION(
+      Phase.WRITE,
+      Effect.DESTROYS,
+      SAME_TOPIC_ID,
+      ALL_REPLICAS_IN_ISR,
+      OPEN_ON_ALL_REPLICAS,
+      LISTED_AS_HANGING),
   COMPARE(Phase.FINISH, Effect.NONE),
   RESUME_COMPACTION(Phase.FINISH, Effect.DESTROYS, COMPARISON_CLEAN),
   RESTORE_PREFERRED_LEADERS(Phase.FINISH, Effect.CHANGES, COMPARISON_CLEAN),

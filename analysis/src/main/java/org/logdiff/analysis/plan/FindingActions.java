@@ -1,6 +1,7 @@
 package org.logdiff.analysis.plan;
 
 import static org.logdiff.analysis.plan.ClusterAction.ABORT_TRANSACTION;
+import static org.logdiff.analysis.plan.ClusterAction.COMMIT_TRANSACTION;
 import static org.logdiff.analysis.plan.ClusterAction.COMPARE_FIRST;
 import static org.logdiff.analysis.plan.ClusterAction.COPY_AGAIN;
 import static org.logdiff.analysis.plan.ClusterAction.KEEP_STOPPED;
@@ -34,6 +35,7 @@ import static org.logdiff.analysis.plan.FileAction.WRITE_PARTITION_METADATA;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
@@ -112,6 +114,10 @@ final class FindingActions {
 
   void addAll() {
     for (Finding finding : assessment.findings()) {
+      if (isLackedByAll(assessment, finding)) {
+        ofMarkerLackedByAll(finding).forEach(type -> actions.add(type, null, List.of(finding)));
+        continue;
+      }
       AssessedReplica replica = assessment.replica(finding.replica()).orElse(null);
       if (replica != null && KindMeaning.of(finding) == KindMeaning.UNSAFE_TO_START) {
         actions.add(KEEP_STOPPED, replica, List.of(finding));
@@ -124,6 +130,57 @@ final class FindingActions {
         actions.add(START_BROKER, replica, List.of(finding));
       }
     }
+  }
+
+  /**
+   * Whether every replica lacks the finding's marker, and is stuck without it, or has a later
+   * marker in its place that may be of the right type. The replicas then agree on all keys.
+   */
+  static boolean isLackedByAll(Assessment assessment, Finding finding) {
+    Detail detail = finding.detail();
+    return KindMeaning.of(finding).isLack()
+        && (detail.has(Fact.OPEN_ON_ALL_REPLICAS)
+            || (detail.has(Fact.REPLACED_BY_COMMIT) && !isAborted(finding))
+            || (detail.has(Fact.REPLACED_BY_ABORT) && !isCommitted(finding)))
+        && assessment.facts().comparison().coverage().hasAllReplicas();
+  }
+
+  /**
+   * Row u. One marker will end all open transactions of the producer. A cleaner removes records
+   * before their marker, so a replica fetches no aborted record without its ABORT.
+   */
+  private List<ActionType> ofMarkerLackedByAll(Finding finding) {
+    if (!finding.detail().has(Fact.OPEN_ON_ALL_REPLICAS)) {
+      return List.of(Note.CHECK_LATER_MARKER);
+    }
+    List<Finding> ofProducer =
+        assessment.allFindings().stream()
+            .filter(each -> isLackedByAll(assessment, each))
+            .filter(each -> each.detail().has(Fact.OPEN_ON_ALL_REPLICAS))
+            .filter(each -> each.producerId().equals(finding.producerId()))
+            .sorted(Comparator.comparingLong(Target::startOffset))
+            .toList();
+    if (isCommitted(ofProducer.get(0))
+        && ofProducer.stream().noneMatch(FindingActions::isAborted)) {
+      return List.of(
+          Note.KEEP_COMMITTED_TRANSACTION,
+          finding.detail().has(Fact.JOINS_LATER_TRANSACTION)
+              ? Note.WAIT_FOR_TRANSACTION
+              : COMMIT_TRANSACTION);
+    }
+    // txns gets the proof that an abort needs.
+    return List.of(
+        ofProducer.stream().allMatch(FindingActions::isAborted)
+            ? Note.LIST_TRANSACTIONS
+            : Note.FIND_OUTCOME);
+  }
+
+  private static boolean isCommitted(Finding finding) {
+    return finding.kind() == FindingKind.LOST_COMMIT_MARKER;
+  }
+
+  private static boolean isAborted(Finding finding) {
+    return finding.kind() == FindingKind.LOST_ABORT_MARKER;
   }
 
   private boolean isRebuilt(AssessedReplica replica) {
@@ -154,7 +211,10 @@ final class FindingActions {
   }
 
   private static boolean isOfPartition(ActionType type) {
-    return type == SAVE_COPIES || type == COMPARE_FIRST || type == ABORT_TRANSACTION;
+    return type == SAVE_COPIES
+        || type == COMPARE_FIRST
+        || type == ABORT_TRANSACTION
+        || type == COMMIT_TRANSACTION;
   }
 
   /** Whether the directory in which it would repair a file is made anew anyway. */
@@ -260,7 +320,7 @@ final class FindingActions {
     };
   }
 
-  /** Rows o and p. An ABORT goes to all replicas, and hides the records for good. */
+  /** Rows o, p and u. An ABORT goes to all replicas, and hides the records for good. */
   private List<ActionType> ofOpenTransaction(Detail detail) {
     // Where the replicas differ, one that is stuck earlier may have its marker after all.
     boolean doReplicasDiffer =
@@ -291,6 +351,11 @@ final class FindingActions {
         assessment.isCompared()
             || assessment.hasOneReplica()
             || detail.has(Fact.OPEN_ON_ALL_REPLICAS);
+    if (types.equals(List.of(Note.KEEP_COMMITTED_TRANSACTION))
+        && detail.has(Fact.ABANDONED)
+        && (isOnlyWay || !detail.has(Fact.MARKER_WAS_WRITTEN))) { // u
+      types.add(COMMIT_TRANSACTION);
+    }
     if (!types.isEmpty() || (detail.has(Fact.MARKER_WAS_WRITTEN) && !isOnlyWay)) {
       return types;
     }

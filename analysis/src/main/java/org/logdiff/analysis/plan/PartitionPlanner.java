@@ -218,7 +218,10 @@ final class PartitionPlanner {
       return;
     }
     actions.add(COMPARE, null, sure);
-    if (sure.stream().anyMatch(finding -> KindMeaning.of(finding).isWorsenedByCompaction())) {
+    // Only compaction ends a finding about a marker that all replicas lack (row u).
+    if (sure.stream()
+        .filter(finding -> !FindingActions.isLackedByAll(assessment, finding))
+        .anyMatch(finding -> KindMeaning.of(finding).isWorsenedByCompaction())) {
       pause(sure); // h
     }
     moveLeadership(sure);
@@ -276,6 +279,7 @@ final class PartitionPlanner {
         findings.stream()
             .filter(finding -> !settled.contains(finding.fingerprint()))
             .filter(finding -> !isSettledByStart(finding))
+            .filter(finding -> !FindingActions.isLackedByAll(assessment, finding))
             .toList();
     List<Finding> ofValues =
         open.stream().filter(each -> !assessment.isInternal() && isOfValues(each)).toList();

@@ -1,6 +1,8 @@
 package org.logdiff.analysis.plan;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
@@ -75,6 +77,20 @@ public record Target(
     return partition.facts().comparison().impacts().stream()
         .filter(impact -> impact.leadership() != Impact.Leadership.HAS_NOT_LED)
         .toList();
+  }
+
+  /** Where the open records of each producer begin, the lowest offset first. */
+  public List<Long> startOffsets() {
+    Map<Long, Long> byProducer = new HashMap<>();
+    findings.forEach(each -> byProducer.merge(each.producerId(), startOffset(each), Math::min));
+    return Stream.concat(byProducer.values().stream(), openTransactions.stream()).sorted().toList();
+  }
+
+  /** The offset of a finding about a lost marker is that of the marker. */
+  static long startOffset(Finding finding) {
+    return finding.fault() == null || finding.fault().records().isEmpty()
+        ? finding.offset()
+        : finding.fault().records().get(0).first();
   }
 
   /** Who is to lead, and the lists for reassignments. */

@@ -1,6 +1,8 @@
 package org.logdiff.cli.explain;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +49,13 @@ public final class ExplainCommand implements Callable<Integer> {
       description = "List all findings, one per line. The default without arguments.")
   private boolean list;
 
+  @Option(
+      names = "--commit-program",
+      description =
+          "Print the Java program with which a plan commits a transaction whose COMMIT marker all"
+              + " replicas lack. logdiff does not run the program.")
+  private boolean commitProgram;
+
   @Mixin private FormOptions form;
 
   @Option(
@@ -64,7 +73,10 @@ public final class ExplainCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
+    if (commitProgram) {
+      return printCommitProgram();
+    }
     if (list && !ids.isEmpty()) {
       throw problem("--list takes no arguments");
     }
@@ -89,6 +101,16 @@ public final class ExplainCommand implements Callable<Integer> {
                 JsonDocument.write(FindingPagesJson.of(shown, tool()), console.brokerNames(), json),
             text -> show(shown, text));
     return (written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
+  }
+
+  private int printCommitProgram() throws IOException {
+    if (spec.commandLine().getParseResult().matchedArgs().size() > 1) {
+      throw problem("--commit-program takes no arguments and no other option");
+    }
+    try (InputStream source = getClass().getResourceAsStream("CommitTransaction.java.txt")) {
+      console.out().print(new String(source.readAllBytes(), StandardCharsets.UTF_8));
+    }
+    return ExitStatus.CLEAN.code();
   }
 
   private void show(List<FindingPage> pages, Appendable out) throws IOException {

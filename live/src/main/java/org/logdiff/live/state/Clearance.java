@@ -79,6 +79,9 @@ record Clearance(
       return Optional.of(old);
     }
     if (areAllFetched && now.isOnAll()) { // row a
+      if (found.stream().anyMatch(old::isStuckAgainIn)) {
+        return Optional.empty();
+      }
       Set<Symptoms.Key> left = new HashSet<>(now.onAll());
       left.addAll(now.absent());
       return Optional.of(old.with(old.symptoms().withOnly(left), Doubt.ON_ALL_REPLICAS));

@@ -2,10 +2,8 @@ package org.logdiff.live.state;
 
 import java.util.List;
 import java.util.Map;
-import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
@@ -72,31 +70,9 @@ public final class StoredOutcomes {
   }
 
   private static PartitionReport addedTo(PartitionReport report, ClusterState state) {
-    List<Symptoms.Transaction> stored =
-        state.of(new TopicPartition(report.topic(), report.number())).stream()
-            .flatMap(partition -> partition.verdict().findings().stream())
-            .flatMap(findings -> findings.stuckAndPerhapsCommitted().stream())
-            .toList();
-    return stored.isEmpty()
-        ? report
-        : report.with(
-            report.evidence(),
-            report.findings().stream().map(each -> addedTo(each, stored)).toList(),
-            report.outline());
-  }
-
-  private static Finding addedTo(Finding finding, List<Symptoms.Transaction> stored) {
-    boolean isInQuestion =
-        finding.detail().has(Fact.OUTCOME_WAS_SOUGHT)
-            && !finding.detail().has(Fact.COMMITTED)
-            && stored.stream().anyMatch(each -> isAbout(finding, each));
-    return finding.withDetail(finding.detail().with(Fact.MAY_BE_COMMITTED, isInQuestion));
-  }
-
-  /** An ABORT marker ends all open data of its producer, from the finding's offset on. */
-  private static boolean isAbout(Finding finding, Symptoms.Transaction transaction) {
-    return finding.producerId() != null
-        && finding.producerId() == transaction.producerId()
-        && (finding.offset() == null || finding.offset() <= transaction.lastOffset());
+    return state
+        .of(new TopicPartition(report.topic(), report.number()))
+        .map(known -> new StoredMarkers(known.verdict().findings()).addedTo(report))
+        .orElse(report);
   }
 }

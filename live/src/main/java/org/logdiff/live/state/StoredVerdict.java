@@ -194,6 +194,13 @@ public record StoredVerdict(
               && (!other.symptoms.isComplete() || other.symptoms.includes(symptoms)));
     }
 
+    /** Whether a later group is about the same stuck transactions, and knows as much of them. */
+    boolean isStuckAgainIn(StoredFindings later) {
+      return blamesSameAs(later)
+          && later.symptoms.hasTransactionsOf(symptoms)
+          && (lack() == later.lack() || !lack().isKnownMarker());
+    }
+
     boolean blamesSameAs(StoredFindings other) {
       return node().isPresent()
           ? node().equals(other.node())
@@ -278,7 +285,7 @@ public record StoredVerdict(
   /** The errors and warnings of a report, in the form in which they are stored. */
   List<StoredFindings> foundIn(
       PartitionReport report, long atMs, UnaryOperator<StoredFindings> change) {
-    return FindingGroup.of(report.findings()).stream()
+    return FindingGroup.of(new StoredMarkers(findings).withKnownMarkers(report).findings()).stream()
         .filter(group -> group.first().severity() != Severity.INFO)
         .map(group -> withKnownSymptoms(change.apply(StoredFindings.of(group, report, atMs))))
         .toList();
@@ -286,6 +293,11 @@ public record StoredVerdict(
 
   /** A comparison that lacks a correct replica learns less than an earlier one has. */
   private StoredFindings withKnownSymptoms(StoredFindings found) {
+    for (StoredFindings old : findings) {
+      if (old.isStuckAgainIn(found) && !old.symptoms().keys().isEmpty()) {
+        return found.with(found.symptoms().withKeysOf(old.symptoms()), Doubt.NONE);
+      }
+    }
     return findings.stream()
         .filter(old -> found.symptoms().isEmpty() && old.fingerprint().equals(found.fingerprint()))
         .findFirst()

@@ -47,7 +47,13 @@ public record Symptoms(
   public record Key(long hash, long correctOffset, long wrongOffset) {}
 
   /** A cleaner can remove any of a transaction's records, so each of them counts. */
-  public record Transaction(long producerId, long firstOffset, long lastOffset) {}
+  public record Transaction(long producerId, long firstOffset, long lastOffset) {
+    boolean overlaps(Transaction other) {
+      return producerId == other.producerId
+          && firstOffset <= other.lastOffset
+          && other.firstOffset <= lastOffset;
+    }
+  }
 
   public Symptoms {
     keys = List.copyOf(keys);
@@ -177,6 +183,23 @@ public record Symptoms(
   /** Whether these symptoms show the loss wherever some others do. */
   boolean includes(Symptoms others) {
     return Set.copyOf(keys).containsAll(others.keys) && Set.copyOf(stuck).containsAll(others.stuck);
+  }
+
+  /** Whether the others have stuck transactions, and all of them are stuck here too. */
+  boolean hasTransactionsOf(Symptoms others) {
+    return !others.stuck.isEmpty()
+        && others.stuck.stream().allMatch(each -> stuck.stream().anyMatch(each::overlaps));
+  }
+
+  /** Only a comparison with a correct replica could learn which keys the loss affects. */
+  Symptoms withKeysOf(Symptoms earlier) {
+    return keys.isEmpty() && !earlier.keys.isEmpty()
+        ? new Symptoms(
+            earlier.keys,
+            stuck,
+            Math.min(newFromOffset, earlier.newFromOffset),
+            isComplete && earlier.isComplete)
+        : this;
   }
 
   Symptoms withOnly(Set<Key> some) {

@@ -3,7 +3,13 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
@@ -55,6 +61,10 @@ public final class MarkerFindings {
   private final MarkerEffects effects;
   private final List<LostEnds.LostEnd> ends;
   private final OldCleanerBugs bugs;
+
+  /** By the first offset of a transaction, the replicas that lack its marker. */
+  private final Map<Long, Set<Integer>> lacking;
+
   private final List<NotExamined> notes;
 
   MarkerFindings(PartitionEvidence evidence, Diagnosis diagnosis, List<NotExamined> notes) {
@@ -64,6 +74,12 @@ public final class MarkerFindings {
     transactions = evidence.transactions();
     decisions = diagnosis.outcomes();
     ends = diagnosis.ends();
+    lacking =
+        ends.stream()
+            .collect(
+                Collectors.groupingBy(
+                    end -> end.part().firstOffset(),
+                    Collectors.mapping(LostEnds.LostEnd::replica, Collectors.toSet())));
     kinds = new MarkerKinds(context, decisions, details.keysOfParts(), details.outages());
     seen = new MarkerSteps(context, transactions, details.deletedSegments());
     effects = new MarkerEffects(context, transactions, decisions, details.keysOfParts());
@@ -168,7 +184,19 @@ public final class MarkerFindings {
             withSuspicions(kinds.readings(kind, loss), suspicions, kind.kind(), replica.name()))
         .picture(picture(part, loss.transaction().end().orElse(null), place.candidates().ranges()))
         .timeline(new Timeline(context).ofMarker(loss, place.offset()))
+        .detail(
+            Detail.NONE
+                .with(Fact.REPLACED_BY_COMMIT, isReplacedOnAll(part, ProducerEvent.Kind.COMMIT))
+                .with(Fact.REPLACED_BY_ABORT, isReplacedOnAll(part, ProducerEvent.Kind.ABORT)))
         .build();
+  }
+
+  private boolean isReplacedOnAll(TransactionPart part, ProducerEvent.Kind marker) {
+    return IntStream.range(0, context.replicas().size())
+        .allMatch(
+            replica ->
+                transactions.ownOutcome(replica, part).equals(Optional.of(marker))
+                    && lacking.getOrDefault(part.firstOffset(), Set.of()).contains(replica));
   }
 
   /** Bugs can only have taken what the replica had received. */
@@ -370,9 +398,12 @@ public final class MarkerFindings {
     return pictures.next(after).toPicture();
   }
 
+  /** The first batches, and the last one, which says where the transaction ends. */
   private static List<OffsetRange> dataOf(TransactionPart part) {
-    return part.data().stream()
-        .limit(RANGES_OF_DATA)
+    int last = part.data().size() - 1;
+    return IntStream.rangeClosed(0, last)
+        .filter(i -> i < RANGES_OF_DATA - 1 || i == last)
+        .mapToObj(part.data()::get)
         .map(data -> new OffsetRange(data.firstOffset(), data.lastOffset()))
         .toList();
   }

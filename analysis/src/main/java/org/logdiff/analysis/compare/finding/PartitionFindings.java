@@ -91,7 +91,9 @@ public final class PartitionFindings {
     if (diagnosis.isPresent()) {
 
       List<Finding> losses =
-          new ArrayList<>(new MarkerFindings(evidence, diagnosis.get(), notes).findings());
+          new ArrayList<>(
+              new MarkersLackedByAll(open, replicas.size())
+                  .mark(new MarkerFindings(evidence, diagnosis.get(), notes).findings()));
       losses.addAll(
           new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
       AbsencesOfLoss absences = new AbsencesOfLoss(context, losses);

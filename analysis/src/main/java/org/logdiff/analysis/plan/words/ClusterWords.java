@@ -118,6 +118,7 @@ record ClusterWords(Subject subject) {
               .build();
       case CHOOSE_REPLICA -> chooseReplica();
       case ABORT_TRANSACTION -> new TransactionWords(subject).abort();
+      case COMMIT_TRANSACTION -> new TransactionWords(subject).commit();
       case COMPARE ->
           new AdviceBuilder("Compare again")
               .say("Take new copies when all replicas are in the ISR.", compare())

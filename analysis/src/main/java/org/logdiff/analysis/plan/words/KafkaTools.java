@@ -253,4 +253,12 @@ public final class KafkaTools {
         .and("abort", "--topic " + Shell.word(topic), "--partition " + partition)
         .and("--start-offset " + startOffset);
   }
+
+  /**
+   * Kafka has no tool that commits, so this runs the program of {@code explain --commit-program}.
+   */
+  Command commit(TopicPartition partition, long startOffset) {
+    return Command.of("kafka-run-class.sh CommitTransaction.java", server, properties)
+        .and(Shell.word(partition.topic()) + " " + partition.partition() + " " + startOffset);
+  }
 }

@@ -83,7 +83,7 @@ record NoteWords(Subject subject) {
               .say(
                   "The evidence shows that it was committed. An ABORT would hide committed records for good.")
               .say(
-                  "If no replica has its COMMIT, save its records. The same producer's next COMMIT in this partition then releases them.",
+                  "If no replica has its COMMIT, save its records. Only another COMMIT marker releases them: that of the producer's next transaction in this partition, or one that is written by hand.",
                   new TransactionWords(subject).exports())
               .build();
       case WAIT_FOR_TRANSACTION ->
@@ -92,6 +92,7 @@ record NoteWords(Subject subject) {
               "The producer ends a running transaction, or the coordinator aborts it after transaction.timeout.ms. If one is still open then, run logdiff txns again: on new copies that include __transaction_state, or with --bootstrap-server and --open.");
       case ASK_COORDINATOR -> new TransactionWords(subject).askCoordinator();
       case STOP_PRODUCER -> new TransactionWords(subject).stopProducer();
+      case CHECK_LATER_MARKER -> new TransactionWords(subject).checkLaterMarker();
       case FIND_OUTCOME -> new TransactionWords(subject).findOutcome();
       case CHECK_COORDINATOR ->
           new AdviceBuilder(

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.plan.words;
 
+import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
 import static org.logdiff.analysis.plan.Precondition.LISTED_AS_HANGING;
 import static org.logdiff.analysis.plan.Precondition.OPEN_ON_ALL_REPLICAS;
 import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
@@ -10,7 +11,7 @@ import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 
-/** The words for an abort, and for the steps that take its place while it is not proven safe. */
+/** The words for an abort or a commit by hand, and for the steps that must come before. */
 record TransactionWords(Subject subject) {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
 
@@ -36,6 +37,47 @@ record TransactionWords(Subject subject) {
         .say("Only if that plan has the same abort, run it at once.", abort)
         .risk(
             "Its records stay hidden from read_committed consumers for good. To keep them, use logdiff export --isolation read_uncommitted first. Without the abort, the producer's next COMMIT in this partition would expose them.");
+  }
+
+  Advice commit() {
+    List<Command> commit = new ArrayList<>();
+    commit.add(Command.of("logdiff explain --commit-program", ">CommitTransaction.java"));
+    for (Target target : subject.targets()) {
+      TopicPartition partition = target.assessment().topicPartition().orElseThrow();
+      target.startOffsets().forEach(offset -> commit.add(TOOLS.commit(partition, offset)));
+    }
+    return new AdviceBuilder(
+            "Write the lost COMMIT marker in "
+                + subject.partitions()
+                + " again; that releases the consumers, and keeps the records")
+        .say(
+            "Have the application's owner confirm that the saved records of this producer were committed. "
+                + subject.checks(SAME_TOPIC_ID))
+        .say(
+            subject.checks(ALL_REPLICAS_IN_ISR, OPEN_ON_ALL_REPLICAS, LISTED_AS_HANGING)
+                + " The program below does that by itself, and writes nothing otherwise. It sees a running transaction only if you may describe its transactional id.")
+        .say(
+            "Kafka's tools can only abort, so logdiff prints a short program that commits. Run it with a JDK, as a user who may abort transactions.",
+            commit)
+        .say(
+            "If an empty control batch is left of the lost marker, comparisons report that marker until compaction has removed the transaction's records.")
+        .risk(
+            "Consumers get all open records of this producer, and that cannot be undone. Without this step, the producer's next ABORT in this partition would hide the committed records.");
+  }
+
+  Advice checkLaterMarker() {
+    return new AdviceBuilder(
+            "Check that the later marker in "
+                + subject.partitions()
+                + " has ended the transaction as its producer did; no rebuild helps")
+        .say(
+            "Every replica lacks the transaction's own marker, and takes the producer's next marker for it. If you wrote that marker by hand, or it has the type of the lost one, consumers read the right records, and nothing is left to repair.")
+        .say(
+            "Otherwise save the records, and have the application write or delete their keys again.",
+            exports())
+        .say(
+            "The finding ends when compaction has removed the transaction's records. Until then, give its fingerprints to --known.")
+        .build();
   }
 
   Advice askCoordinator() {
@@ -75,7 +117,7 @@ record TransactionWords(Subject subject) {
             "Save its records, and ask the application's owner whether they belong to a transaction that was committed.",
             exports())
         .say(
-            "If they do, the same producer's next COMMIT in this partition releases them. If they do not, abort the transaction as logdiff explain open-on-all-replicas shows.")
+            "If they do, commit the transaction, and otherwise abort it. logdiff explain open-on-all-replicas has both commands.")
         .build();
   }
 
@@ -86,7 +128,7 @@ record TransactionWords(Subject subject) {
             target ->
                 ClusterWords.export(target)
                     .and("--isolation read_uncommitted")
-                    .and("--offsets " + target.offsets().get(0) + ".."))
+                    .and("--offsets " + target.startOffsets().get(0) + ".."))
         .toList();
   }
 

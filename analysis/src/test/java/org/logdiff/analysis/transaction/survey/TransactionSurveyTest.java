@@ -240,7 +240,9 @@ class TransactionSurveyTest {
   @Test
   void aFinishedTransactionIsNeverAbortedIfItWasCommitted() throws IOException {
     WrittenBroker committed = begun(2).decided(true, 1, 12).goesOn(100);
-    assertOutlook(Reason.FINISHED, List.of(Note.KEEP_COMMITTED_TRANSACTION), committed, committed);
+    List<ActionType> commit =
+        List.of(Note.KEEP_COMMITTED_TRANSACTION, ClusterAction.COMMIT_TRANSACTION);
+    assertOutlook(Reason.FINISHED, commit, committed, committed);
     WrittenBroker aborted = begun(2).decided(false, 1, 12).goesOn(100);
     assertOutlook(Reason.FINISHED, COMPARE_AND_ABORT, aborted, aborted);
   }

@@ -140,7 +140,9 @@ public record PlanJson(
               : target.leaders().order(),
           target.files(),
           isOfKeys ? target.keys().stream().map(key -> KeyJson.of(key, keys)).toList() : List.of(),
-          isOfOffsets ? target.offsets() : List.of(),
+          action.type() == ClusterAction.COMMIT_TRANSACTION
+              ? target.startOffsets()
+              : isOfOffsets ? target.offsets() : List.of(),
           target.preconditions().stream().map(Precondition::id).toList(),
           target.relief() == null ? null : ReliefJson.of(target.relief()));
     }

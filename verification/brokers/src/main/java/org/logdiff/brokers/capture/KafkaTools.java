@@ -96,7 +96,11 @@ public final class KafkaTools {
         Stream.of(release.classPath().split(File.pathSeparator))
             .filter(entry -> entry.endsWith(".jar"))
             .collect(Collectors.joining(File.pathSeparator));
+    Map<String, String> mainClasses = new HashMap<>(Map.of("kafka-run-class.sh", ""));
     for (Map.Entry<String, String> tool : MAIN_CLASSES.entrySet()) {
+      mainClasses.put(tool.getKey(), mainClass(tool.getValue()));
+    }
+    for (Map.Entry<String, String> tool : mainClasses.entrySet()) {
       writeScript(
           directory.resolve(tool.getKey()),
           """
@@ -109,7 +113,7 @@ public final class KafkaTools {
                   options,
                   directory.resolve(Cluster.LOG4J_FILE),
                   jars,
-                  mainClass(tool.getValue())));
+                  tool.getValue()));
     }
   }
 

@@ -35,7 +35,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -184,6 +186,25 @@ public final class ProtocolMock implements AutoCloseable {
           MemoryRecords.withEndTransactionMarker(
               endOffset, 1_000, 0, producerId, (short) 0, marker),
           holders);
+    }
+
+    /** What a cleaner leaves of the last marker of a producer that its broker remembers. */
+    public void replaceByEmptyControlBatch(int node, long offset, long producerId) {
+      ByteBuffer header = ByteBuffer.allocate(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+      DefaultRecordBatch.writeEmptyHeader(
+          header,
+          (byte) 2,
+          producerId,
+          (short) 0,
+          -1,
+          offset,
+          offset,
+          0,
+          TimestampType.CREATE_TIME,
+          1_000,
+          true,
+          true);
+      log(node).put(offset, MemoryRecords.readableRecords(header.flip()));
     }
 
     private static SimpleRecord record(String key, String value) {

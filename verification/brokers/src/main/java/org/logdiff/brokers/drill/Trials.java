@@ -6,6 +6,7 @@ import org.logdiff.brokers.capture.AbortTrial;
 import org.logdiff.brokers.capture.AccidentTrial;
 import org.logdiff.brokers.capture.AlarmTrial;
 import org.logdiff.brokers.capture.ApplicationTrial;
+import org.logdiff.brokers.capture.CommitTrial;
 import org.logdiff.brokers.capture.FullDisk;
 import org.logdiff.brokers.capture.LargeClusterTrial;
 import org.logdiff.brokers.capture.MaintenanceTrial;
@@ -100,6 +101,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "carries out the plans of txns with a coordinator that is hidden or down, and after a late write",
               AbortTrial::main),
+          new Trial(
+              "commits",
+              "[4.4.0] [3.9.1]",
+              "carries out the plan for COMMIT markers that all replicas lack",
+              CommitTrial::main),
           new Trial(
               "large-cluster",
               "SCALE SMALL_VOLUME",

@@ -1,0 +1,135 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.logdiff.cli.WatchedCluster.expect;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.brokers.capture.ProtocolMock;
+import org.logdiff.cli.WatchedCluster.Run;
+
+/**
+ * Broker 2 loses the marker of producer 7, and two reassignments copy its log to all brokers. No
+ * coordinator knows the producer. {@code CommitTrial} carries the plan out on real brokers.
+ */
+class MarkerLackedByAllTest {
+  private static final String ERRORS = "logdiff_findings.*severity=\"error\"";
+
+  @TempDir Path folder;
+  private WatchedCluster cluster;
+  private ProtocolMock.Partition log;
+
+  @BeforeEach
+  void start() throws IOException {
+    cluster = new WatchedCluster(folder, 1);
+    log = cluster.orders.partitions().get(0);
+    log.appendInTransaction(7, "paid", "v");
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    cluster.close();
+  }
+
+  private void loseMarker(boolean isCommit, boolean leavesEmptyBatch) throws IOException {
+    log.appendMarker(7, isCommit, 1, 3);
+    if (leavesEmptyBatch) {
+      log.replaceByEmptyControlBatch(2, 2, 7);
+    }
+    log.append("later", "v");
+    expect(1, cluster.compare());
+    log.reassign(List.of(2));
+    log.reassign(List.of(2, 1, 3));
+  }
+
+  private static List<String> actions(Run run) {
+    return run.json().at("/plan/steps").findValues("actions").stream()
+        .flatMap(actions -> actions.valueStream())
+        .map(action -> action.get("type").asText())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLostCommitIsWrittenAgainAndThatEndsTheFindings(boolean leavesEmptyBatch)
+      throws IOException {
+    loseMarker(true, leavesEmptyBatch);
+    for (int comparison = 0; comparison < 2; comparison++) {
+      Run run = expect(1, cluster.compare("--plan"), "CommitTransaction.java", " orders 0 1 ");
+      assertFalse(actions(run).contains("choose-values"), run.out());
+      assertEquals(leavesEmptyBatch ? 3 : 1, run.gauge(ERRORS), run.metrics());
+      assertFalse(run.metrics().contains("lost-end-marker"), run.metrics());
+    }
+    log.appendMarker(7, true);
+    if (leavesEmptyBatch) {
+      assertEquals(
+          List.of("save-copies", "check-later-marker", "compare"),
+          actions(expect(1, cluster.compare())));
+      for (int node : List.of(1, 2, 3)) { // as their cleaners do
+        log.remove(node, 1);
+        log.remove(node, 2);
+      }
+    }
+    assertEquals(0, expect(0, cluster.compare()).gauge(ERRORS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAbortOfTheCommittedTransactionEndsNoFinding(boolean leavesEmptyBatch) throws IOException {
+    loseMarker(true, leavesEmptyBatch);
+    expect(1, cluster.compare());
+    log.appendMarker(7, false);
+    assertFalse(actions(expect(1, cluster.compare())).contains("commit-transaction"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLostAbortLeadsToNoCommit(boolean leavesEmptyBatch) throws IOException {
+    loseMarker(false, leavesEmptyBatch);
+    Run run = expect(1, cluster.compare());
+    assertFalse(actions(run).contains("commit-transaction"), run.out());
+    assertFalse(actions(run).contains("choose-values"), run.out());
+    assertEquals(leavesEmptyBatch, actions(run).contains("list-transactions"), run.out());
+  }
+
+  @Test
+  void withoutTheStateFileTheOwnerDecides() throws IOException {
+    loseMarker(true, true);
+    List<String> actions = actions(expect(1, cluster.run(Stream.of())));
+    assertTrue(actions.contains("find-outcome"), actions.toString());
+    assertFalse(actions.contains("commit-transaction"), actions.toString());
+    assertFalse(actions.contains("choose-values"), actions.toString());
+  }
+
+  @Test
+  void aLaterTransactionOfTheProducerIsNotCommitted() throws IOException {
+    loseMarker(true, true);
+    log.appendInTransaction(7, "running", "v");
+    List<String> actions = actions(expect(1, cluster.compare()));
+    assertTrue(actions.contains("wait-for-transaction"), actions.toString());
+    assertFalse(actions.contains("commit-transaction"), actions.toString());
+  }
+
+  @Test
+  void theProgramCompilesWithKafkasClient() throws IOException {
+    TestConsole test = TestConsole.pipe();
+    assertEquals(0, Program.run(test.console, "explain", "--commit-program"));
+    Path source = Files.writeString(folder.resolve("CommitTransaction.java"), test.out());
+    assertEquals(
+        0,
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, "-proc:none", "--release=11", source.toString()));
+  }
+}
