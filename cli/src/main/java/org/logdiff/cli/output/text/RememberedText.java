@@ -28,7 +28,7 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
 
   /** How a finding ends that no replica is known to be free of. */
   public static final String IF_ON_ALL_REPLICAS =
-      "Where no correct replica is left, a rebuild repairs nothing. Have the application write or delete the affected keys again; logdiff inspect T-P --bootstrap-server HOST:PORT --offsets OFFSET --show-keys shows the key at an offset. Or accept the finding: put its fingerprint into the file of --known.";
+      "Where no correct replica is left, a rebuild repairs nothing. For a stuck transaction, follow the plan. Have the application write or delete the affected keys again; logdiff inspect T-P --bootstrap-server HOST:PORT --offsets OFFSET --show-keys shows the key at an offset. Or accept the finding: put its fingerprint into the file of --known.";
 
   private static final int MOST_FINDINGS = 3;
   private static final int MOST_OFFSETS = 5;
