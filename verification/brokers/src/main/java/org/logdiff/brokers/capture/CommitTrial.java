@@ -23,7 +23,7 @@ public final class CommitTrial {
   /** Nothing is left of its marker. */
   private static final TopicPartition GONE = new TopicPartition("gone", 0);
 
-  /** An empty control batch is left of its marker. */
+  /** An empty control batch is left of its marker, except on ZooKeeper. */
   private static final TopicPartition EMPTIED = new TopicPartition("emptied", 0);
 
   private static final List<TopicPartition> BOTH = List.of(GONE, EMPTIED);
@@ -140,9 +140,13 @@ public final class CommitTrial {
     commitAndOverwrite(GONE);
     cleanUntil(GONE, false);
     // A cleaner keeps the last batch of a producer that the broker remembers.
-    stage.control().setBrokers("producer.id.expiration.ms", "86400000");
+    // Only with transaction.version=2 that batch is the marker's.
+    boolean keepsEmptyBatch = !stage.release().needsZooKeeper();
+    if (keepsEmptyBatch) {
+      stage.control().setBrokers("producer.id.expiration.ms", "86400000");
+    }
     commitAndOverwrite(EMPTIED);
-    cleanUntil(EMPTIED, true);
+    cleanUntil(EMPTIED, keepsEmptyBatch);
     stage.start(
         2,
         Map.of(
