@@ -144,9 +144,13 @@ class AlertRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, ''", "37, LogdiffHasNotRun"})
+  @CsvSource({"3, ''", "37, LogdiffHasNotRun LogdiffCommandHasNotRun"})
   void theFirstComparisonOfWatchTakesHours(int hours, String alert) throws Exception {
-    assertFiring(alert, hours, "logdiff_watch_start_timestamp_seconds{run=\"orders\"} 0\n");
+    assertFiring(
+        alert,
+        hours,
+        "logdiff_watch_start_timestamp_seconds{run=\"orders\"} 0\n"
+            + "logdiff_risk_last_run_timestamp_seconds{run=\"orders\"} 0\n");
   }
 
   @Test

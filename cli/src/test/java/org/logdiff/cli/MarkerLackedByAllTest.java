@@ -77,6 +77,7 @@ class MarkerLackedByAllTest {
       assertEquals(
           List.of("save-copies", "check-later-marker", "compare"),
           actions(expect(1, cluster.compare())));
+      log.append("paid", "again");
       for (int node : List.of(1, 2, 3)) { // as their cleaners do
         log.remove(node, 1);
         log.remove(node, 2);
