@@ -81,12 +81,13 @@ public final class MaintenanceTrial {
 
   private void run() throws Exception {
     prepare();
+    Path client = Files.move(secured.properties(), work.resolve("client.properties"));
     watch =
         new ProcessBuilder(
                 System.getProperty("logdiff.launcher"),
                 "watch",
                 "--bootstrap-server=" + secured.bootstrapServers(),
-                "--command-config=" + work.relativize(secured.properties()),
+                "--command-config=" + client.getFileName(),
                 "--state=shop.state",
                 "--budget=1G",
                 "--listen=" + address,
@@ -102,7 +103,8 @@ public final class MaintenanceTrial {
       transactionsAgreeWithTheAlarm();
       aStoppedBrokerKeepsItsAlarm();
       rebuild();
-      Files.writeString(secured.properties(), "bootstrap.servers=\\u00\n");
+      Files.writeString(
+          client, Files.readString(client).replace("password=\"", "password=\"wrong-"));
       awaitPage("blind", "NOT WATCHING: ");
     } finally {
       watch.destroy();
