@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.brokerlog.CollectedLines;
+import org.logdiff.analysis.brokerlog.UsualLogFolders;
 import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.coverage.MissingReplicas;
 import org.logdiff.analysis.compare.coverage.NamedBrokers;
@@ -25,6 +27,7 @@ import org.logdiff.analysis.compare.job.PartitionJob;
 import org.logdiff.analysis.compare.job.RefutedStatement;
 import org.logdiff.analysis.compare.job.Sequel;
 import org.logdiff.analysis.compare.reader.Readers;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
@@ -121,10 +124,14 @@ public final class ClusterComparison {
             scope);
     sources = resolver.resolve();
     named = new NamedBrokers(request.statement(), resolver, sources.values());
+    GivenConfig given =
+        CollectedLines.addedTo(request.config().brokerLogs(), view, resolver.logDirs())
+            .map(request.config()::withBrokerLogs)
+            .orElse(request.config());
     this.request =
         request
             .withStatement(named.usable())
-            .with(request.config().with(resolver.given().fetched()), request.ignoresIds());
+            .with(given.with(resolver.given().fetched()), request.ignoresIds());
     witnesses =
         new Witnesses(
             view,
@@ -140,7 +147,7 @@ public final class ClusterComparison {
                 .filter(source -> source.logDir().hasCleaned(source.partition().topic()))
                 .map(source -> source.partition().topic())
                 .collect(Collectors.toSet()),
-            request.config(),
+            given,
             resolver.given().fetched(),
             request.threads());
   }
@@ -354,7 +361,11 @@ public final class ClusterComparison {
           draft -> witnesses.eventsOf(draft.topicPartition(), draft.topicId()),
           new ExhibitReader(view, resolver.logDirs(), request.exhibitBytes(), failures));
     }
-    RunAnswers.addTo(drafts, request.statement(), request.brokerNames());
+    RunAnswers.addTo(
+        drafts,
+        request.statement(),
+        request.brokerNames(),
+        () -> UsualLogFolders.beside(view, resolver.logDirs().keySet()));
     Iterator<PartitionDraft> next = drafts.iterator();
     List<Outcome> outcomes = new ArrayList<>();
     for (Unfinished each : examined) {

@@ -13,5 +13,9 @@ enum Knowledge {
   /** Likewise, but the operator answers just the printed questions, literally and truthfully. */
   LITERAL_ANSWERS,
   /** Likewise, but the operator forgets one event. No rule can make that harmless. */
-  ONE_FORGOTTEN
+  ONE_FORGOTTEN,
+  /** No statement, but the brokers' text logs from their beginning. */
+  BROKER_LOGS,
+  /** Likewise, but parts of these logs are missing. */
+  LOGS_WITH_HOLES
 }

@@ -121,10 +121,15 @@ final class RealLife {
   }
 
   ComparisonReport compare(Knowledge knowledge) {
-    return knowledge == Knowledge.METADATA
-        ? compare(knowledge, GivenConfig.NONE)
-        : compared.computeIfAbsent(
-            statement(knowledge), statement -> compare(knowledge, statement, GivenConfig.NONE));
+    return switch (knowledge) {
+      case METADATA -> compare(knowledge, GivenConfig.NONE);
+      case BROKER_LOGS, LOGS_WITH_HOLES ->
+          compare(
+              knowledge, GivenConfig.NONE.withBrokerLogs(WrittenLogs.read(textLogs(knowledge))));
+      default ->
+          compared.computeIfAbsent(
+              statement(knowledge), statement -> compare(knowledge, statement, GivenConfig.NONE));
+    };
   }
 
   ComparisonReport compare(Knowledge knowledge, GivenConfig config) {
@@ -136,6 +141,15 @@ final class RealLife {
     try (MemoryDirectory directory = new MemoryDirectory(files(knowledge), aftermath().nowMs())) {
       return ComparedHistory.compare(logDirs(directory.path()), statement, config);
     }
+  }
+
+  /** The brokers' text logs, by path. */
+  Map<String, String> textLogs(Knowledge knowledge) {
+    return switch (knowledge) {
+      case BROKER_LOGS -> new WrittenLogs(life, seed).whole();
+      case LOGS_WITH_HOLES -> new WrittenLogs(life, seed).withHoles();
+      default -> Map.of();
+    };
   }
 
   /** Writes the log dirs, and returns them. */
@@ -194,7 +208,7 @@ final class RealLife {
 
   OperatorStatement statement(Knowledge knowledge) {
     return switch (knowledge) {
-      case METADATA, NO_METADATA -> OperatorStatement.NONE;
+      case METADATA, NO_METADATA, BROKER_LOGS, LOGS_WITH_HOLES -> OperatorStatement.NONE;
       case STATEMENTS -> trueStatement();
       case SUGGESTIONS -> questioned().runningWhatIsPrinted();
       case LITERAL_ANSWERS -> questioned().answering(OptionalLong.empty());

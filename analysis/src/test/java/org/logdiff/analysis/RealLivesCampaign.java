@@ -1,6 +1,7 @@
 package org.logdiff.analysis;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -142,6 +143,14 @@ final class RealLivesCampaign {
     List<String> command = new ArrayList<>(List.of("bin/logdiff"));
     life.write(directory, knowledge).forEach(logDir -> command.add(logDir.toString()));
     command.add("--partition foo-0");
+    for (Map.Entry<String, String> log : life.textLogs(knowledge).entrySet()) {
+      Path file = directory.resolve("logs").resolve(log.getKey());
+      Files.createDirectories(file.getParent());
+      Files.writeString(file, log.getValue());
+    }
+    if (!life.textLogs(knowledge).isEmpty()) {
+      command.add("--broker-logs " + directory.resolve("logs"));
+    }
     OperatorStatement statement = life.statement(knowledge);
     if (statement.hadNoUncleanElection()) {
       command.add("--no-unclean-election");

@@ -31,14 +31,30 @@ class RealLivesTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ONE_FORGOTTEN")
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"ONE_FORGOTTEN", "LOGS_WITH_HOLES"})
   void noAnswerDoesHarmOrIsSilent(Knowledge knowledge) {
     Tally tally = tallies.get(knowledge);
     assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
   }
 
+  /**
+   * Where lines are missing, a finding may name the wrong replica only as its second cause, as it
+   * may without any logs.
+   */
+  @Test
+  void noHoleInTheLogsMakesAWrongReplicaCorrect() {
+    Map<String, List<Long>> failures =
+        new TreeMap<>(tallies.get(Knowledge.LOGS_WITH_HOLES).failures);
+    failures.keySet().removeIf(kind -> kind.startsWith(HarmCheck.Harm.BLAMES_SOUND_FIRST.name()));
+    assertEquals(Map.of(), failures);
+  }
+
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ONE_FORGOTTEN")
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"ONE_FORGOTTEN", "LOGS_WITH_HOLES"})
   void whatIsCalledMissingWasMissedAndEveryDifferingKeyIsListed(Knowledge knowledge) {
     Map<String, List<Long>> inexact = new TreeMap<>(tallies.get(knowledge).inexact);
     inexact.keySet().removeIf(kind -> kind.startsWith(ClaimCheck.Flaw.SECOND_OF_TWO.name()));
@@ -48,7 +64,14 @@ class RealLivesTest {
 
   /** Doubt does no harm, so it needs a bound of its own. Who lowers a count lowers its ceiling. */
   @ParameterizedTest
-  @CsvSource({"METADATA, 10", "NO_METADATA, 54", "STATEMENTS, 20"})
+  @CsvSource({
+    "METADATA, 10",
+    "NO_METADATA, 54",
+    "STATEMENTS, 20",
+    "LITERAL_ANSWERS, 20",
+    "BROKER_LOGS, 13",
+    "LOGS_WITH_HOLES, 37"
+  })
   void deadEndsDoNotBecomeMore(Knowledge knowledge, int ceiling) {
     Tally tally = tallies.get(knowledge);
     assertTrue(tally.deadEndCount() <= ceiling, () -> tally + ": " + tally.deadEnds);

@@ -26,6 +26,7 @@ class PackageOrderTest {
           "report",
           "fetched",
           "replica",
+          "brokerlog",
           "witness",
           "config",
           "assess",
@@ -49,6 +50,7 @@ class PackageOrderTest {
       List.of(
           "outline",
           "scan",
+          "logged",
           "evidence",
           "cluster",
           "served",

@@ -10,8 +10,16 @@ import java.util.Set;
  *
  * @param hazard what the same file does to a start; null for nothing
  */
-public record Detail(Hazard hazard, Set<Fact> facts) {
-  public static final Detail NONE = new Detail(null, Set.of());
+public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations) {
+  public static final Detail NONE = new Detail(null, Set.of(), List.of());
+
+  /**
+   * A line of a broker's text log.
+   *
+   * @param line counted from 1
+   * @param shows in logdiff's words, with nothing of the line's own text
+   */
+  public record Citation(String file, long line, String shows) {}
 
   public Detail {
     facts = facts == null || facts.isEmpty() ? Set.of() : EnumSet.copyOf(facts);
@@ -79,11 +87,11 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
   }
 
   public static Detail of(Fact... facts) {
-    return new Detail(null, Set.copyOf(List.of(facts)));
+    return new Detail(null, Set.copyOf(List.of(facts)), List.of());
   }
 
   public static Detail of(Hazard hazard) {
-    return new Detail(hazard, Set.of());
+    return new Detail(hazard, Set.of(), List.of());
   }
 
   public boolean has(Fact fact) {
@@ -97,15 +105,20 @@ public record Detail(Hazard hazard, Set<Fact> facts) {
     }
     Set<Fact> all = EnumSet.of(fact);
     all.addAll(facts);
-    return new Detail(hazard, all);
+    return new Detail(hazard, all, citations);
   }
 
   public Detail without(Fact fact) {
-    return new Detail(hazard, Set.copyOf(facts.stream().filter(each -> each != fact).toList()));
+    return new Detail(
+        hazard, Set.copyOf(facts.stream().filter(each -> each != fact).toList()), citations);
   }
 
   /** The same with another hazard. */
   public Detail with(Hazard other) {
-    return new Detail(other, facts);
+    return new Detail(other, facts, citations);
+  }
+
+  public Detail citing(List<Citation> lines) {
+    return new Detail(hazard, facts, List.copyOf(lines));
   }
 }

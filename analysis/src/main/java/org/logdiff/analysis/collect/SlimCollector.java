@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.brokerlog.CollectedLines;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
@@ -426,6 +427,13 @@ public final class SlimCollector {
       Optional<FetchManifest> fetched = FetchManifest.in(view, path);
       if (fetched.isPresent()) {
         copy.own(FetchManifest.FILE_NAME, fetched.get().toJson());
+      }
+      if (i == 0 && request.config().brokerLogs().isPresent()) {
+        Set<TopicPartition> copied =
+            directories().map(each -> each.name().partition()).collect(Collectors.toSet());
+        copy.own(
+            CollectedLines.FILE,
+            CollectedLines.of(request.config().brokerLogs().get(), copied::contains));
       }
       copy.finish(
           new SlimManifest(

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.config.ConfigScope.Level;
 import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.fetched.FetchManifest;
@@ -68,6 +69,9 @@ public final class GivenConfig implements Serializable {
 
   /** Null without a state file. */
   private transient ObservedHistory.Source observed;
+
+  /** Null if none were given. */
+  private transient BrokerLogs brokerLogs;
 
   private GivenConfig() {}
 
@@ -208,7 +212,22 @@ public final class GivenConfig implements Serializable {
     all.firstFile = firstFile;
     all.unusedTopics = unusedTopics;
     all.ofStrimzi.addAll(ofStrimzi);
+    all.brokerLogs = brokerLogs;
     return all;
+  }
+
+  /** The same with the brokers' text logs. */
+  @Internal
+  public GivenConfig withBrokerLogs(BrokerLogs logs) {
+    GivenConfig all = copy();
+    all.observed = observed;
+    all.brokerLogs = logs;
+    return all;
+  }
+
+  @Internal
+  public Optional<BrokerLogs> brokerLogs() {
+    return Optional.ofNullable(brokerLogs);
   }
 
   private void add(FetchManifest manifest) {

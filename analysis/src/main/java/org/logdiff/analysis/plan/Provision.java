@@ -64,6 +64,8 @@ public enum Provision {
   ASK_ABOUT_OUTAGES(DECIDE),
   ASK_ABOUT_ELECTIONS(DECIDE),
   FETCH_FROM_CONTROLLERS(DECIDE),
+  /** No text logs were given. */
+  OFFER_BROKER_LOGS(DECIDE),
 
   LEAVE_COMPACTION_PAUSED(DECIDE),
   ACCEPT_MARKER_FINDINGS(CHOOSE_VALUES),
@@ -141,6 +143,8 @@ public enum Provision {
       case END_EARLIER_PAUSE -> partition(Assessment::isPausedByPlan);
       case ASK_ABOUT_OUTAGES -> question("--away");
       case ASK_ABOUT_ELECTIONS -> question("--no-unclean-election");
+      case OFFER_BROKER_LOGS ->
+          partition(each -> each.facts().comparison().premises().brokerLogs() == null);
       case FETCH_FROM_CONTROLLERS ->
           partition(each -> each.question().orElseThrow().likeliest().mayControllersKnow());
       case RESTS_ON_STATEMENT -> partition(Assessment::restsOnStatement);

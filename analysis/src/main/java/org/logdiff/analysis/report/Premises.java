@@ -10,13 +10,25 @@ import org.logdiff.format.Internal;
  *     files decide by themselves
  * @param contradictions how the files contradict the statement, as clauses. It is not used then
  * @param question the one that would decide who is right; null if nothing is open
+ * @param brokerLogs what the brokers' text logs cover, as the end of a sentence about them; null if
+ *     none were given
  */
-public record Premises(List<String> stated, List<String> contradictions, Question question) {
+public record Premises(
+    List<String> stated, List<String> contradictions, Question question, String brokerLogs) {
   public static final Premises NONE = new Premises(List.of(), List.of(), null);
 
   public Premises {
     stated = List.copyOf(stated);
     contradictions = List.copyOf(contradictions);
+  }
+
+  /** Without the brokers' text logs. */
+  public Premises(List<String> stated, List<String> contradictions, Question question) {
+    this(stated, contradictions, question, null);
+  }
+
+  public Premises withBrokerLogs(String coverage) {
+    return new Premises(stated, contradictions, question, coverage);
   }
 
   /**
@@ -66,18 +78,24 @@ public record Premises(List<String> stated, List<String> contradictions, Questio
    * @param isByProducerClock whether that time comes from a record's timestamp
    * @param shortestOutageMs the lowest delete.retention.ms that the topic had; null if unknown
    * @param outcomes what follows from some answers that the whole run allows, as sentences
+   * @param logFolders beside the given log dirs, in which the brokers' text logs seem to lie
    */
   @Internal
   public record Inquiry(
-      Long sinceMs, boolean isByProducerClock, Long shortestOutageMs, List<String> outcomes) {
-    public static final Inquiry NONE = new Inquiry(null, false, null, List.of());
+      Long sinceMs,
+      boolean isByProducerClock,
+      Long shortestOutageMs,
+      List<String> outcomes,
+      List<String> logFolders) {
+    public static final Inquiry NONE = new Inquiry(null, false, null, List.of(), List.of());
 
     public Inquiry {
       outcomes = List.copyOf(outcomes);
+      logFolders = List.copyOf(logFolders);
     }
 
-    public Inquiry with(List<String> otherOutcomes) {
-      return new Inquiry(sinceMs, isByProducerClock, shortestOutageMs, otherOutcomes);
+    public Inquiry with(List<String> otherOutcomes, List<String> otherFolders) {
+      return new Inquiry(sinceMs, isByProducerClock, shortestOutageMs, otherOutcomes, otherFolders);
     }
   }
 

@@ -138,7 +138,8 @@ final class MetadataState {
                   partition.isr(),
                   partition.leaderRecoveryState() == 1,
                   partition.eligibleLeaderReplicas().orElse(List.of()),
-                  partition.directories()));
+                  partition.directories(),
+                  partition.partitionEpoch()));
     }
   }
 
@@ -166,7 +167,8 @@ final class MetadataState {
                 ? before.isUnclean()
                 : change.leaderRecoveryState() == 1,
             change.eligibleLeaderReplicas().orElse(before.eligibleLeaderReplicas()),
-            change.directories().orElse(before.directories())));
+            change.directories().orElse(before.directories()),
+            before.partitionEpoch() + 1));
   }
 
   private void clearElr(MetadataBody.ClearElr clear, RecordPoint at) {
@@ -189,7 +191,8 @@ final class MetadataState {
                   before.isr(),
                   before.isUnclean(),
                   List.of(),
-                  before.directories()));
+                  before.directories(),
+                  before.partitionEpoch() + 1));
         }
       }
     }

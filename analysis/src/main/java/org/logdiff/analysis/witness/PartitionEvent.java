@@ -14,6 +14,7 @@ import org.logdiff.format.KafkaUuid;
  * @param isUnclean whether the leader was elected from outside the ISR and has not recovered yet
  * @param eligibleLeaderReplicas node ids outside the ISR that may be elected cleanly (KIP-966)
  * @param directories the log dir of each replica, by id; empty before Kafka 3.7
+ * @param partitionEpoch rises by one with each change; -1 if unknown
  */
 @Internal
 public record PartitionEvent(
@@ -25,12 +26,37 @@ public record PartitionEvent(
     List<Integer> isr,
     boolean isUnclean,
     List<Integer> eligibleLeaderReplicas,
-    List<KafkaUuid> directories) {
+    List<KafkaUuid> directories,
+    int partitionEpoch) {
   public PartitionEvent {
     replicas = List.copyOf(replicas);
     isr = List.copyOf(isr);
     eligibleLeaderReplicas = List.copyOf(eligibleLeaderReplicas);
     directories = List.copyOf(directories);
+  }
+
+  /** Without a partition epoch. */
+  public PartitionEvent(
+      Kind kind,
+      RecordPoint at,
+      int leader,
+      int leaderEpoch,
+      List<Integer> replicas,
+      List<Integer> isr,
+      boolean isUnclean,
+      List<Integer> eligibleLeaderReplicas,
+      List<KafkaUuid> directories) {
+    this(
+        kind,
+        at,
+        leader,
+        leaderEpoch,
+        replicas,
+        isr,
+        isUnclean,
+        eligibleLeaderReplicas,
+        directories,
+        -1);
   }
 
   /** Without directories. */

@@ -25,7 +25,7 @@ final class Cluster {
   private final Map<Integer, Event.Absence> absences = new TreeMap<>();
   private final List<ModelBatch> written = new ArrayList<>();
   private final List<ModelTransaction> transactions = new ArrayList<>();
-  private final ControllerLog controller = new ControllerLog();
+  private final ControllerLog controller = new ControllerLog(this::logEnds);
   private final CoordinatorLog coordinator = new CoordinatorLog();
 
   /** What those have of the coordinator's log whose brokers are down or cut off. */
@@ -69,6 +69,19 @@ final class Cluster {
 
   List<ControllerNote> controllerNotes() {
     return controller.notes();
+  }
+
+  /** The replicas in the ISR have every record at once. */
+  private Map<Integer, LogEnd> logEnds() {
+    Map<Integer, LogEnd> ends = new TreeMap<>();
+    replicas.forEach(
+        (nodeId, replica) ->
+            ends.put(
+                nodeId,
+                new LogEnd(
+                    replica.logEndOffset(),
+                    Math.min(replica.logEndOffset(), replica.partsAt().orElse(Long.MAX_VALUE)))));
+    return ends;
   }
 
   private void notePartition() {
@@ -541,6 +554,7 @@ final class Cluster {
 
   private void copyAnew(ModelReplica replica) {
     copyings.add(new Witnessed.Away(replica.nodeId(), nowMs, OptionalLong.empty()));
+    controller.emptied(replica.nodeId());
     replica.startOver(leader.logStartOffset());
   }
 
@@ -644,6 +658,7 @@ final class Cluster {
         history,
         aftermath(),
         controller.notes(),
+        controller.logEnds(),
         version(),
         copies,
         List.copyOf(copyings),

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Takes down what the controller notes while a history goes on. */
 final class ControllerLog {
@@ -13,25 +14,47 @@ final class ControllerLog {
   private ControllerNote.PartitionState partition;
   private boolean isRecovering;
 
+  /** Each node's log at each note. */
+  private final List<Map<Integer, LogEnd>> logEnds = new ArrayList<>();
+
+  private final Supplier<Map<Integer, LogEnd>> logEndsNow;
+
+  ControllerLog(Supplier<Map<Integer, LogEnd>> logEndsNow) {
+    this.logEndsNow = logEndsNow;
+  }
+
+  private void add(ControllerNote note) {
+    notes.add(note);
+    logEnds.add(logEndsNow.get());
+  }
+
+  /** The broker of the last note has started without its replica. */
+  void emptied(int nodeId) {
+    logEnds.get(logEnds.size() - 1).remove(nodeId);
+  }
+
+  List<Map<Integer, LogEnd>> logEnds() {
+    return List.copyOf(logEnds);
+  }
+
   List<ControllerNote> notes() {
     return List.copyOf(notes);
   }
 
   void configure(String name, String value, long nowMs) {
-    notes.add(new ControllerNote.TopicConfigured(nowMs, name, value));
+    add(new ControllerNote.TopicConfigured(nowMs, name, value));
   }
 
   void start(int nodeId, long nowMs) {
-    notes.add(
-        new ControllerNote.BrokerRegistered(nowMs, nodeId, disks.computeIfAbsent(nodeId, n -> 0)));
+    add(new ControllerNote.BrokerRegistered(nowMs, nodeId, disks.computeIfAbsent(nodeId, n -> 0)));
   }
 
   void fence(int nodeId, long nowMs) {
-    notes.add(new ControllerNote.BrokerFenced(nowMs, nodeId, true));
+    add(new ControllerNote.BrokerFenced(nowMs, nodeId, true));
   }
 
   void unfence(int nodeId, long nowMs) {
-    notes.add(new ControllerNote.BrokerFenced(nowMs, nodeId, false));
+    add(new ControllerNote.BrokerFenced(nowMs, nodeId, false));
   }
 
   void replaceDisk(int nodeId) {
@@ -49,7 +72,7 @@ final class ControllerLog {
   }
 
   void bumpLeaderEpoch(long nowMs) {
-    notes.add(new ControllerNote.LeaderEpochBumped(nowMs));
+    add(new ControllerNote.LeaderEpochBumped(nowMs));
   }
 
   /** The next leader was not in sync. */
@@ -91,7 +114,7 @@ final class ControllerLog {
   private void note(ControllerNote.PartitionState state) {
     if (partition == null || !partition.isSameAs(state)) {
       partition = state;
-      notes.add(state);
+      add(state);
     }
   }
 }

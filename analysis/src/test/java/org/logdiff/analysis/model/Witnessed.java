@@ -10,6 +10,7 @@ import java.util.TreeMap;
 /**
  * What a history leaves, with all that the controller, the coordinator and an operator saw of it.
  *
+ * @param logEnds of each node, at each of the controller's notes
  * @param coordinatorNotes what each broker has of {@code __transaction_state}, by node id
  * @param copyings when brokers began to copy the replica anew
  * @param written every batch of the log, as it was before any cleaning
@@ -19,6 +20,7 @@ public record Witnessed(
     History history,
     Aftermath aftermath,
     List<ControllerNote> controllerNotes,
+    List<Map<Integer, LogEnd>> logEnds,
     Brokers brokers,
     Map<Integer, List<CoordinatorNote>> coordinatorNotes,
     List<Away> copyings,

@@ -17,6 +17,7 @@ import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.console.Utf8Writer;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.option.BrokerLogsOption;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.PartitionOptions;
@@ -100,6 +101,7 @@ public final class CollectCommand extends ConsoleCommand {
   private boolean withSha256;
 
   @Mixin private ConfigOption config;
+  @Mixin private BrokerLogsOption brokerLogs;
   @Mixin private ThreadsOption capacity;
   @Mixin private ReadingOptions reading;
   private CollectReport report;
@@ -115,6 +117,10 @@ public final class CollectCommand extends ConsoleCommand {
     if (isLive == (directory != null)) {
       throw problem("name either a broker's log dir or --bootstrap-server HOST:PORT");
     }
+    if (isLive && spec.commandLine().getParseResult().hasMatchedOption(BrokerLogsOption.NAME)) {
+      throw problem(
+          "--broker-logs goes with a log dir here; with --bootstrap-server, give it to the comparison");
+    }
     if (isWhole && !isLive) {
       throw problem("--whole goes with --bootstrap-server; on a broker, copy the directory itself");
     }
@@ -125,7 +131,8 @@ public final class CollectCommand extends ConsoleCommand {
             secret(),
             !noSiblings,
             withSha256,
-            config.given(spec.commandLine()),
+            brokerLogs.addedTo(
+                config.given(spec.commandLine()), spec.commandLine(), false, console::complain),
             capacity.threads(spec.commandLine()),
             Math.min(LARGEST_BUFFER_BYTES, Runtime.getRuntime().maxMemory() / 4));
     if (isLive) {
@@ -192,6 +199,9 @@ public final class CollectCommand extends ConsoleCommand {
                         + note.what()
                         + ": "
                         + note.why()));
+    brokerLogs.given(spec.commandLine(), false, console::complain).stream()
+        .flatMap(logs -> logs.notes().stream())
+        .forEach(note -> console.advise("not collected: " + note.what() + ": " + note.why()));
     report.failures().forEach(console::complain);
     console.advise(
         "Slim copy of "

@@ -33,6 +33,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
+import org.logdiff.cli.option.BrokerLogsOption;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
@@ -145,6 +146,7 @@ public final class CompareCommand extends ConsoleCommand {
 
   @Mixin private ConfigOption config;
 
+  @Mixin private BrokerLogsOption brokerLogs;
   @Mixin private StatementOptions statement;
 
   @Mixin private DetailOptions details;
@@ -419,7 +421,11 @@ public final class CompareCommand extends ConsoleCommand {
         evidence.wantsManifest(),
         pages.wantsReport(),
         redact.redacts(),
-        config.given(spec.commandLine()),
+        brokerLogs.addedTo(
+            config.given(spec.commandLine()),
+            spec.commandLine(),
+            redact.redacts(),
+            console::complain),
         ignoresIds,
         statement.given(spec.commandLine()),
         output.wantsJson() || pages.wantsReport(),

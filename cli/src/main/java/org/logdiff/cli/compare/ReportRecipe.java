@@ -48,6 +48,7 @@ public record ReportRecipe(
           "--ignore-ids",
           "--require-all-replicas",
           "--config",
+          "--broker-logs",
           "--no-unclean-election",
           "--away",
           "--cannot-answer",

@@ -14,6 +14,7 @@ final class MetadataRisk {
           "--ignore-ids",
           "--redact",
           "--redact-topics",
+          "--broker-logs",
           "--away",
           "--no-unclean-election",
           "--cannot-answer",

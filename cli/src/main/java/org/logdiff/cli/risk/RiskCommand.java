@@ -24,6 +24,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
+import org.logdiff.cli.option.BrokerLogsOption;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
@@ -121,6 +122,7 @@ public final class RiskCommand extends ConsoleCommand {
 
   @Mixin private ConfigOption config;
 
+  @Mixin private BrokerLogsOption brokerLogs;
   @Mixin private StatementOptions statement;
 
   @Mixin private DetailOptions details;
@@ -334,7 +336,12 @@ public final class RiskCommand extends ConsoleCommand {
     }
     int threads = capacity.threads(spec.commandLine());
     PartitionSelection selection = partitions.given(spec.commandLine());
-    GivenConfig given = config.given(spec.commandLine());
+    GivenConfig given =
+        brokerLogs.addedTo(
+            config.given(spec.commandLine()),
+            spec.commandLine(),
+            redact.redacts(),
+            console::complain);
     ComparisonRequest comparison =
         new ComparisonRequest(
                 brokers(directories),

@@ -27,6 +27,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
+import org.logdiff.cli.option.BrokerLogsOption;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
@@ -111,6 +112,7 @@ public final class StartCommand extends ConsoleCommand {
   @Mixin private ClusterOptions cluster;
 
   @Mixin private ConfigOption config;
+  @Mixin private BrokerLogsOption brokerLogs;
   @Mixin private StatementOptions statement;
   @Mixin private DetailOptions details;
 
@@ -140,7 +142,11 @@ public final class StartCommand extends ConsoleCommand {
         new StartRequest(
             brokers(directories),
             brokers(beside),
-            config.given(spec.commandLine()),
+            brokerLogs.addedTo(
+                config.given(spec.commandLine()),
+                spec.commandLine(),
+                redact.redacts(),
+                console::complain),
             at.toEpochMilli(),
             readable.get(),
             redact.redacts(),

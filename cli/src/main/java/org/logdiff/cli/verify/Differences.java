@@ -80,6 +80,8 @@ final class Differences {
           "/partitions/findings/exhibits/offset",
           "/partitions/findings/exhibits/sha256",
           "/partitions/findings/exhibits/header",
+          "/partitions/findings/logLines/file",
+          "/partitions/findings/logLines/line",
           "/plan/partitions/partition",
           "/plan/partitions/states");
 

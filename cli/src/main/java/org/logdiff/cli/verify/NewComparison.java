@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -35,11 +36,18 @@ final class NewComparison implements Verifier.Comparer {
   private final ToolJson tool;
   private final Optional<Salt> salt;
   private final Optional<GivenConfig> config;
+  private final Optional<BrokerLogs> logs;
 
   /**
    * @param config the settings that the user has given again
    */
-  NewComparison(Console console, ToolJson tool, Optional<Salt> salt, Optional<GivenConfig> config) {
+  NewComparison(
+      Console console,
+      ToolJson tool,
+      Optional<Salt> salt,
+      Optional<GivenConfig> config,
+      Optional<BrokerLogs> logs) {
+    this.logs = logs;
     this.console = console;
     this.tool = tool;
     this.salt = salt;
@@ -54,7 +62,7 @@ final class NewComparison implements Verifier.Comparer {
             ? BrokerNames.BY_DIRECTORY
             : BrokerNames.byNodeId(document.path("isRedacted").booleanValue());
     Optional<Salt> secret = salt.filter(any -> document.path("isRedacted").booleanValue());
-    ReportRecipe recipe = request.recipe(brokers, config, names);
+    ReportRecipe recipe = request.recipe(brokers, config, logs, names);
     Redaction redaction = request.redaction(brokers, secret, names);
     Result<ComparisonReport> compared;
     try (ProgressLine progress = console.progress()) {

@@ -12,11 +12,13 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.cli.compare.ReportRecipe;
+import org.logdiff.cli.option.BrokerLogsOption;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.EvidenceOptions;
 import org.logdiff.cli.option.PartitionOptions;
@@ -167,7 +169,17 @@ final class RecordedRequest {
    *
    * @param given the settings that the user has given again; else the recorded ones are read
    */
-  ReportRecipe recipe(List<List<Path>> brokers, Optional<GivenConfig> given, BrokerNames names) {
+  ReportRecipe recipe(
+      List<List<Path>> brokers,
+      Optional<GivenConfig> given,
+      Optional<BrokerLogs> logs,
+      BrokerNames names) {
+    if (logs.isEmpty()
+        && recordedWords().stream().anyMatch(word -> word.startsWith(BrokerLogsOption.NAME))) {
+      lacking.add(
+          "the report was made with --broker-logs; give the same logs with --broker-logs here");
+    }
+    GivenConfig settings = given.orElseGet(this::recordedConfig);
     int partitionDirectories = document.at("/request/partitionDirectories").intValue();
     if (hasRequest()
         && partitionDirectories != ReportRecipe.partitionDirectoriesIn(view, brokers)) {
@@ -188,7 +200,7 @@ final class RecordedRequest {
                 evidence.wantsManifest(),
                 false,
                 document.path("isRedacted").booleanValue(),
-                given.orElseGet(this::recordedConfig),
+                logs.map(settings::withBrokerLogs).orElse(settings),
                 ignoresIds,
                 new OperatorStatement(
                     stated.hadNoUncleanElection(),

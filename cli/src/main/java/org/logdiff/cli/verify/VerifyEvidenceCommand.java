@@ -16,6 +16,7 @@ import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.InputFile;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.option.BrokerLogsOption;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.ReadingOptions;
@@ -70,6 +71,7 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
   private String salt;
 
   @Mixin private ConfigOption config;
+  @Mixin private BrokerLogsOption brokerLogs;
   @Mixin private FormOptions form;
 
   @Mixin private ReadingOptions reading;
@@ -114,7 +116,17 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
     }
     Verification verification =
         new Verifier(console.view(), read, secret, tool())
-            .verify(intake.brokers(), new NewComparison(console, tool(), secret, settings));
+            .verify(
+                intake.brokers(),
+                new NewComparison(
+                    console,
+                    tool(),
+                    secret,
+                    settings,
+                    brokerLogs.given(
+                        spec.commandLine(),
+                        read.path("isRedacted").booleanValue(),
+                        console::complain)));
     boolean written =
         form.write(
             console,

@@ -119,7 +119,8 @@ class EveryFieldTest {
   /** The new comparison depends only on these fields of a report, so it is rarely repeated. */
   private static Verifier.Comparer once() {
     Verifier.Comparer real =
-        new NewComparison(new TestConsole().console, TOOL, Optional.empty(), Optional.empty());
+        new NewComparison(
+            new TestConsole().console, TOOL, Optional.empty(), Optional.empty(), Optional.empty());
     Map<List<JsonNode>, JsonNode> reports = new HashMap<>();
     return (document, request, brokers) ->
         reports.computeIfAbsent(

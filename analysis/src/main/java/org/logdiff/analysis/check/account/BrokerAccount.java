@@ -55,6 +55,7 @@ public final class BrokerAccount {
   private long lastWriteMs;
   private UploadHistory uploads;
   private ForeignLogs foreign;
+  private List<Path> allLogDirs = List.of();
   private boolean isMetadataCurrent;
 
   /**
@@ -122,6 +123,7 @@ public final class BrokerAccount {
    */
   public BrokerAccount among(Collection<Path> all, ForeignLogs ofAll) throws IOException {
     foreign = ofAll;
+    allLogDirs = List.copyOf(all);
     for (Path logDir : all) {
       isMetadataCurrent |=
           logDirs.stream().noneMatch(own -> isSame(own.path(), logDir))
@@ -251,7 +253,8 @@ public final class BrokerAccount {
     List<Entry> entries = new ArrayList<>(ofLog.entries());
     for (Path directory : setAside.getOrDefault(partition, List.of())) {
       if (replica.filter(own -> isSame(own.directory(), directory)).isEmpty()) {
-        SetAsideDirectory.entryOf(view, evidence, directory, replica).ifPresent(entries::add);
+        SetAsideDirectory.entryOf(view, evidence, directory, replica, allLogDirs)
+            .ifPresent(entries::add);
       }
     }
     return new PartitionAccount(

@@ -43,12 +43,31 @@ final class SetAsideDirectory {
     name = listing.name().orElseThrow();
     directory = listing.path();
     topicId = topicIdOf(listing);
-    lastEpoch =
-        listing.leaderEpochs().value().stream()
-            .flatMap(checkpoint -> checkpoint.entries().stream())
-            .mapToInt(EpochEntry::epoch)
-            .max()
-            .orElse(-1);
+    lastEpoch = lastEpochOf(listing);
+  }
+
+  private static int lastEpochOf(PartitionDirectory listing) throws IOException {
+    return listing.leaderEpochs().value().stream()
+        .flatMap(checkpoint -> checkpoint.entries().stream())
+        .mapToInt(EpochEntry::epoch)
+        .max()
+        .orElse(-1);
+  }
+
+  /** A deleted topic begins no further leader epoch, and taking a replica away does. */
+  private boolean goesOnIn(List<Path> logDirs) throws IOException {
+    for (Path logDir : logDirs) {
+      Optional<PartitionDirectory> other =
+          PartitionDirectory.list(view, logDir.resolve(name.partition().toString()));
+      if (other.isPresent()
+          && topicId.isPresent()
+          && topicId.equals(topicIdOf(other.get()))
+          && lastEpoch >= 0
+          && lastEpochOf(other.get()) > lastEpoch) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -57,7 +76,11 @@ final class SetAsideDirectory {
    * @param current the partition's directory in use, if there is one
    */
   static Optional<Entry> entryOf(
-      EvidenceView view, PartitionEvidence evidence, Path directory, Optional<Replica> current)
+      EvidenceView view,
+      PartitionEvidence evidence,
+      Path directory,
+      Optional<Replica> current,
+      List<Path> allLogDirs)
       throws IOException {
     Optional<PartitionDirectory> listing = PartitionDirectory.list(view, directory);
     List<SegmentFiles> segments = listing.map(PartitionDirectory::segments).orElse(List.of());
@@ -73,14 +96,14 @@ final class SetAsideDirectory {
         ? Optional.empty()
         : Optional.of(
             new SetAsideDirectory(evidence, listing.get(), new OffsetRange(first, end - 1), current)
-                .entry());
+                .entry(allLogDirs));
   }
 
   private static Optional<KafkaUuid> topicIdOf(PartitionDirectory listing) throws IOException {
     return listing.partitionMetadata().value().map(PartitionMetadata::topicId);
   }
 
-  private Entry entry() throws IOException {
+  private Entry entry(List<Path> allLogDirs) throws IOException {
     ClusterMetadataLog metadata = evidence.metadata();
     String topicName = name.partition().topic();
     Optional<TopicHistory> topic =
@@ -104,6 +127,11 @@ final class SetAsideDirectory {
         && !name.mayHaveCutTopic()
         && topicId.filter(id -> metadata.neverHad(topicName, id)).isPresent()) {
       return entry(Reason.TOPIC_NEVER_REGISTERED, "the metadata log has never had this topic");
+    }
+    if (name.state() == PartitionDirectoryName.State.DELETE && goesOnIn(allLogDirs)) {
+      return entry(
+          Reason.REASSIGNED,
+          "another broker has the partition in a later leader epoch, so the replica was reassigned");
     }
     return entry(
         Reason.TOPIC_UNKNOWN,

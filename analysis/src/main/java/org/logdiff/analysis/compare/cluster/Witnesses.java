@@ -1,5 +1,6 @@
 package org.logdiff.analysis.compare.cluster;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,14 +13,19 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.TransactionUse;
+import org.logdiff.analysis.compare.logged.LoggedHistory;
+import org.logdiff.analysis.compare.logged.UnusableLogs;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.CoordinatorWord;
@@ -306,6 +312,7 @@ public final class Witnesses {
     if (metadata != null) {
       notes.addAll(metadata.notes());
     }
+    given.brokerLogs().ifPresent(logs -> notes.addAll(logs.notes()));
     return notes;
   }
 
@@ -337,5 +344,48 @@ public final class Witnesses {
         .map(topic -> topic.partitions().get(partition.partition()))
         .map(PartitionHistory::events)
         .orElse(List.of());
+  }
+
+  /**
+   * Adds what the brokers' text logs show, if any were given.
+   *
+   * @param coverage is told what they cover of the partition, as a clause
+   */
+  public ClusterWord withBrokerLogs(
+      ClusterWord cluster,
+      TopicPartition partition,
+      String topicId,
+      List<Replica> replicas,
+      Consumer<String> coverage)
+      throws IOException {
+    if (given.brokerLogs().isEmpty()) {
+      return cluster;
+    }
+    int latestEpoch =
+        replicas.stream()
+            .mapToInt(replica -> replica.leaderEpochs().latest().orElse(0))
+            .max()
+            .orElse(0);
+    Leadership noted = cluster.leadership();
+    boolean isCurrent = noted.isWhole() && noted.knowsElections(Integer.MAX_VALUE, latestEpoch);
+    try {
+      Optional<LoggedHistory> history =
+          LoggedHistory.of(
+              given.brokerLogs().get(),
+              partition,
+              topicId,
+              replicas,
+              isCurrent ? noted.events() : List.of());
+      coverage.accept(
+          history.map(each -> each.coverage(latestEpoch)).orElse("show no leader and no ISR"));
+      // A metadata log that cannot be joined with the lines would be hidden by them.
+      return history
+          .filter(any -> isCurrent || noted.events().isEmpty())
+          .<ClusterWord>map(each -> new LoggedWord(cluster, each, names))
+          .orElse(cluster);
+    } catch (UnusableLogs e) {
+      coverage.accept("were not used, because " + e.getMessage());
+      return cluster;
+    }
   }
 }

@@ -128,7 +128,8 @@ final class MissedTombstones {
             unproven,
             gaps,
             sequences,
-            context.wasCutOffMoreThanOnce(holder));
+            context.wasCutOffMoreThanOnce(holder),
+            details.outages().above(offset).loggedAbsences(holder));
     if (place.candidates().isEmpty()) {
       return Optional.empty();
     }

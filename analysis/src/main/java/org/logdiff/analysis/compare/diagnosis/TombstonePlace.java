@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.compare.evidence.Offsets;
+import org.logdiff.analysis.compare.logged.LoggedAbsence;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.compare.scan.ProducerSequences;
 import org.logdiff.analysis.replica.Replica;
@@ -83,7 +84,8 @@ public record TombstonePlace(
       List<Long> undecided,
       TombstoneGaps gaps,
       ProducerSequences sequences,
-      boolean isCutOffUnclear) {
+      boolean isCutOffUnclear,
+      List<LoggedAbsence> logged) {
     List<Step> steps = new ArrayList<>();
     List<String> assumptions = new ArrayList<>();
     long from = above + 1;
@@ -121,7 +123,32 @@ public record TombstonePlace(
                 + ")");
       }
     }
-    Candidates within = gaps.within(from, Math.min(replicaEnd, end) - 1);
+    long below = Math.min(replicaEnd, end);
+    if (logged.size() == 1 && !logged.get(0).isMadeAnew() && replicaEnd >= end) {
+      LoggedAbsence absence = logged.get(0);
+      Candidates narrowed =
+          gaps.within(
+              Math.max(from, absence.firstOffset()), Math.min(end, absence.endOffset()) - 1);
+      if (!narrowed.isEmpty() && !narrowed.equals(all)) {
+        all = narrowed;
+        from = Math.max(from, absence.firstOffset());
+        below = Math.min(below, absence.endOffset());
+        steps.add(
+            new Step(
+                Confidence.INFERRED,
+                "by the brokers' logs"
+                    + absence.places()
+                    + ", "
+                    + replica.name()
+                    + " fetched only "
+                    + Offsets.text(all)
+                    + " of these while it was out of the ISR",
+                "5.8"));
+        assumptions.add(
+            replica.name() + " missed the tombstone in the one outage that the brokers' logs show");
+      }
+    }
+    Candidates within = gaps.within(from, below - 1);
     Candidates beyond = gaps.within(Math.max(from, replicaEnd), end - 1);
     OptionalLong offset = all.only();
     if (offset.isEmpty() && orphan.producerId() >= 0 && !all.isCut()) {

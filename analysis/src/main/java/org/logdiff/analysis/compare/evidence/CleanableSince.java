@@ -1,8 +1,10 @@
 package org.logdiff.analysis.compare.evidence;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerTransaction;
@@ -23,11 +25,19 @@ final class CleanableSince {
 
   /**
    * @param timesMs all that will be asked about
+   * @param events by the same clock
+   * @param clockErrorMs by how much that clock can differ from those that date the markers; empty
+   *     if that is unknown
    */
-  CleanableSince(PartitionContext context, TransactionLedger ledger, Collection<Long> timesMs) {
+  CleanableSince(
+      PartitionContext context,
+      TransactionLedger ledger,
+      Collection<Long> timesMs,
+      List<PartitionEvent> events,
+      OptionalLong clockErrorMs) {
     timesMs.forEach(timeMs -> offsets.put(timeMs, Long.MAX_VALUE));
     int epochBefore = -1;
-    for (PartitionEvent event : context.cluster().leadership().events()) {
+    for (PartitionEvent event : events) {
       if (event.leaderEpoch() > epochBefore && event.kind() != PartitionEvent.Kind.SNAPSHOT) {
         note(context.startOfEpoch(event.leaderEpoch()), event.timestampMs());
       }
@@ -37,11 +47,12 @@ final class CleanableSince {
       TransactionPart last = transaction.parts().get(transaction.parts().size() - 1);
       transaction
           .end()
+          .filter(end -> clockErrorMs.isPresent())
           .ifPresent(
               end ->
                   note(
                       isOwnEnd(ledger, last, end) ? last.firstOffset() : end.offset(),
-                      end.timestamp()));
+                      end.timestamp() - clockErrorMs.getAsLong()));
     }
     long lowest = Long.MAX_VALUE;
     for (Map.Entry<Long, Long> entry : offsets.descendingMap().entrySet()) {
@@ -66,6 +77,7 @@ final class CleanableSince {
 
   /** Whether a cleaner can have reached an offset by a time. */
   boolean mayBeReached(long offset, long timeMs) {
-    return offset < offsets.get(timeMs);
+    Map.Entry<Long, Long> reached = offsets.ceilingEntry(timeMs);
+    return reached == null || offset < reached.getValue();
   }
 }

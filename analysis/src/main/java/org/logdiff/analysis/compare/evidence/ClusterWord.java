@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.report.Exhibit;
@@ -104,6 +105,21 @@ public interface ClusterWord {
    */
   default Presence presenceSince(int nodeId, int leaderEpoch) {
     return Presence.UNKNOWN;
+  }
+
+  /** The brokers' text logs, if they reach further back than the metadata log. */
+  default Optional<LoggedHistory> logged() {
+    return leadership().logged();
+  }
+
+  /** The brokers' text logs, also if the metadata log leaves nothing for them to decide. */
+  default Optional<LoggedHistory> cited() {
+    return Optional.empty();
+  }
+
+  /** As {@link #deleteRetention}, but with the lowest values that missing lines allow. */
+  default DeleteRetention lowestDeleteRetention() {
+    return deleteRetention();
   }
 
   /** Elections and the ISR. */

@@ -3,6 +3,8 @@ package org.logdiff.analysis.compare.evidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.logdiff.analysis.compare.logged.LoggedRetention;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.TopicConfiguration;
 
@@ -91,5 +93,45 @@ public final class DeleteRetention {
   /** Whether an absence outlasted the value that is known, or else Kafka's default. */
   public boolean isProbablyLong(ClusterWord.Absence absence) {
     return !absence.isShorterThan(during(absence).ms());
+  }
+
+  /**
+   * By the brokers' text logs. From the last line on, the values of the metadata log count too.
+   *
+   * @param defaultMs holds where the topic sets no value
+   */
+  public DeleteRetention withLogged(
+      List<LoggedRetention.Period> logged, long lastLineMs, long defaultMs) {
+    List<Period> all = new ArrayList<>();
+    logged.forEach(
+        each ->
+            all.add(
+                new Period(
+                    each.fromMs(),
+                    each.untilMs(),
+                    each.valueMs().orElse(defaultMs),
+                    each.valueMs().isPresent())));
+    periods.stream()
+        .filter(each -> each.isCertain && each.untilMs >= lastLineMs)
+        .forEach(
+            each ->
+                all.add(
+                    new Period(
+                        Math.max(each.fromMs, lastLineMs), each.untilMs, each.valueMs, true)));
+    return new DeleteRetention(all);
+  }
+
+  /** Empty if the value changed between two times, or is not certain. */
+  public OptionalLong onlyValueMs(long fromMs, long untilMs) {
+    Shortest shortest = between(fromMs, untilMs);
+    return shortest.isCertain()
+            && periods.stream()
+                .allMatch(
+                    each ->
+                        each.fromMs > untilMs
+                            || fromMs > each.untilMs
+                            || each.valueMs == shortest.ms())
+        ? OptionalLong.of(shortest.ms())
+        : OptionalLong.empty();
   }
 }

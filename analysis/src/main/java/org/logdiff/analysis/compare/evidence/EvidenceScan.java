@@ -330,7 +330,7 @@ public final class EvidenceScan implements AutoCloseable {
       TransactionUse use,
       MarkerKeys markerKeys,
       List<VanishedTransaction> vanished) {
-    Outages outages = new Outages(context, ledger, gaps, survey.events);
+    Outages outages = new Outages(context, ledger, gaps, survey);
     List<KeyEvaluation> keys =
         keyHistories.stream()
             .map(history -> new KeyEvaluation(history, ranges, ledger, unseen, outages, taken))

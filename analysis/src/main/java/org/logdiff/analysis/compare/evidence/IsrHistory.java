@@ -31,9 +31,16 @@ final class IsrHistory {
    */
   record Absences(int firstEvent, int lastEvent, Length length) {}
 
-  /** Tells whether an absence lasted long enough. Answers are remembered for each instance. */
+  /**
+   * Tells whether something can have been lost in an absence. Answers are remembered for each
+   * instance.
+   */
   interface Length {
-    boolean isEnough(long fromMs, long untilMs);
+    /**
+     * @param left the index of the event with which the node left the ISR
+     * @param back that of the event with which it was back, or the number of events
+     */
+    boolean isEnough(int node, int left, int back);
   }
 
   IsrHistory(List<PartitionEvent> events) {
@@ -61,7 +68,7 @@ final class IsrHistory {
       for (int node : nodes) {
         if (event.isOutOfSync(node)) {
           outSince.putIfAbsent(node, i);
-        } else if (outSince.containsKey(node) && counts(absences, outSince.remove(node), i)) {
+        } else if (outSince.containsKey(node) && counts(absences, node, outSince.remove(node), i)) {
           widen(states, state -> state | bit(node));
         }
       }
@@ -72,19 +79,17 @@ final class IsrHistory {
     }
     outSince.forEach(
         (node, left) -> {
-          if (left <= absences.lastEvent) {
+          if (left <= absences.lastEvent && absences.length.isEnough(node, left, events.size())) {
             widen(states, state -> state | bit(node));
           }
         });
     return states;
   }
 
-  private boolean counts(Absences absences, int left, int back) {
-    boolean isLong =
-        absences.length.isEnough(events.get(left).timestampMs(), events.get(back).timestampMs());
+  private boolean counts(Absences absences, int node, int left, int back) {
     return back >= absences.firstEvent
         && (events.get(left).kind() == PartitionEvent.Kind.SNAPSHOT
-            || (isLong && left <= absences.lastEvent));
+            || (left <= absences.lastEvent && absences.length.isEnough(node, left, back)));
   }
 
   private static void widen(Set<Integer> states, IntUnaryOperator change) {

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
@@ -48,6 +49,9 @@ public final class Leadership {
   /** By the last event, else by a description; empty if neither tells. */
   private final Optional<List<Integer>> isr;
 
+  /** Null unless the brokers' text logs reach further back than the events. */
+  private final LoggedHistory logged;
+
   /**
    * @param events of the partition, in order
    * @param metadataEnds where a broker's own copy of the metadata log ends; empty without one
@@ -65,7 +69,8 @@ public final class Leadership {
         events,
         metadataEnds,
         names,
-        events.isEmpty() ? Optional.empty() : Optional.of(events.get(events.size() - 1).isr()));
+        events.isEmpty() ? Optional.empty() : Optional.of(events.get(events.size() - 1).isr()),
+        null);
   }
 
   private Leadership(
@@ -74,7 +79,9 @@ public final class Leadership {
       List<PartitionEvent> events,
       Function<Replica, OptionalLong> metadataEnds,
       Map<Integer, String> names,
-      Optional<List<Integer>> isr) {
+      Optional<List<Integer>> isr,
+      LoggedHistory logged) {
+    this.logged = logged;
     this.names = names;
     this.isr = isr;
     this.metadata = metadata;
@@ -96,7 +103,22 @@ public final class Leadership {
         List.of(),
         UNKNOWN.metadataEnds,
         UNKNOWN.names,
-        described.map(DescribedPartition::isr));
+        described.map(DescribedPartition::isr),
+        null);
+  }
+
+  /** The same, with the elections that the brokers' text logs show. */
+  public Leadership with(LoggedHistory history, Map<Integer, String> brokerNames) {
+    return new Leadership(metadata, topic, events, metadataEnds, brokerNames, isr, history);
+  }
+
+  public Optional<LoggedHistory> logged() {
+    return Optional.ofNullable(logged);
+  }
+
+  /** The {@link #events}, and before them the states that the brokers' text logs show. */
+  public List<PartitionEvent> past() {
+    return logged == null ? events : logged.events();
   }
 
   public List<PartitionEvent> events() {
@@ -105,21 +127,22 @@ public final class Leadership {
 
   /** Whether no damage hides later changes. */
   public boolean isWhole() {
-    return metadata.isReadToTheEnd();
+    return logged != null || metadata.isReadToTheEnd();
   }
 
   /** Whether all elections are known after one leader epoch, up to that of another. */
   public boolean knowsElections(int afterEpoch, int untilEpoch) {
-    return !events.isEmpty()
-        && events.get(0).leaderEpoch() <= afterEpoch
-        && last().leaderEpoch() >= untilEpoch;
+    return (logged != null && logged.knowsElections(afterEpoch, untilEpoch))
+        || (!events.isEmpty()
+            && events.get(0).leaderEpoch() <= afterEpoch
+            && last().leaderEpoch() >= untilEpoch);
   }
 
   /** The elections from outside the ISR and the eligible leader replicas, after a leader epoch. */
   public List<PartitionEvent> uncleanElectionsAfter(int leaderEpoch) {
     List<PartitionEvent> elections = new ArrayList<>();
     int epochBefore = -1;
-    for (PartitionEvent event : events) {
+    for (PartitionEvent event : past()) {
       if (event.isUnclean()
           && event.leader() >= 0
           && event.leaderEpoch() > Math.max(leaderEpoch, epochBefore)) {
@@ -132,7 +155,7 @@ public final class Leadership {
 
   /** The states before an event in which the partition had a leader, the latest first. */
   public List<PartitionEvent> ledBefore(PartitionEvent event) {
-    List<PartitionEvent> led = new ArrayList<>(events.subList(0, events.indexOf(event)));
+    List<PartitionEvent> led = new ArrayList<>(past().subList(0, past().indexOf(event)));
     led.removeIf(state -> state.leader() < 0);
     Collections.reverse(led);
     return led;
@@ -197,7 +220,8 @@ public final class Leadership {
    * that is dead already. A leader that has asked for the change itself knows it sooner.
    */
   Optional<PartitionEvent> knownToLeaderBefore(PartitionEvent election, Replica leader) {
-    OptionalLong end = metadataEnds.apply(leader);
+    OptionalLong end =
+        events.indexOf(election) > 0 ? metadataEnds.apply(leader) : OptionalLong.empty();
     return ledBefore(election).stream()
         .filter(
             state ->

@@ -7,17 +7,22 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.logdiff.analysis.compare.logged.IsrBounds;
+import org.logdiff.analysis.compare.logged.LoggedAbsence;
+import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.compare.scan.RecordGaps;
+import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
- * Who can have missed a tombstone or a marker: by the metadata, by what the operator states, by the
- * observations of earlier runs, and else by the traces in the files (docs/internals/semantics.md,
- * 5.7).
+ * Who can have missed a tombstone or a marker: by the metadata and the brokers' text logs, by what
+ * the operator states, by the observations of earlier runs, and else by the traces in the files
+ * (docs/internals/semantics.md, 5.7).
  */
 public final class Outages {
   /**
@@ -37,8 +42,22 @@ public final class Outages {
   /** By an offset, the last marker below it that is not whole on all replicas; -1 for none. */
   private final Map<Long, Long> lastIncompleteMarker = new ConcurrentHashMap<>();
 
-  private final IsrHistory isr;
+  /** Null unless the brokers' text logs reach further back than the metadata log. */
+  private final IsrBounds logged;
+
+  private final IsrHistory provenIsr;
+
+  /** As bad as the gaps in the text logs allow; without such logs, the proven one. */
+  private final IsrHistory possibleIsr;
+
+  private final OptionalLong clockErrorMs;
+  private final List<OffsetRanges> lacking;
+
+  /** By the clock of the events, and by that of the operator's statement. */
   private final CleanableSince cleanable;
+
+  private final CleanableSince cleanableAsStated;
+  private final DeleteRetention lowestRetention;
   private final List<RestartTraces> traces;
   private final DeleteRetention retention;
   private final long skewMs;
@@ -52,27 +71,42 @@ public final class Outages {
 
   private final IsrHistory.Length possiblyLong = this::isPossiblyLong;
   private final IsrHistory.Length probablyLong = this::isProbablyLong;
+  private final IsrHistory.Length longOrUnknown = this::isLongOrUnknown;
+  private final IsrHistory.Length beforeLastLine = this::isLongBeforeLastLine;
 
-  Outages(
-      PartitionContext context,
-      TransactionLedger ledger,
-      RecordGaps gaps,
-      List<ProducerEvent> batches) {
+  Outages(PartitionContext context, TransactionLedger ledger, RecordGaps gaps, Survey survey) {
     this.gaps = gaps;
-    this.batches = batches;
+    batches = survey.events;
+    lacking = List.of(survey.lacking);
     this.context = context;
-    events = context.cluster().leadership().events();
-    isr = new IsrHistory(events);
+    List<PartitionEvent> noted = context.cluster().leadership().events();
+    logged = context.cluster().logged().map(LoggedHistory::isr).orElse(null);
+    clockErrorMs =
+        context.cluster().logged().map(LoggedHistory::clockErrorMs).orElse(OptionalLong.of(0));
+    events = logged == null ? noted : logged.proven();
+    provenIsr = new IsrHistory(events);
+    possibleIsr = logged == null ? provenIsr : new IsrHistory(logged.possible());
     cleanable =
         new CleanableSince(
             context,
             ledger,
-            Stream.concat(
-                    events.stream().map(PartitionEvent::timestampMs),
-                    context.statement().outages().stream()
-                        .flatMap(List::stream)
-                        .map(OperatorStatement.Outage::untilMs))
-                .toList());
+            events.stream().map(PartitionEvent::timestampMs).toList(),
+            events,
+            clockErrorMs);
+    cleanableAsStated =
+        context
+            .statement()
+            .outages()
+            .map(
+                all ->
+                    new CleanableSince(
+                        context,
+                        ledger,
+                        all.stream().map(OperatorStatement.Outage::untilMs).toList(),
+                        noted,
+                        OptionalLong.of(0)))
+            .orElse(cleanable);
+    lowestRetention = context.cluster().lowestDeleteRetention();
     traces =
         IntStream.range(0, context.replicas().size())
             .mapToObj(r -> new RestartTraces(context, r, ledger, gaps))
@@ -98,15 +132,58 @@ public final class Outages {
   }
 
   /** An absence of any length counts while a properties file may have set the value. */
-  private boolean isPossiblyLong(long fromMs, long untilMs) {
-    DeleteRetention.Shortest kept = retention.between(fromMs, untilMs);
-    return !kept.isCertain() || untilMs - fromMs >= kept.ms();
+  private boolean isPossiblyLong(int node, int left, int back) {
+    return hasOffsetsToMiss(node, left, back)
+        && (!isTimed(left, back)
+            || !during(lowestRetention, left, back).isCertain()
+            || outlasts(lowestRetention, left, back));
   }
 
-  private boolean isProbablyLong(long fromMs, long untilMs) {
-    DeleteRetention.Shortest kept = retention.between(fromMs, untilMs);
-    return untilMs - fromMs
-        >= (kept.isCertain() || isRetentionPlausible ? kept.ms() : longestMs / 2);
+  private boolean isProbablyLong(int node, int left, int back) {
+    return hasOffsetsToMiss(node, left, back)
+        && (back == events.size() || (isTimed(left, back) && outlasts(retention, left, back)));
+  }
+
+  private boolean isLongOrUnknown(int node, int left, int back) {
+    return hasOffsetsToMiss(node, left, back)
+        && (!isTimed(left, back) || outlasts(lowestRetention, left, back));
+  }
+
+  private boolean isLongBeforeLastLine(int node, int left, int back) {
+    return back < events.size() && isLongOrUnknown(node, left, back);
+  }
+
+  private boolean isTimed(int left, int back) {
+    return logged == null ? back < events.size() : logged.isTimed(left, back);
+  }
+
+  private DeleteRetention.Shortest during(DeleteRetention values, int left, int back) {
+    return values.between(events.get(left).timestampMs(), events.get(back).timestampMs());
+  }
+
+  private boolean outlasts(DeleteRetention values, int left, int back) {
+    DeleteRetention.Shortest kept = during(values, left, back);
+    return events.get(back).timestampMs() - events.get(left).timestampMs()
+        >= (kept.isCertain() || isRetentionPlausible
+            ? kept.ms()
+            : Math.min(kept.ms(), longestMs / 2));
+  }
+
+  /** The text logs bound the offsets that a replica has fetched while it was out of the ISR. */
+  private boolean hasOffsetsToMiss(int node, int left, int back) {
+    return logged == null
+        || hasOffsetsToMiss(logged.firstOffset(node, left, back), logged.endOffset(back));
+  }
+
+  private boolean hasOffsetsToMiss(long fromOffset, long endOffset) {
+    long end =
+        Math.min(
+            endOffset, context.ranges().stream().mapToLong(ReplicaRange::end).max().orElseThrow());
+    return fromOffset < end
+        && (!isComplete(fromOffset, end)
+            || context.ranges().stream()
+                .anyMatch(range -> range.end() < end || !range.covers(fromOffset))
+            || lacking.stream().anyMatch(offsets -> offsets.intersects(fromOffset, end - 1)));
   }
 
   /**
@@ -171,11 +248,21 @@ public final class Outages {
       epoch = context.epochAt(offset);
       firstEvent =
           (int)
-              events.stream()
-                  .takeWhile(event -> !cleanable.mayBeReached(lowestOffset, event.timestampMs()))
+              IntStream.range(0, events.size())
+                  .takeWhile(
+                      i ->
+                          !cleanable.mayBeReached(lowestOffset, events.get(i).timestampMs())
+                              || (logged != null && logged.endOffset(i) <= lowestOffset))
                   .count();
       lastEvent =
-          (int) events.stream().takeWhile(event -> event.timestampMs() - skewMs < latestMs).count()
+          (int)
+                  events.stream()
+                      .takeWhile(
+                          event ->
+                              clockErrorMs.isEmpty()
+                                  || event.timestampMs() - skewMs - clockErrorMs.getAsLong()
+                                      < latestMs)
+                      .count()
               - 1;
     }
 
@@ -231,7 +318,8 @@ public final class Outages {
      * some replicas lack it and others do not. True where they do not cover all the time.
      */
     public boolean mayBeLackedBy(List<Integer> suspects, List<Integer> notBy) {
-      return (!isKnown() || isr.allows(absences(possiblyLong), nodes(suspects), nodes(notBy)))
+      return (!isKnown()
+              || possibleIsr.allows(absences(possiblyLong), nodes(suspects), nodes(notBy)))
           && observed()
               .map(past -> past.allowsMiss(context.nodeIds(suspects), context.nodeIds(notBy)))
               .orElse(true);
@@ -292,13 +380,38 @@ public final class Outages {
           .toList();
     }
 
+    /**
+     * A replica's absences in the text logs in which it can have missed the record, or copied its
+     * loss.
+     */
+    public List<LoggedAbsence> loggedAbsences(int replica) {
+      return context.nodeIds(List.of(replica)).stream()
+          .flatMap(
+              node ->
+                  context.cluster().cited().stream()
+                      .flatMap(logs -> logs.isr().absences(node).stream()))
+          .filter(each -> each.untilMs() != null || context.isBehind(replica))
+          .filter(
+              each ->
+                  hasOffsetsToMiss(Math.max(lowestOffset, each.firstOffset()), each.endOffset()))
+          .filter(
+              each ->
+                  each.isMadeAnew()
+                      || each.untilMs() == null
+                      || each.untilMs() - each.fromMs()
+                          >= retention.between(each.fromMs(), each.untilMs()).ms()
+                      || !isRetentionPlausible)
+          .toList();
+    }
+
     private Optional<Presence> byStatement(int r) {
       return context
           .statedOutages(r)
           .map(
               outages ->
                   outages.stream()
-                          .anyMatch(each -> cleanable.mayBeReached(lowestOffset, each.untilMs()))
+                          .anyMatch(
+                              each -> cleanableAsStated.mayBeReached(lowestOffset, each.untilMs()))
                       ? Presence.AWAY
                       : Presence.IN_SYNC);
     }
@@ -312,14 +425,21 @@ public final class Outages {
       if (node.isEmpty()) {
         return Optional.empty();
       }
-      if (isr.allows(absences(probablyLong), node, List.of())) {
+      if (provenIsr.allows(absences(probablyLong), node, List.of())) {
         return Optional.of(Presence.AWAY);
       }
       if (!isKnown()) {
         return Optional.empty();
       }
-      if (!isr.allows(absences(possiblyLong), node, List.of())) {
+      if (!possibleIsr.allows(absences(possiblyLong), node, List.of())) {
         return Optional.of(Presence.IN_SYNC);
+      }
+      if (logged != null && possibleIsr.allows(absences(longOrUnknown), node, List.of())) {
+        // Lines that are known to be missing count for more than a lack of traces in the files.
+        return possibleIsr.allows(absences(beforeLastLine), node, List.of())
+                && byTraces(r) != Presence.AWAY
+            ? Optional.of(Presence.UNKNOWN)
+            : Optional.empty();
       }
       return Optional.of(isRetentionPlausible ? Presence.RUNNING : Presence.UNKNOWN);
     }
@@ -351,11 +471,11 @@ public final class Outages {
             && others.stream().map(ofOther::apply).anyMatch(Presence.AWAY::equals));
   }
 
-  /** Of those that the metadata has as replicas now. */
+  /** Of those that the metadata has as replicas now, or of all if the text logs are used. */
   private List<Integer> nodes(List<Integer> replicas) {
     return replicas.stream()
         .flatMap(r -> context.replicas().get(r).nodeId().stream())
-        .filter(context.cluster().assignedNodes()::contains)
+        .filter(node -> logged != null || context.cluster().assignedNodes().contains(node))
         .toList();
   }
 }

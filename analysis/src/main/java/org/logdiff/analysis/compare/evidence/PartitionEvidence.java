@@ -51,10 +51,7 @@ public record PartitionEvidence(
         .orElseGet(
             () ->
                 new Outages(
-                    context,
-                    transactions.ledger(),
-                    new RecordGaps(Long.MAX_VALUE, 0),
-                    survey.events));
+                    context, transactions.ledger(), new RecordGaps(Long.MAX_VALUE, 0), survey));
   }
 
   /** One more pass, if there is anything to ask. */

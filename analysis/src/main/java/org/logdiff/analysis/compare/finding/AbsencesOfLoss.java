@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.logged.LoggedAbsence;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.Confidence;
@@ -78,7 +80,7 @@ public final class AbsencesOfLoss {
               null,
               absence.fromMs(),
               absence.untilMs(),
-              true));
+              logged(r, absence).map(LoggedAbsence::hasZone).orElse(true)));
       exhibits.addAll(absence.exhibits());
     }
     timeline.addAll(finding.timeline());
@@ -105,7 +107,7 @@ public final class AbsencesOfLoss {
   private boolean mayBeCopied(Finding finding, int r) {
     long electedMs = electedMs(finding, r);
     for (ClusterWord.Absence own : possible(finding, r)) {
-      for (PartitionEvent event : context.cluster().leadership().events()) {
+      for (PartitionEvent event : context.cluster().leadership().past()) {
         boolean isDuring =
             event.timestampMs() >= own.fromMs()
                 && (!own.isOver() || event.timestampMs() < own.untilMs());
@@ -138,7 +140,8 @@ public final class AbsencesOfLoss {
 
   /** Whether timestamps date it before its partition or its leader epoch began, as in a mirror. */
   private boolean isDatedTooEarly(Finding finding, int r) {
-    if (finding.timeline().isEmpty()) {
+    if (finding.timeline().isEmpty()
+        || context.cluster().logged().filter(logs -> logs.clockErrorMs().isEmpty()).isPresent()) {
       return false;
     }
     TimelineEntry written = finding.timeline().get(0);
@@ -191,7 +194,7 @@ public final class AbsencesOfLoss {
     }
     // The absence that counts may be trimmed from the metadata log: a later restart is not it.
     boolean isTrimmed =
-        context.cluster().leadership().events().stream()
+        context.cluster().leadership().past().stream()
             .limit(1)
             .anyMatch(
                 first ->
@@ -224,13 +227,33 @@ public final class AbsencesOfLoss {
         .stream()
         .filter(
             absence ->
+                absence.isMadeAnew()
+                    || logged(r, absence)
+                        .filter(lines -> !LoggedSteps.mayHold(lines, finding.candidateOffsets()))
+                        .isEmpty())
+        .filter(
+            absence ->
                 absence.isOver()
                     ? !KindMeaning.of(finding).isOfReplicaBehind() && absence.untilMs() > electedMs
                     : context.isBehind(r))
         .toList();
   }
 
-  /** By the metadata log, or else as earlier runs have observed them. */
+  /** The same absence in the brokers' text logs, which know its offsets. */
+  private Optional<LoggedAbsence> logged(int r, ClusterWord.Absence absence) {
+    return context.replicas().get(r).nodeId().stream()
+        .flatMap(
+            node ->
+                context.cluster().cited().stream()
+                    .flatMap(logs -> logs.isr().absences(node).stream()))
+        .filter(
+            each ->
+                each.fromMs() == absence.fromMs()
+                    && Objects.equals(each.untilMs(), absence.untilMs()))
+        .findFirst();
+  }
+
+  /** By the metadata log and the brokers' text logs, or else as earlier runs have observed them. */
   private List<ClusterWord.Absence> absences(int node, Finding finding, int r) {
     List<ClusterWord.Absence> noted = context.cluster().absences(node);
     long offset = FindingOffsets.of(finding);
@@ -250,7 +273,7 @@ public final class AbsencesOfLoss {
                 .leaderEpochs()
                 .epochAt(finding.candidateOffsets().get(0).first())
                 .orElse(-1);
-    return context.cluster().leadership().events().stream()
+    return context.cluster().leadership().past().stream()
         .filter(event -> event.leaderEpoch() == epoch)
         .findFirst()
         .filter(event -> event.kind() != PartitionEvent.Kind.SNAPSHOT)

@@ -291,8 +291,10 @@ final class MarkerKinds {
             .filter(other -> other.offset() == judgement.offset())
             .map(KeyJudgement::replica)
             .toList();
+    Outages.Miss miss = outages.above(judgement.offset());
     return !holders.contains(accused)
-        && outages.above(judgement.offset()).rulesOut(holders, List.of(accused));
+        && (miss.rulesOut(holders, List.of(accused))
+            || !miss.mayBeLackedBy(holders, List.of(judgement.witness())));
   }
 
   /**

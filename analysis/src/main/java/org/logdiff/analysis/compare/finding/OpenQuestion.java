@@ -108,10 +108,7 @@ public final class OpenQuestion {
       options.add("--no-unclean-election");
       how.add(ABOUT_SETTING);
     }
-    if (context.cluster().isOnZooKeeper()) {
-      how.add(
-          "On ZooKeeper, controller.log and state-change.log of the brokers that were the controller have each election.");
-    } else if (context.cluster().leadership().events().isEmpty()) {
+    if (!context.cluster().isOnZooKeeper() && context.cluster().leadership().events().isEmpty()) {
       how.add(
           isFetched()
               ? "On KRaft, fetching with --bootstrap-controller HOST:PORT makes this question unnecessary, if the metadata log reaches back that far. It needs the ClusterAction permission on the cluster."

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.Lineage;
 import org.logdiff.analysis.compare.evidence.Offsets;
@@ -305,6 +307,7 @@ public final class PartingFindings {
   private Finding election(PartitionEvent election) {
     String elected = leadership.nameOf(election.leader()) + " was elected uncleanly";
     long start = context.startOfEpoch(election.leaderEpoch());
+    Optional<LogLine> line = leadership.logged().flatMap(logs -> logs.lineOf(election));
     return new FindingBuilder(
             FindingKind.UNCLEAN_ELECTION,
             context.fingerprint(FindingKind.UNCLEAN_ELECTION, null, null, election.leaderEpoch()),
@@ -317,20 +320,38 @@ public final class PartingFindings {
             List.of(
                 new Step(
                     Confidence.OBSERVED,
-                    "the record at %d of __cluster_metadata begins leader epoch %d with leaderRecoveryState 1"
-                        .formatted(election.at().offset(), election.leaderEpoch()),
+                    line.map(
+                            shown ->
+                                "by %s, leader epoch %d began with a leader from outside the ISR"
+                                    .formatted(shown.place(), election.leaderEpoch()))
+                        .orElseGet(
+                            () ->
+                                "the record at %d of __cluster_metadata begins leader epoch %d with leaderRecoveryState 1"
+                                    .formatted(election.at().offset(), election.leaderEpoch())),
                     "5.4")))
         .timeline(
-            List.of(
-                new TimelineEntry(
-                    Confidence.OBSERVED,
-                    elected
-                        + " at "
-                        + Instant.ofEpochMilli(election.timestampMs())
-                        + ", by the controller's clock",
-                    null,
-                    election.timestampMs())))
-        .exhibits(List.of(election.at().exhibit("the unclean election")))
+            line.isPresent()
+                ? List.of()
+                : List.of(
+                    new TimelineEntry(
+                        Confidence.OBSERVED,
+                        elected
+                            + " at "
+                            + Instant.ofEpochMilli(election.timestampMs())
+                            + ", by the controller's clock",
+                        null,
+                        election.timestampMs())))
+        .exhibits(
+            line.isPresent() ? List.of() : List.of(election.at().exhibit("the unclean election")))
+        .detail(
+            Detail.NONE.citing(
+                line
+                    .map(
+                        shown ->
+                            new Detail.Citation(
+                                shown.file(), shown.number(), "the unclean election"))
+                    .stream()
+                    .toList()))
         .build();
   }
 }

@@ -97,8 +97,10 @@ public final class PartitionFindings {
       losses.addAll(
           new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
       AbsencesOfLoss absences = new AbsencesOfLoss(context, losses);
+      LoggedSteps lines = new LoggedSteps(evidence);
       for (Finding loss : losses) {
-        findings.add(withChoice(withObservations(withAssumption(absences.addedTo(loss)))));
+        findings.add(
+            withChoice(withObservations(withAssumption(lines.addedTo(absences.addedTo(loss))))));
       }
     }
     for (MissingSegments.Found missing : evidence.missing().found()) {
@@ -110,6 +112,7 @@ public final class PartitionFindings {
       MissingSegmentFinding.join(context.partition(), context.topicId(), findings, replicas.size());
     }
     new GapLaw(replicas, ranges).enforce(findings, notes);
+    SharedLosses.settle(findings);
     new InheritedOpenFindings(evidence, notes)
         .noteUnexplained(open, findings.stream().anyMatch(Trust::needsHealing));
     noteKeysLeftOut(evidence.suspects());

@@ -36,6 +36,7 @@ final class QuestionPeriod {
         sinceMs.isPresent() ? Math.floorDiv(sinceMs.getAsLong(), MINUTE_MS) * MINUTE_MS : null,
         byBroker.isEmpty() && sinceMs.isPresent(),
         shortestMs,
+        List.of(),
         List.of());
   }
 

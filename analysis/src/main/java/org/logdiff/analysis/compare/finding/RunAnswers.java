@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.config.OperatorStatement;
@@ -57,15 +58,21 @@ public final class RunAnswers {
     isContradicted = drafts.stream().anyMatch(each -> !each.premises().contradictions().isEmpty());
   }
 
+  /**
+   * @param logFolders is asked only if there is a question
+   */
   public static void addTo(
-      List<PartitionDraft> drafts, OperatorStatement statement, BrokerNames names) {
+      List<PartitionDraft> drafts,
+      OperatorStatement statement,
+      BrokerNames names,
+      Supplier<List<String>> logFolders) {
     RunAnswers run = new RunAnswers(drafts, statement, names);
     if (!run.asking.isEmpty()) {
-      run.add();
+      run.add(logFolders.get());
     }
   }
 
-  private void add() {
+  private void add(List<String> logFolders) {
     List<String> outcomes = outcomes();
     List<String> stated = stated();
     for (PartitionDraft draft : drafts) {
@@ -89,7 +96,8 @@ public final class RunAnswers {
                     question.options(),
                     statement.cannotAnswer(),
                     answer,
-                    question.inquiry().with(outcomes))));
+                    question.inquiry().with(outcomes, logFolders)),
+                premises.brokerLogs()));
       }
     }
   }

@@ -190,7 +190,14 @@ public final class PartitionJob {
     Witnesses witnesses = work.witnesses();
     List<ExaminedFiles> files =
         request.itemized() || request.manifest() ? files(replicas) : List.of();
-    ClusterWord cluster = witnesses.clusterOf(partition, topicId, sources);
+    List<String> ofBrokerLogs = new ArrayList<>();
+    ClusterWord cluster =
+        witnesses.withBrokerLogs(
+            witnesses.clusterOf(partition, topicId, sources),
+            partition,
+            topicId,
+            replicas,
+            ofBrokerLogs::add);
     Coverage coverage = PartitionCoverage.of(partition, cluster, replicas, work.given(), notes);
     try (PartitionComparison comparison =
         new PartitionComparison(
@@ -223,6 +230,8 @@ public final class PartitionJob {
             work.chunkBytes(),
             notes)) {
       PartitionDraft compared = comparison.run(refutation);
+      ofBrokerLogs.forEach(
+          clause -> compared.setPremises(compared.premises().withBrokerLogs(clause)));
       addStarts(compared, listings);
       Optional<NotExamined> ofTwoLogs = separate.insteadOf(compared, replicas);
       if (ofTwoLogs.isPresent()) {

@@ -13,7 +13,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.PastFact;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.report.Premises;
+import org.logdiff.analysis.report.Words;
 
 /** The words for the question with which a plan ends. No command in them contains an answer. */
 public final class QuestionWords {
@@ -43,7 +45,8 @@ public final class QuestionWords {
         lowest(all, Premises.Inquiry::sinceMs),
         all.stream().anyMatch(Premises.Inquiry::isByProducerClock),
         lowest(all, Premises.Inquiry::shortestOutageMs),
-        all.get(0).outcomes());
+        all.get(0).outcomes(),
+        all.get(0).logFolders());
   }
 
   private static Long lowest(List<Premises.Inquiry> all, Function<Premises.Inquiry, Long> value) {
@@ -57,7 +60,8 @@ public final class QuestionWords {
   }
 
   private List<Advice.Instruction> inShort() {
-    return ask(new AdviceBuilder(""))
+    // The JSON leaves these folders out, since it must not depend on where the evidence lies.
+    return ask(new AdviceBuilder(""), inquiry.logFolders())
         .say(
             (subject.has(LEAVE_COMPACTION_PAUSED)
                     ? "Leave compaction of " + subject.topics() + " paused until then. "
@@ -75,7 +79,8 @@ public final class QuestionWords {
                     + PastFact.period(inquiry)
                     + "; the repair of "
                     + subject.partitions()
-                    + " depends on it"));
+                    + " depends on it"),
+            List.of());
     questions.stream()
         .flatMap(question -> question.howToFindOut().stream())
         .distinct()
@@ -90,10 +95,18 @@ public final class QuestionWords {
         .risk("An answer that is not true can make a wrong replica look correct.");
   }
 
-  private AdviceBuilder ask(AdviceBuilder advice) {
-    advice.sayIf(
-        subject.has(FETCH_FROM_CONTROLLERS),
-        "A fetch with --bootstrap-controller makes the question unnecessary.");
+  private AdviceBuilder ask(AdviceBuilder advice, List<String> logFolders) {
+    advice.say(
+        (subject.has(Provision.OFFER_BROKER_LOGS)
+                ? "The brokers' server.log and state-change.log can tell: add --broker-logs PATH"
+                    + (logFolders.isEmpty()
+                        ? ". "
+                        : ". Logs seem to lie in " + Words.some(logFolders, 3) + ". ")
+                : "Add any other logs of the brokers to --broker-logs. ")
+            + (subject.has(FETCH_FROM_CONTROLLERS)
+                ? "A fetch with --bootstrap-controller can tell too. "
+                : "")
+            + "Otherwise answer this.");
     char letter = 'a';
     List<PastFact> facts =
         PastFact.takenBy(questions.stream().flatMap(each -> each.options().stream()).toList());
@@ -112,11 +125,10 @@ public final class QuestionWords {
         command(asksOutages ? "--away BROKERS" : "ANSWER"));
     if (!inquiry.outcomes().isEmpty()) {
       advice.say(
-          "The files fit more than one answer, so do not guess."
-              + (asksElections
-                  ? " After an unclean election, any replica may be the wrong one."
-                  : ""));
-      inquiry.outcomes().forEach(advice::say);
+          "Do not guess: the files fit more than one answer."
+              + (inquiry.outcomes().size() == 1 ? " " + inquiry.outcomes().get(0) : "")
+              + (asksElections ? " After an unclean election, any replica may be wrong." : ""));
+      inquiry.outcomes().stream().filter(any -> inquiry.outcomes().size() > 1).forEach(advice::say);
     }
     return advice;
   }

@@ -127,7 +127,7 @@ public final class ComparisonSummary {
     List<Paragraph> paragraphs = new ArrayList<>(ofCauses);
     ReaderLines.inShort(unwell).map(Paragraph::new).ifPresent(paragraphs::add);
     impacts.ifPresent(paragraphs::add);
-    Stream.of(quorum(), premises(), known(), lagging())
+    Stream.of(quorum(), brokerLogs(), premises(), known(), lagging())
         .flatMap(Optional::stream)
         .map(Paragraph::new)
         .forEach(paragraphs::add);
@@ -278,6 +278,19 @@ public final class ComparisonSummary {
         .stream()
             .flatMap(each -> QuorumLines.inSentences(each.background().quorum()).stream())
             .findFirst();
+  }
+
+  /** What the text logs cover of one partition: an undecided one, if there is any. */
+  private Optional<String> brokerLogs() {
+    return unwell.stream()
+        .filter(each -> each.background().premises().brokerLogs() != null)
+        .min(Comparator.comparing(each -> each.background().premises().question() == null))
+        .map(
+            each ->
+                (partitions.size() > 1 ? "For " + each.partition() + ", the" : "The")
+                    + " brokers' logs "
+                    + each.background().premises().brokerLogs()
+                    + ".");
   }
 
   /** What the operator has stated, where it made a difference or was contradicted. */

@@ -129,7 +129,11 @@ public final class PartitionSummary {
     }
     List<Fact> facts = new ArrayList<>(ReplicaFacts.of(result.assessment()));
     result.assessment().since().ifPresent(first -> facts.add(new Fact("Since", first.statement())));
-    String premises = report.background().premises().inWords();
+    String logs = report.background().premises().brokerLogs();
+    String premises =
+        ((logs == null ? "" : "The brokers' logs " + logs + ". ")
+                + report.background().premises().inWords())
+            .strip();
     if (!premises.isEmpty()) {
       facts.add(new Fact("Note", premises));
     }

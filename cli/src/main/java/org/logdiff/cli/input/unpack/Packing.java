@@ -14,7 +14,7 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 import org.tukaani.xz.SingleXZInputStream;
 
 /** How a file is packed, by its first bytes. */
-enum Packing {
+public enum Packing {
   GZIP("1f8b"),
   /** pzstd begins with a skippable frame (RFC 8878, 3.1.2). */
   ZSTD("28b52ffd|5.2a4d18"),
@@ -28,7 +28,7 @@ enum Packing {
   TAR(null),
   NONE(null);
 
-  static final int TAR_RECORD_BYTES = 512;
+  public static final int TAR_RECORD_BYTES = 512;
 
   static final int MAGIC_BYTES = 8;
 
@@ -45,7 +45,7 @@ enum Packing {
   }
 
   /** Of what begins at a position. */
-  static Packing of(byte[] start, int at) {
+  public static Packing of(byte[] start, int at) {
     if (isTar(start, at)) {
       return TAR;
     }
@@ -88,7 +88,7 @@ enum Packing {
    *
    * @param packed supports marks
    */
-  InputStream decompressed(InputStream packed) throws IOException {
+  public InputStream decompressed(InputStream packed) throws IOException {
     return switch (this) {
       case GZIP -> new Members(packed, in -> new GzipCompressorInputStream(in));
       case BZIP2 -> new Members(packed, in -> new BZip2CompressorInputStream(in));

@@ -1,5 +1,6 @@
 package org.logdiff.cli.output.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.logdiff.analysis.report.Effect;
@@ -30,6 +31,7 @@ public record FindingJson(
     List<EffectJson> effects,
     List<String> remedy,
     List<ExhibitJson> exhibits,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LogLineJson> logLines,
     PictureJson picture,
     FaultJson fault) {
   public static FindingJson of(Finding finding, KeyDisclosure keys) {
@@ -51,11 +53,16 @@ public record FindingJson(
         finding.effects().stream().map(EffectJson::of).toList(),
         finding.remedy(),
         finding.exhibits().stream().map(ExhibitJson::of).toList(),
+        finding.detail().citations().stream()
+            .map(each -> new LogLineJson(each.file(), each.line(), each.shows()))
+            .toList(),
         PictureJson.of(finding.picture()),
         finding.fault() == null ? null : FaultJson.of(finding.fault()));
   }
 
   /** A step of the reasoning. */
+  record LogLineJson(String file, long line, String shows) {}
+
   record StepJson(String confidence, String statement, String rule) {
     static StepJson of(Step step) {
       return new StepJson(Names.of(step.confidence()), step.statement(), step.rule());

@@ -259,7 +259,8 @@ public final class Redaction {
     return new Premises(
         texts(premises.stated()),
         texts(premises.contradictions()),
-        premises.question() == null ? null : of(premises.question()));
+        premises.question() == null ? null : of(premises.question()),
+        premises.brokerLogs());
   }
 
   private Premises.Question of(Premises.Question question) {
@@ -269,7 +270,7 @@ public final class Redaction {
         question.options(),
         question.isDeclined(),
         question.likeliest(),
-        question.inquiry().with(texts(question.inquiry().outcomes())));
+        question.inquiry().with(texts(question.inquiry().outcomes()), List.of()));
   }
 
   private PartitionBackground of(PartitionBackground background) {

@@ -8,10 +8,10 @@ import java.util.Random;
  * removes a tombstone by the age of the file that it lies in.
  */
 final class LostTombstoneBefore3 implements Scenario {
-  private static final int SEGMENT_BYTES = 2000;
+  static final int SEGMENT_BYTES = 2000;
 
   /** So that it nearly fills a segment, compressed or not. */
-  private static final int LARGE_VALUE_CHARS = 1850;
+  static final int LARGE_VALUE_CHARS = 1850;
 
   private static final int LARGE_COMPRESSIBLE_CHARS = 2200;
 

@@ -304,7 +304,7 @@ public final class RepairTrial {
   }
 
   /** False if a cleaner removed a file meanwhile. */
-  private static boolean copy(Path from, Path to) throws IOException {
+  static boolean copy(Path from, Path to) throws IOException {
     SampleStore.delete(to);
     try {
       EvidenceCopy.copyTree(from, to);

@@ -41,6 +41,7 @@ final class Writer implements TransactionalWriter {
     // Longer than any capture: the coordinator must not abort what a scenario leaves open.
     if (changes.containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
       config.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 600000);
+      config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
     }
     config.putAll(changes);
     producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());

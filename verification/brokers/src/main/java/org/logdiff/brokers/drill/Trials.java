@@ -6,6 +6,7 @@ import org.logdiff.brokers.capture.AbortTrial;
 import org.logdiff.brokers.capture.AccidentTrial;
 import org.logdiff.brokers.capture.AlarmTrial;
 import org.logdiff.brokers.capture.ApplicationTrial;
+import org.logdiff.brokers.capture.BrokerLogsTrial;
 import org.logdiff.brokers.capture.CommitTrial;
 import org.logdiff.brokers.capture.FullDisk;
 import org.logdiff.brokers.capture.LargeClusterTrial;
@@ -46,6 +47,11 @@ final class Trials {
               "",
               "carries out the plan's last steps on a Connect worker and a Streams store that have read a wrong replica",
               ApplicationTrial::main),
+          new Trial(
+              "broker-logs",
+              "[4.4.0] [3.9.1] [2.8.2]",
+              "decides a copied fault from the brokers' text logs alone, and repairs it",
+              BrokerLogsTrial::main),
           new Trial(
               "state",
               "[4.4.0] [3.9.1]",

@@ -1,0 +1,119 @@
+package org.logdiff.analysis.brokerlog;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The lines of a broker's text log that logdiff recognises. All are logged at level INFO, and each
+ * pattern matches only the message, so the layout does not matter. The patterns were taken from
+ * real brokers, and checked against the sources of Kafka 2.8 to 4.3.
+ */
+public enum LinePattern {
+  /** {@code Partition.makeLeader}. Kafka 3.3 added the topic id and the partition epoch. */
+  LEADER_STARTS(
+      " starts at leader epoch ",
+      "{broker} Leader {partition}(?: with topic id {topicId})? starts at leader epoch {#leaderEpoch} from offset {#offset}"
+          + " with (?:partition epoch {#partitionEpoch}, )?high watermark {#highWatermark},? ISR \\[{*isr}\\],?"
+          + " adding ?[rR]eplicas \\[{*adding}\\](?: and)? removing ?[rR]eplicas \\[[\\d, ]*\\] *(?:\\(under-min-isr\\))?\\."
+          + " (?:Previous leader [\\w.()\\[\\]-]{1,30} and p|P)revious leader epoch was {#previousEpoch}\\."),
+  /**
+   * {@code Partition.makeFollower}. Kafka 3.3 added the partition epoch and the leader. The
+   * "previous leader epoch" that follows is the new one in Kafka 3.9, so it is not used.
+   */
+  FOLLOWER_STARTS(
+      " starts at leader epoch ",
+      "{broker} Follower {partition} starts at leader epoch {#leaderEpoch} from offset {#offset}"
+          + " with (?:partition epoch {#partitionEpoch} and )?high watermark {#highWatermark}\\.(?: Current leader is {#leader}\\.)?"),
+  /** The same methods from Kafka 3.3 on, for a change within a leader epoch. */
+  STATE_CHANGES(
+      "Skipped the become-",
+      "{broker} Skipped the become-(?:leader|follower) state change for {partition} with topic id {topicId}"
+          + "(?:,| and) partition (?:registration|state) \\w+[({](?<fields>[\\w=\\[\\], '.-]{1,2000})[)}]"
+          + "(?:(?: and isNew=\\w+)? since it is already the leader with leader epoch \\d+\\. Current high watermark {#highWatermark},)?"),
+  /** {@code Partition.handleAlterPartitionUpdate}: the leader has changed the ISR itself. */
+  ISR_UPDATED(
+      "] ISR updated to ",
+      "\\[Partition {partition} broker={#node}\\] ISR updated to {*isr}(?:\\(under-min-isr\\) )?and version updated to \\[?{#partitionEpoch}\\]?"),
+  /** {@code Partition.makeLeader} from Kafka 3.2 on, after an unclean election. */
+  RECOVERING(
+      " was marked as RECOVERING",
+      "{broker} The topic partition {partition} was marked as RECOVERING"),
+  /** {@code Partition.createLog}: the broker has started, or has been given the replica. */
+  LOG_LOADED(
+      "] Log loaded for partition ",
+      "\\[Partition {partition} broker={#node}\\] Log loaded for partition [\\w.-]+ with initial high watermark {#highWatermark}"),
+  /** {@code ZkPartitionStateMachine}, on the broker that is the controller. */
+  ELECTED(
+      " to OnlinePartition with state ",
+      "{controller} Changed partition {partition} from \\w+ to OnlinePartition with state LeaderAndIsr\\(leader={#leader}, leaderEpoch={#leaderEpoch},"
+          + " isr\\w*=(?<isr>[\\w=,()\\[\\] -]{1,2000}?), (?:leaderRecoveryState=\\w+, )?(?:zkVersion|partitionEpoch)={#partitionEpoch}\\)"),
+  /** {@code ZkReplicaStateMachine}. The leader logs no "Shrinking ISR" for such a removal. */
+  REMOVED_FROM_ISR(
+      " state changed to (Leader:",
+      "{controller} Partition {partition} state changed to \\(Leader:{#leader},ISR:{*isr},(?:LeaderRecoveryState:\\w+,)?LeaderEpoch:{#leaderEpoch},(?:ZkVersion:{#partitionEpoch},)?"),
+  /** {@code KafkaController.updateLeaderEpoch}, in a reassignment on ZooKeeper. */
+  EPOCH_RAISED(
+      "] Updated leader epoch for partition ",
+      "{controller} Updated leader epoch for partition {partition} to {#leaderEpoch}(?:, zkVersion={#partitionEpoch})?"),
+  /** {@code LogManager.getOrCreateLog}. */
+  LOG_CREATED(
+      "Created log for partition ",
+      "{broker?}Created log for partition (?<topic>[\\w.-]+)-\\d+ in .{1,4096}? with properties \\{(?<settings>.*)"),
+  /** {@code DynamicConfigPublisher}, on KRaft. It is also logged at each start. */
+  TOPIC_UPDATED(
+      " with new configuration ",
+      "(?:\\[\\w+ \\w* ?id={#node}\\] )?Updating topic (?<topic>[\\w.-]+) with new configuration :(?<settings>.*)"),
+  /** {@code ZkConfigManager}, on ZooKeeper. */
+  TOPIC_OVERRIDDEN(
+      "Processing override for entityPath: topics",
+      "{broker?}Processing override for entityPath: topics/(?<topic>[\\w.-]+) with config:(?<settings>.*)"),
+  /** {@code Cleaner.buildOffsetMap}. */
+  CLEANER_PASS(
+      "Building offset map for log ",
+      "{broker?}Building offset map for log {partition} for \\d+ segments in offset range \\[{#offset}, {#endOffset}\\)"),
+  /** {@code AppInfoParser}. The time of this line shows the time zone of the log. */
+  PROCESS_STARTS("Kafka startTimeMs: ", "{broker?}Kafka startTimeMs: {#startTimeMs}");
+
+  private final String marker;
+  private final Pattern pattern;
+  private final List<String> groups;
+
+  LinePattern(String marker, String template) {
+    this.marker = marker;
+    pattern =
+        Pattern.compile(
+            template
+                .replace("{broker}", "\\[Broker id={#node}\\]")
+                .replace("{broker?}", "(?:\\[Broker id={#node}\\] )?")
+                .replace("{controller}", "\\[Controller id={#node}(?: epoch=\\d+)?\\]")
+                .replace("{partition}", "(?<partition>[\\w.-]+-\\d+)")
+                .replace("{topicId}", "(?:Some\\(|Optional\\[)?(?<topicId>[\\w.-]+)[)\\]]?")
+                .replaceAll("\\{#(node|leader|\\w+Epoch)\\}", "(?<$1>-?\\\\d{1,9}+)(?!\\\\d)")
+                .replaceAll("\\{#(\\w+)\\}", "(?<$1>\\\\d{1,18}+)(?!\\\\d)")
+                .replaceAll("\\{\\*(\\w+)\\}", "(?<$1>[\\\\d, ]{0,2000}?)"));
+    groups =
+        Pattern.compile("\\(\\?<(\\w+)>")
+            .matcher(pattern.pattern())
+            .results()
+            .map(group -> group.group(1))
+            .toList();
+  }
+
+  /**
+   * Text that every such line has. Most lines have none, and are dropped without a regular
+   * expression.
+   */
+  String marker() {
+    return marker;
+  }
+
+  Matcher matcher(String line) {
+    return pattern.matcher(line);
+  }
+
+  /** The names of the pattern's groups. */
+  List<String> groups() {
+    return groups;
+  }
+}

@@ -1,0 +1,143 @@
+package org.logdiff.analysis.brokerlog;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The recognised part of a line, and its fields. */
+public final class LogMessage {
+  private static final Pattern RETENTION =
+      Pattern.compile("(?:^|[ {(,])delete\\.retention\\.ms(?:=| -> )\"?(\\d{1,18})");
+  private static final Pattern BROKER_ID = Pattern.compile("brokerId=(\\d{1,9})");
+  private static final Pattern NUMBER = Pattern.compile("(\\d{1,9})");
+  private static final Pattern FIELD = Pattern.compile("(\\w+)=(\\[[^\\]]*\\]|-?\\w{1,18})");
+  private static final List<LinePattern> PATTERNS = List.of(LinePattern.values());
+
+  private final LinePattern pattern;
+  private final int start;
+  private final String matched;
+
+  /** The pattern's named groups, and the fields of the partition's state. */
+  private final Map<String, String> fields = new HashMap<>();
+
+  private LogMessage(LinePattern pattern, Matcher match) {
+    this.pattern = pattern;
+    start = match.start();
+    matched = match.group();
+    pattern.groups().forEach(name -> fields.put(name, match.group(name)));
+    for (Matcher field = FIELD.matcher(text("fields").orElse("")); field.find(); ) {
+      fields.putIfAbsent(
+          field.group(1).equals("addingReplicas") ? "adding" : field.group(1), field.group(2));
+    }
+  }
+
+  /** Whether a line is worth a closer look. */
+  static boolean mayBeIn(String line) {
+    for (LinePattern pattern : PATTERNS) {
+      if (line.contains(pattern.marker())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public static Optional<LogMessage> in(String line) {
+    for (LinePattern pattern : PATTERNS) {
+      if (line.contains(pattern.marker())) {
+        Matcher match = pattern.matcher(line);
+        if (match.find()) {
+          return Optional.of(new LogMessage(pattern, match));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  public LinePattern pattern() {
+    return pattern;
+  }
+
+  int start() {
+    return start;
+  }
+
+  /**
+   * All that may be kept of the line; {@link #in} reads it as the same message. Of a topic's
+   * settings, only delete.retention.ms is kept.
+   *
+   * @param node the broker that logged it, for messages that name none; negative if it is unknown
+   */
+  public String text(int node) {
+    int known = node().orElse(node);
+    if (fields.containsKey("settings")) {
+      return (known < 0 ? "" : "[Broker id=" + known + "] ")
+          + "Updating topic "
+          + fields.get("topic")
+          + " with new configuration :"
+          + (deleteRetentionMs().isPresent()
+              ? " delete.retention.ms -> " + deleteRetentionMs().getAsLong()
+              : "");
+    }
+    return (node().isEmpty() && known >= 0 ? "[Broker id=" + known + "] " : "") + matched;
+  }
+
+  /** The key under which {@link BrokerLogs} keeps it. */
+  String subject() {
+    return fields.containsKey("topic")
+        ? BrokerLogs.settingsOf(fields.get("topic"))
+        : pattern == LinePattern.CLEANER_PASS
+            ? BrokerLogs.passesOf(fields.get("partition"))
+            : text("partition").orElse(BrokerLogs.STARTS);
+  }
+
+  public OptionalInt node() {
+    return integer("node");
+  }
+
+  public Optional<String> text(String name) {
+    return Optional.ofNullable(fields.get(name));
+  }
+
+  public OptionalInt integer(String name) {
+    OptionalLong number = offset(name);
+    return number.isPresent() && number.getAsLong() == (int) number.getAsLong()
+        ? OptionalInt.of((int) number.getAsLong())
+        : OptionalInt.empty();
+  }
+
+  public OptionalLong offset(String name) {
+    String text = fields.get(name);
+    try {
+      return text == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
+    } catch (NumberFormatException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  /** A list of node ids, in ascending order. */
+  public Optional<List<Integer>> nodes(String name) {
+    return text(name)
+        .map(
+            list ->
+                (list.contains("brokerId") ? BROKER_ID : NUMBER)
+                    .matcher(list)
+                    .results()
+                    .map(id -> Integer.valueOf(id.group(1)))
+                    .sorted()
+                    .toList());
+  }
+
+  /** Empty if the topic does not set it. */
+  public OptionalLong deleteRetentionMs() {
+    return RETENTION
+        .matcher(text("settings").orElse(""))
+        .results()
+        .mapToLong(value -> Long.parseLong(value.group(1)))
+        .min();
+  }
+}

@@ -1,0 +1,45 @@
+package org.logdiff.analysis.compare.logged;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.brokerlog.LogTime;
+
+/**
+ * A time out of the ISR of which no partition epoch is missing in the logs.
+ *
+ * @param fromMs by the brokers' clocks
+ * @param untilMs null if the logs end first
+ * @param hasZone whether these times are known to be in UTC
+ * @param isMadeAnew whether the replica was added, or began with an empty log
+ * @param leader when it ended
+ * @param firstOffset from which the replica has fetched while it was out of the ISR
+ * @param endOffset below which it has; MAX_VALUE if no line tells
+ * @param left null if only the metadata log shows it
+ * @param returned the line with the replica's log end at its broker's start; null if there is none
+ * @param rejoined null if the logs end first, or if only the metadata log shows it
+ */
+public record LoggedAbsence(
+    long fromMs,
+    Long untilMs,
+    boolean hasZone,
+    boolean isMadeAnew,
+    int leader,
+    long firstOffset,
+    long endOffset,
+    LogLine left,
+    LogLine returned,
+    LogLine rejoined) {
+  /** As in " (server.log:12, server.log:80)"; empty without lines. */
+  public String places() {
+    List<String> places =
+        Stream.of(left, returned, rejoined).filter(Objects::nonNull).map(LogLine::place).toList();
+    return places.isEmpty() ? "" : " (" + String.join(", ", places) + ")";
+  }
+
+  /** A time of this absence, with the zone only if that is known. */
+  public String time(long ms) {
+    return new LogTime(ms, hasZone).text();
+  }
+}

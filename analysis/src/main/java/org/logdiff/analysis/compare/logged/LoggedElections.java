@@ -1,0 +1,128 @@
+package org.logdiff.analysis.compare.logged;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.logdiff.analysis.brokerlog.LinePattern;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * Which leader elections the lines show to be clean or unclean, by the rows of
+ * docs/internals/semantics.md, 5.8.
+ */
+final class LoggedElections {
+  private enum Election {
+    CLEAN,
+    UNCLEAN,
+    UNKNOWN
+  }
+
+  private final Set<LoggedState> unclean = new HashSet<>();
+  private final boolean isOnZooKeeper;
+  private int knownAfterEpoch;
+
+  /** The last state that had a leader. */
+  private LoggedState led;
+
+  /** Whether no state that had a leader is missing after it. */
+  private boolean isLedLast;
+
+  /** Of all states since the last election that was not clean. */
+  private long highWatermark;
+
+  private List<Integer> elr = List.of();
+
+  LoggedElections(List<LoggedState> states) {
+    isOnZooKeeper =
+        states.stream()
+            .flatMap(state -> state.lines.stream())
+            .anyMatch(LoggedStates::isOfController);
+    knownAfterEpoch = states.get(0).leaderEpoch;
+    for (int i = 0; i < states.size(); i++) {
+      LoggedState state = states.get(i);
+      if (i > 0) {
+        take(states.get(i - 1), state);
+      }
+      if (state.leader != null && state.leader >= 0) {
+        led = state;
+        isLedLast = state.isr != null;
+        elr = List.of();
+      }
+      elr = Objects.requireNonNullElse(state.elr, elr);
+      highWatermark =
+          Math.max(
+              highWatermark,
+              state.lines.stream()
+                  .mapToLong(line -> line.message().offset("highWatermark").orElse(0))
+                  .max()
+                  .orElse(0));
+    }
+  }
+
+  /** All elections after this leader epoch are known. */
+  int knownAfterEpoch() {
+    return knownAfterEpoch;
+  }
+
+  boolean isUnclean(LoggedState state) {
+    return unclean.contains(state);
+  }
+
+  private void take(LoggedState before, LoggedState state) {
+    boolean isStillLeaderless =
+        state.leaderEpoch == before.leaderEpoch && state.leader != null && state.leader < 0;
+    boolean wasLeaderless = before.leader != null && before.leader < 0;
+    isLedLast &= state.follows(before) || isStillLeaderless || wasLeaderless;
+    Election election = state.leaderEpoch == before.leaderEpoch ? Election.CLEAN : election(state);
+    if (election == Election.UNCLEAN) {
+      unclean.add(state);
+    }
+    // Row g: a leader that begins below an earlier high watermark has lost data.
+    boolean hasLostData =
+        state.noted == null
+            && state
+                .leaderStart()
+                .filter(line -> line.message().offset("offset").orElseThrow() < highWatermark)
+                .isPresent();
+    if (state.leaderEpoch > before.leaderEpoch + 1
+        || election == Election.UNKNOWN
+        || (election == Election.CLEAN && hasLostData)) {
+      knownAfterEpoch = state.leaderEpoch;
+      highWatermark = 0;
+    } else if (election == Election.UNCLEAN) {
+      highWatermark = 0;
+    }
+  }
+
+  private Election election(LoggedState state) {
+    if (state.noted != null && state.noted.kind() != PartitionEvent.Kind.SNAPSHOT) {
+      return state.noted.isUnclean() && state.leader >= 0 ? Election.UNCLEAN : Election.CLEAN;
+    }
+    if (state.leader == null) {
+      return Election.UNKNOWN;
+    }
+    if (state.leader < 0) {
+      return Election.CLEAN;
+    }
+    if (state.recovering != null) { // a
+      return Election.UNCLEAN;
+    }
+    if (led != null && state.leader.equals(led.leader)) { // b
+      return Election.CLEAN;
+    }
+    boolean isAsElected =
+        state.lines(LinePattern.ELECTED).findAny().isPresent()
+            || state
+                .leaderStart()
+                .filter(line -> line.message().integer("previousEpoch").orElseThrow() >= 0)
+                .isPresent();
+    if (isAsElected && state.isr.size() > 1) { // c
+      return Election.CLEAN;
+    }
+    if (isLedLast && (led.isr.contains(state.leader) || elr.contains(state.leader))) { // d
+      return Election.CLEAN;
+    }
+    return isLedLast && isOnZooKeeper ? Election.UNCLEAN : Election.UNKNOWN; // e, f
+  }
+}

@@ -1,0 +1,97 @@
+package org.logdiff.analysis.compare.logged;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.brokerlog.LinePattern;
+import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.brokerlog.LogMessage;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * A partition in one partition epoch, put together from all lines about that epoch. A field is null
+ * until some line gives it.
+ */
+final class LoggedState {
+  static final int UNKNOWN = -1;
+
+  final int leaderEpoch;
+  final List<LogLine> lines = new ArrayList<>();
+  int partitionEpoch;
+  Integer leader;
+  List<Integer> isr;
+  List<Integer> replicas;
+  List<Integer> adding;
+  List<Integer> elr;
+
+  /** The same state in the metadata log. */
+  PartitionEvent noted;
+
+  /** The line that shows that the leader was elected uncleanly. */
+  LogLine recovering;
+
+  LoggedState(int leaderEpoch, int partitionEpoch) {
+    this.leaderEpoch = leaderEpoch;
+    this.partitionEpoch = partitionEpoch;
+  }
+
+  void add(LogLine line) throws UnusableLogs {
+    LogMessage message = line.message();
+    boolean isByLeader = line.is(LinePattern.LEADER_STARTS) || line.is(LinePattern.ISR_UPDATED);
+    OptionalInt named = isByLeader ? OptionalInt.of(line.node()) : message.integer("leader");
+    leader =
+        agreed(leader, named.isPresent() ? Integer.valueOf(named.getAsInt()) : null, line.place());
+    isr = agreed(isr, message.nodes("isr").orElse(null), line.place());
+    replicas = message.nodes("replicas").orElse(replicas);
+    adding = message.nodes("adding").orElse(adding);
+    elr = message.nodes("elr").orElse(elr);
+    if (message
+        .text("leaderRecoveryState")
+        .filter(Set.of("1", "RECOVERING")::contains)
+        .isPresent()) {
+      recovering = line;
+    }
+    lines.add(line);
+  }
+
+  void add(PartitionEvent event) throws UnusableLogs {
+    leader = agreed(leader, event.leader(), "the metadata log");
+    isr = agreed(isr, event.isr().stream().sorted().toList(), "the metadata log");
+    replicas = event.replicas();
+    elr = event.eligibleLeaderReplicas();
+    noted = event;
+  }
+
+  private <T> T agreed(T known, T other, String source) throws UnusableLogs {
+    if (known != null && other != null && !known.equals(other)) {
+      throw new UnusableLogs(
+          source + " and " + lines.get(0).place() + " disagree about leader epoch " + leaderEpoch);
+    }
+    return known == null ? other : known;
+  }
+
+  /** Whether no change of the partition lies between another state and this one. */
+  boolean follows(LoggedState before) {
+    return before.partitionEpoch != UNKNOWN && partitionEpoch == before.partitionEpoch + 1;
+  }
+
+  Stream<LogLine> lines(LinePattern pattern) {
+    return lines.stream().filter(line -> line.is(pattern));
+  }
+
+  /** The line with which the leader has begun its leader epoch in this state. */
+  Optional<LogLine> leaderStart() {
+    return lines(LinePattern.LEADER_STARTS).findFirst();
+  }
+
+  /** The line to cite: the leader's own, if there is one. */
+  Optional<LogLine> line() {
+    return lines.stream()
+        .filter(line -> leader != null && line.node() == leader)
+        .findFirst()
+        .or(() -> lines.stream().findFirst());
+  }
+}

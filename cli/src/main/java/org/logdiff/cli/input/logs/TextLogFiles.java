@@ -1,0 +1,211 @@
+package org.logdiff.cli.input.logs;
+
+import java.io.BufferedInputStream;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.apache.commons.compress.archivers.ArchiveEntry;
+import org.apache.commons.compress.archivers.ArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
+import org.apache.commons.io.input.CloseShieldInputStream;
+import org.logdiff.analysis.brokerlog.BrokerLogs;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.input.unpack.Packing;
+
+/**
+ * Streams folders, files and archives of text logs into {@link BrokerLogs}. Nothing is unpacked to
+ * disk.
+ */
+public final class TextLogFiles {
+  /** The files of a log dir hold records, which can contain anything. */
+  private static final Pattern OF_LOG_DIR =
+      Pattern.compile(
+          "(.*/)?(\\d{20}[.-][^/]*|[\\w-]+-checkpoint|bootstrap\\.checkpoint|meta\\.properties|partition\\.metadata|quorum-state|\\.lock|\\.kafka_cleanshutdown|\\._[^/]*)");
+
+  private static final int BUFFER_BYTES = 1 << 16;
+  private static final int MOST_LAYERS = 4;
+  private static final int FILES_NAMED = 5;
+
+  private final BrokerLogs logs = new BrokerLogs(new SpilledLines());
+  private final boolean hidesNames;
+  private final List<String> unrecognised = new ArrayList<>();
+  private int files;
+  private int ofLogDirs;
+  private long lines;
+
+  private TextLogFiles(boolean hidesNames) {
+    this.hidesNames = hidesNames;
+  }
+
+  /**
+   * @param hidesNames whether to call the files "log-1", "log-2" and so on
+   * @param complaints is told if nothing at all was recognised
+   * @throws IOException if a given path cannot be listed
+   */
+  public static BrokerLogs read(List<Path> paths, boolean hidesNames, Consumer<String> complaints)
+      throws IOException {
+    Map<Path, Integer> found = new LinkedHashMap<>();
+    for (Path path : paths) {
+      find(path, found);
+    }
+    TextLogFiles reader = new TextLogFiles(hidesNames);
+    names(found).forEach((name, file) -> reader.readFile(name, file));
+    if (!reader.unrecognised.isEmpty()) {
+      reader.logs.note(
+          "--broker-logs " + Words.some(reader.unrecognised, FILES_NAMED),
+          "no line was recognised there");
+    }
+    if (reader.lines == 0) {
+      complaints.accept(
+          "--broker-logs: "
+              + (reader.unrecognised.isEmpty()
+                  ? "no text log was found"
+                  : "no line was recognised in " + Words.some(reader.unrecognised, FILES_NAMED))
+              + (reader.ofLogDirs > 0 ? ", only the files of a log dir" : "")
+              + ". Give the brokers' server.log and state-change.log, at level INFO");
+    }
+    return reader.logs;
+  }
+
+  /**
+   * @param found takes each file once, with the number of its names below the given path
+   */
+  private static void find(Path path, Map<Path, Integer> found) throws IOException {
+    Path root = path.toAbsolutePath().normalize();
+    Files.readAttributes(root, BasicFileAttributes.class);
+    Files.walkFileTree(
+        root,
+        EnumSet.of(FileVisitOption.FOLLOW_LINKS),
+        Integer.MAX_VALUE,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            // A pipe is read only if it was named, as by <(kubectl logs POD).
+            if (attributes.isRegularFile() || file.equals(root)) {
+              found.putIfAbsent(file, Math.max(1, file.getNameCount() - root.getNameCount()));
+            }
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+            if (e instanceof FileSystemLoopException) {
+              return FileVisitResult.CONTINUE;
+            }
+            throw e;
+          }
+        });
+  }
+
+  /**
+   * A file is named from the given path on, and with more of its folders only if two names are
+   * equal. So a citation holds after the logs have moved.
+   */
+  private static SortedMap<String, Path> names(Map<Path, Integer> found) {
+    SortedMap<String, Path> named = new TreeMap<>();
+    for (int more = 0; named.size() < found.size(); more++) {
+      named.clear();
+      for (Map.Entry<Path, Integer> each : found.entrySet()) {
+        Path file = each.getKey();
+        named.put(
+            file.subpath(
+                    Math.max(0, file.getNameCount() - each.getValue() - more), file.getNameCount())
+                .toString()
+                .replace(File.separatorChar, '/'),
+            file);
+      }
+    }
+    return named;
+  }
+
+  private void readFile(String name, Path file) {
+    if (OF_LOG_DIR.matcher(name).matches()) {
+      ofLogDirs++;
+      return;
+    }
+    try (InputStream in = new FileInputStream(file.toFile())) {
+      read(name, String.valueOf(file.getParent()), in, 0);
+    } catch (IOException e) {
+      logs.note(
+          "--broker-logs " + (hidesNames ? "log-" + files : name),
+          "it was not read to its end" + (hidesNames ? "" : ": " + OutputFile.reason(e)));
+    }
+  }
+
+  private void read(String name, String folder, InputStream given, int layer) throws IOException {
+    BufferedInputStream in =
+        new BufferedInputStream(CloseShieldInputStream.wrap(given), BUFFER_BYTES);
+    in.mark(Packing.TAR_RECORD_BYTES);
+    Packing packing = Packing.of(in.readNBytes(Packing.TAR_RECORD_BYTES), 0);
+    in.reset();
+    if (packing == Packing.OTHER || layer > MOST_LAYERS) {
+      throw new IOException("logdiff cannot unpack it");
+    }
+    switch (packing) {
+      case NONE -> readText(name, folder, in);
+      case TAR -> readEntries(name, new TarArchiveInputStream(in), layer);
+      case ZIP -> readEntries(name, new ZipArchiveInputStream(in), layer);
+      default -> {
+        try (InputStream plain = packing.decompressed(in)) {
+          read(name, folder, plain, layer + 1);
+        }
+      }
+    }
+  }
+
+  private void readEntries(String name, ArchiveInputStream<?> archive, int layer)
+      throws IOException {
+    for (ArchiveEntry entry = archive.getNextEntry();
+        entry != null;
+        entry = archive.getNextEntry()) {
+      String inside = name + "/" + entry.getName().replaceFirst("^\\./", "");
+      if (OF_LOG_DIR.matcher(inside).matches()) {
+        ofLogDirs++;
+      } else if (!entry.isDirectory()) {
+        read(inside, inside.substring(0, inside.lastIndexOf('/')), archive, layer + 1);
+      }
+    }
+  }
+
+  /**
+   * PowerShell writes UTF-16. The recognised lines are ASCII, so every other encoding can be read
+   * as Latin-1.
+   */
+  private void readText(String name, String folder, BufferedInputStream in) throws IOException {
+    in.mark(2);
+    String start = HexFormat.of().formatHex(in.readNBytes(2));
+    in.reset();
+    Charset charset =
+        start.matches("fffe|feff") ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1;
+    files++;
+    String shown = hidesNames ? "log-" + files : name;
+    long recognised = logs.read(shown, folder, new InputStreamReader(in, charset));
+    lines += recognised;
+    if (recognised == 0 && !start.isEmpty()) {
+      unrecognised.add(shown);
+    }
+  }
+}
