@@ -3,7 +3,7 @@ package org.logdiff.analysis.deletion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.witness.CommittedOffsets;
+import org.logdiff.analysis.witness.group.CommittedOffsets;
 
 /**
  * The result of an inquiry.

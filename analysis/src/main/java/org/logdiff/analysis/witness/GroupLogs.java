@@ -99,7 +99,7 @@ public final class GroupLogs {
   }
 
   /** The same with a function, which returns null for a partition that is not wanted. */
-  void readInto(Function<String, Consumer<GroupPosition>> sinks) {
+  public void readInto(Function<String, Consumer<GroupPosition>> sinks) {
     copies.forEach(
         (partition, all) -> {
           try {

@@ -111,7 +111,10 @@ public final class CompareCommand extends ConsoleCommand {
 
   @Mixin private ScheduleOptions schedule;
 
-  @Option(names = ComparisonOutcome.OPTION, hidden = true)
+  @Option(
+      names = ComparisonOutcome.OPTION,
+      hidden = true,
+      description = "Write the counts that watch exports to this file.")
   private String outcomeFile;
 
   @Option(

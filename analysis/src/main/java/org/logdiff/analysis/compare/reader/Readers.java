@@ -13,8 +13,8 @@ import org.logdiff.analysis.invariant.MisplacedGroups;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupLogs;
-import org.logdiff.analysis.witness.GroupPlacement;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.group.GroupPlacement;
 import org.logdiff.format.disk.EvidenceView;
 
 /** Adds the groups to the partitions of a run, with one pass over their logs. */

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchWalk;
 import org.logdiff.analysis.report.UnreadTombstones;
-import org.logdiff.analysis.witness.CommittedOffsets.Commit;
+import org.logdiff.analysis.witness.group.CommittedOffsets.Commit;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 

@@ -36,7 +36,7 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.UnreadTombstones;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.VerdictRule;
-import org.logdiff.analysis.witness.CommittedOffsets;
+import org.logdiff.analysis.witness.group.CommittedOffsets;
 
 /**
  * Finds what of a partition is about to be lost, after its comparison: a pass for the bounds, and

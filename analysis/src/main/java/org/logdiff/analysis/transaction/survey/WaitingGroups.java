@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupLogs;
-import org.logdiff.analysis.witness.GroupPlacement;
 import org.logdiff.analysis.witness.GroupPosition;
+import org.logdiff.analysis.witness.group.GroupPlacement;
 import org.logdiff.format.disk.EvidenceView;
 
 /** Finds the consumer groups whose committed offsets do not lie beyond a last stable offset. */

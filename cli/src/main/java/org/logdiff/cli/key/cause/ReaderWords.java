@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.TopicFacts;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.analysis.witness.CommittedOffsets;
+import org.logdiff.analysis.witness.group.CommittedOffsets;
 import org.logdiff.cli.output.text.Phrases;
 
 /** The answer for a key without a record: who may have missed its tombstone. */

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.witness;
+package org.logdiff.analysis.witness.group;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +12,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
-import org.logdiff.format.Internal;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.GroupLogs;
+import org.logdiff.analysis.witness.GroupPosition;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
@@ -22,7 +26,6 @@ import org.logdiff.format.message.InternalTopic;
  * Finds the commits that are in a partition of {@code __consumer_offsets} to which their group
  * hashed only while the topic had fewer partitions. No coordinator looks for them there.
  */
-@Internal
 public final class GroupPlacement {
 
   public static final String TOPIC = InternalTopic.CONSUMER_OFFSETS.topic();

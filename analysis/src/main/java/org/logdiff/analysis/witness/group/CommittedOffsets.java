@@ -1,15 +1,15 @@
-package org.logdiff.analysis.witness;
+package org.logdiff.analysis.witness.group;
 
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.logdiff.format.Internal;
+import org.logdiff.analysis.witness.GroupLogs;
+import org.logdiff.analysis.witness.GroupPosition;
 import org.logdiff.format.TopicPartition;
 
 /** The last offset that each consumer group has committed in some partitions. */
-@Internal
 public final class CommittedOffsets {
   /**
    * @param offset of the next record that the group reads
