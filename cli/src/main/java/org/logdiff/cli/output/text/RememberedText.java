@@ -24,7 +24,7 @@ import org.logdiff.live.state.Symptoms;
 public record RememberedText(Page page, Detail detail, boolean showsNames) {
   /** How a finding ends whose broker is no longer assigned. */
   public static final String IF_LEFT_ON_BROKER =
-      "A broker that was down during a reassignment keeps its old log, and uses that log if it is assigned again. On KRaft, start the broker before you assign the partition to it: the broker then gives up the log. On ZooKeeper, assign the partition to the broker as its last replica, start the broker, and repair the replica as the comparison says. If the broker's disks are gone for good, put the fingerprint into the file of --known.";
+      "A broker that was down during a reassignment keeps its old log, and uses that log if it is assigned again. On KRaft, start the broker before you assign the partition to it: the broker then gives up the log. On ZooKeeper, start the broker, assign the partition to it as the last replica, and repair the replica as the comparison says. If the broker's disks are gone for good, put the fingerprint into the file of --known.";
 
   /** How a finding ends that no replica is known to be free of. */
   public static final String IF_ON_ALL_REPLICAS =

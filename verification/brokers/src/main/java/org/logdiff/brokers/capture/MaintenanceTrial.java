@@ -227,8 +227,14 @@ public final class MaintenanceTrial {
     awaitPage("removed", "broker 2 may still have a wrong log of accounts-0 and profiles-0");
     pass("the errors stay while the stopped broker is unassigned");
 
-    stage.control().beginAssigning(ACCOUNTS, List.of(1, 3, 2));
-    stage.start(2);
+    if (isOnZooKeeper) { // its controller assigns no replica to a stopped broker
+      stage.start(2);
+      stage.awaitIsr(LEDGER, 1, 2, 3);
+      stage.control().assign(ACCOUNTS, List.of(1, 3, 2));
+    } else {
+      stage.control().beginAssigning(ACCOUNTS, List.of(1, 3, 2));
+      stage.start(2);
+    }
     stage.awaitIsr(ACCOUNTS, 1, 2, 3);
     stage.lead(ACCOUNTS, 2);
     expect(true, serves(ACCOUNTS, 2), "whether broker 2 serves the deleted key from its old log");
