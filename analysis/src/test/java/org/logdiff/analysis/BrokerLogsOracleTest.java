@@ -1,6 +1,7 @@
 package org.logdiff.analysis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -109,7 +110,7 @@ class BrokerLogsOracleTest {
   @ValueSource(strings = {"2.8.2", "3.9.1", "4.4.0"})
   void noMissingLinesMakeAWrongReplicaCorrect(String release) throws IOException {
     Map<String, String> whole = files(release);
-    for (int seed = 0; seed < 25; seed++) {
+    for (int seed = 0; seed < Integer.getInteger("logdiff.holes", 25); seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       Map<String, String> holed = new TreeMap<>();
       whole.forEach(
@@ -123,7 +124,11 @@ class BrokerLogsOracleTest {
                 .clear();
             holed.put(name, String.join("\n", lines));
           });
-      List<String> correct = Trust.of(compare(release, holed)).right();
+      PartitionReport report = compare(release, holed);
+      assertFalse(
+          report.background().premises().brokerLogs().contains("nothing could explain"),
+          "seed " + seed);
+      List<String> correct = Trust.of(report).right();
       assertTrue(List.of("kafka1").containsAll(correct), "seed " + seed + ": " + correct);
     }
   }

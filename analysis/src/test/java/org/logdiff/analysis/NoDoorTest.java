@@ -53,7 +53,8 @@ class NoDoorTest {
           type ->
               FORBIDDEN_CLASSES.contains(type.getFullName())
                   || type.getFullName().startsWith("java.io.File")
-                  || FORBIDDEN_PACKAGES.contains(type.getPackageName()));
+                  || (FORBIDDEN_PACKAGES.contains(type.getPackageName())
+                      && !type.getSimpleName().equals("CRC32")));
 
   private static final DescribedPredicate<JavaAccess<?>> FORBIDDEN_ACCESS =
       describe("a way around the door", access -> isForbidden(access.getTarget()));

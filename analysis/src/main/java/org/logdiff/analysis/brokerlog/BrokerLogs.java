@@ -2,6 +2,7 @@ package org.logdiff.analysis.brokerlog;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -223,10 +224,12 @@ public final class BrokerLogs {
                                   - start.message().offset("startTimeMs").orElseThrow())
                           / QUARTER_HOUR_MS)
                   * QUARTER_HOUR_MS;
-          zones
-              .computeIfAbsent(start.node(), any -> new TreeMap<>())
-              .put(start.time().ms(), aheadMs);
-          all.add(aheadMs);
+          if (Math.abs(aheadMs) <= ZoneOffset.MAX.getTotalSeconds() * 1000L) {
+            zones
+                .computeIfAbsent(start.node(), any -> new TreeMap<>())
+                .put(start.time().ms(), aheadMs);
+            all.add(aheadMs);
+          }
         }
       }
       if (all.size() > 1) {

@@ -137,7 +137,8 @@ class MutatedReplicaTest {
         row(new DropFile(CLOSED + ".snapshot")),
         row(
             new Rename(LAST_SNAPSHOT, "00000000000000000800.snapshot"),
-            "foo-0 snapshot-beyond-log-end 800"),
+            "foo-0 snapshot-beyond-log-end 800",
+            "foo-0 open: whether kafka3/foo-0/00000000000000000800.snapshot or kafka3/recovery-point-offset-checkpoint is right"),
         row(
             new SwapFiles("foo-0/00000000000000000003.snapshot", LAST_SNAPSHOT),
             "foo-0 snapshot-ahead-of-offset 3"),
@@ -169,7 +170,8 @@ class MutatedReplicaTest {
             "foo-0 topic-id-mismatch"),
         row(
             new SetText("replication-offset-checkpoint", "0\n1\nfoo 0 900\n"),
-            "foo-0 high-watermark-beyond-log-end 900"),
+            "foo-0 high-watermark-beyond-log-end 900",
+            "foo-0 open: whether kafka3/replication-offset-checkpoint or kafka3/recovery-point-offset-checkpoint is right"),
         row(
             new SetText("replication-offset-checkpoint", "0\n2\nfoo 0 9"),
             "log-dir-goes-offline",
@@ -181,7 +183,9 @@ class MutatedReplicaTest {
             new SetText("log-start-offset-checkpoint", "0\n1\nfoo 0 900\n"),
             "foo-0 log-start-beyond-log-end 900",
             "foo-0 open: log-start-offset-checkpoint"),
-        row(new SetText("log-start-offset-checkpoint", "0\n1\nfoo 0 100\n")),
+        row(
+            new SetText("log-start-offset-checkpoint", "0\n1\nfoo 0 100\n"),
+            "foo-0 open: whether kafka3/log-start-offset-checkpoint or kafka3/foo-0/leader-epoch-checkpoint is right"),
         row(new SetText("meta.properties", "version=0\n"), "damaged-meta-properties"),
         row(new SetText("meta.properties", "version=1\n"), "damaged-meta-properties"),
         // leftovers

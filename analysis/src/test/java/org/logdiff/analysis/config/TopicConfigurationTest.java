@@ -58,7 +58,7 @@ class TopicConfigurationTest {
   /** Every key that has more than two values, and every set of places at which it is set. */
   static Stream<Arguments> places() {
     return Stream.of(ConfigKey.values())
-        .filter(key -> !key.defaultText().equals("false"))
+        .filter(key -> !key.defaultText().matches("true|false"))
         .flatMap(key -> IntStream.range(0, 16).mapToObj(set -> new Arguments(key, set)));
   }
 
@@ -238,7 +238,8 @@ class TopicConfigurationTest {
     TopicConfiguration configuration = TopicConfiguration.of(GivenConfig.NONE);
     assertFalse(configuration.isMetadataRead());
     ReplicaConfig config = configuration.last(Optional.empty());
-    assertEquals(ConfigKey.values().length - 1, config.values().size());
+    // Confluent's setting, and three of the cleaner's own, are listed only where they are set.
+    assertEquals(ConfigKey.values().length - 4, config.values().size());
     assertTrue(config.values().stream().allMatch(v -> v.origin() == ConfigOrigin.DEFAULT));
     assertFalse(config.isCompacted());
     assertTrue(config.isDeleted());

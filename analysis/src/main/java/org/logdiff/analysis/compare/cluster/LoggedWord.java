@@ -60,6 +60,11 @@ final class LoggedWord implements ClusterWord {
   }
 
   @Override
+  public ClusterWord withoutLogs() {
+    return metadata;
+  }
+
+  @Override
   public Leadership leadership() {
     return leadership;
   }

@@ -54,15 +54,20 @@ public record ScanRequest(
 
   /** The same under another statement. */
   public ScanRequest with(OperatorStatement stated) {
-    return with(stated, observations);
+    return with(stated, observations, cluster);
   }
 
   /** The same, but what earlier runs have observed rules causes out. */
   public ScanRequest decidedByObservations() {
-    return with(statement, observations.rulingOut());
+    return with(statement, observations.rulingOut(), cluster);
   }
 
-  private ScanRequest with(OperatorStatement stated, Observations observed) {
+  /** The same without the brokers' text logs. */
+  public ScanRequest withoutLogs() {
+    return with(statement, observations, cluster.withoutLogs());
+  }
+
+  private ScanRequest with(OperatorStatement stated, Observations observed, ClusterWord known) {
     return new ScanRequest(
         partition,
         topic,
@@ -72,7 +77,7 @@ public record ScanRequest(
         transactionUse,
         siblings,
         outlooks,
-        cluster,
+        known,
         originals,
         stated,
         observed,

@@ -60,7 +60,7 @@ public final class IsrBounds {
       LoggedElections elections) {
     this.returns = returns;
     List<List<Integer>> replicas = replicas(states);
-    Clocks.Moment moment = new Clocks.Moment(0, UNTIMED, false);
+    Clocks.Moment moment = untimed(2);
     for (int i = 0; i < states.size(); i++) {
       LoggedState state = states.get(i);
       Clocks.Moment before = moment;
@@ -69,13 +69,11 @@ public final class IsrBounds {
               .of(state)
               .map(own -> after(before, own))
               .orElse(new Clocks.Moment(before.ms(), UNTIMED, false));
-      if (i == 0 ? state.partitionEpoch != 0 : !state.follows(states.get(i - 1))) {
+      if (i > 0 && !state.follows(states.get(i - 1))) {
         addGap(
-            i == 0 ? state : states.get(i - 1),
-            before,
-            state,
-            moment,
-            union(replicas.get(Math.max(0, i - 1)), replicas.get(i)));
+            states.get(i - 1), before, state, moment, union(replicas.get(i - 1), replicas.get(i)));
+      } else if (i == 0 && state.partitionEpoch != 0) {
+        addGapBefore(state, union(replicas.get(0), given));
       }
       add(state, moment, replicas.get(i), elections);
     }
@@ -185,27 +183,54 @@ public final class IsrBounds {
                 Math.max(highWatermark, line.message().offset("highWatermark").orElse(0)));
   }
 
+  private static Clocks.Moment untimed(long ms) {
+    return new Clocks.Moment(ms, UNTIMED, false);
+  }
+
+  /**
+   * In earlier leader epochs, any replica may have been away. The times only order these events.
+   */
+  private void addGapBefore(LoggedState first, List<Integer> replicas) {
+    if (first.leaderEpoch > 0) {
+      LoggedState earlier = new LoggedState(first.leaderEpoch - 1, LoggedState.UNKNOWN);
+      addInGap(earlier, -1, untimed(0), replicas);
+      addInGap(earlier, first.leader, untimed(1), replicas);
+    }
+    addInGap(first, first.leader, untimed(2), replicas);
+  }
+
   private void addGap(
       LoggedState before,
       Clocks.Moment from,
       LoggedState after,
       Clocks.Moment until,
       List<Integer> replicas) {
-    if (after.leaderEpoch > before.leaderEpoch + 1 || !before.leader.equals(after.leader)) {
-      addInGap(before, before.leader, from, replicas);
+    addInGap(before, before.leader, from, replicas);
+    boolean hidesEpochs = after.leaderEpoch > before.leaderEpoch + 1;
+    if (hidesEpochs || !before.leader.equals(after.leader)) {
       addInGap(before, -1, from, replicas);
+      // Any replica may have led a hidden epoch, and have been copied from.
+      for (int round = 0; hidesEpochs && round < 2; round++) {
+        replicas.forEach(leader -> addInGap(before, leader, List.of(), from, replicas));
+      }
       addInGap(after, after.leader, until, replicas);
-    } else {
-      addInGap(before, before.leader, from, replicas);
     }
   }
 
   private void addInGap(
       LoggedState near, int leader, Clocks.Moment moment, List<Integer> replicas) {
+    addInGap(near, leader, leader < 0 ? List.of() : List.of(leader), moment, replicas);
+  }
+
+  private void addInGap(
+      LoggedState near,
+      int leader,
+      List<Integer> isr,
+      Clocks.Moment moment,
+      List<Integer> replicas) {
     points.add(new Point(near, true, moment, highWatermark));
     proven.add(event(near, leader, moment, replicas, replicas, false));
-    possible.add(
-        event(near, leader, moment, replicas, leader < 0 ? List.of() : List.of(leader), false));
+    possible.add(event(near, leader, moment, replicas, isr, false));
   }
 
   private static PartitionEvent event(
