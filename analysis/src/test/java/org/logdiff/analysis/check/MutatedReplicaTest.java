@@ -151,7 +151,9 @@ class MutatedReplicaTest {
             "foo-0 damaged-leader-epoch-checkpoint",
             "foo-0 log-dir-goes-offline"),
         // as after DeleteRecords and a crash, which brings an older log start back
-        row(new SetText("foo-0/leader-epoch-checkpoint", "0\n2\n0 300\n2 690\n")),
+        row(
+            new SetText("foo-0/leader-epoch-checkpoint", "0\n2\n0 300\n2 690\n"),
+            "foo-0 open: whether kafka3/log-start-offset-checkpoint or kafka3/foo-0/leader-epoch-checkpoint is right"),
         row(new SetText("foo-0/leader-epoch-checkpoint", "0\n1\n2 690\n")),
         row(
             new SetText("foo-0/leader-epoch-checkpoint", "0\n2\n0 0\n1 300\n"),
@@ -183,9 +185,7 @@ class MutatedReplicaTest {
             new SetText("log-start-offset-checkpoint", "0\n1\nfoo 0 900\n"),
             "foo-0 log-start-beyond-log-end 900",
             "foo-0 open: log-start-offset-checkpoint"),
-        row(
-            new SetText("log-start-offset-checkpoint", "0\n1\nfoo 0 100\n"),
-            "foo-0 open: whether kafka3/log-start-offset-checkpoint or kafka3/foo-0/leader-epoch-checkpoint is right"),
+        row(new SetText("log-start-offset-checkpoint", "0\n1\nfoo 0 100\n")),
         row(new SetText("meta.properties", "version=0\n"), "damaged-meta-properties"),
         row(new SetText("meta.properties", "version=1\n"), "damaged-meta-properties"),
         // leftovers

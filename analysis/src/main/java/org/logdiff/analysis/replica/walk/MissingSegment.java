@@ -16,6 +16,7 @@ import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.Damage;
+import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.snapshot.ProducerEntry;
@@ -215,26 +216,32 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
                         && withoutTransaction.contains(producer.producerId()));
   }
 
-  /** A replica that has missed the marker has the transaction open in its next snapshot. */
+  /**
+   * A replica that has missed the marker has the transaction open in its next snapshot. An old
+   * cleaner can remove a marker too early (KAFKA-8351), so the marker must have raised the producer
+   * epoch, as under transaction.version=2.
+   */
   private static boolean hadMarker(Replica replica, int segment, OffsetRange gap)
       throws IOException {
     List<ProducerEntry> after = producersAt(replica, gap.last() + 1);
-    Map<Long, Long> open = new HashMap<>();
+    Map<Long, RecordBatchHeader> open = new HashMap<>();
     SegmentCursor spans = SegmentCursor.ofHeaders();
     spans.open(replica.segments().get(segment).log(), replica.segments().get(segment).baseOffset());
     while (!after.isEmpty() && spans.next() == SpanKind.BATCH) {
       if (spans.isControl()) {
         open.remove(spans.producerId());
       } else if (spans.header().isTransactional() && spans.recordsCount() > 0) {
-        open.put(spans.producerId(), spans.lastOffset());
+        open.put(spans.producerId(), spans.header());
       }
       if (spans.nextOffset() == gap.first()) {
         return after.stream()
             .filter(producer -> open.containsKey(producer.producerId()))
+            .filter(producer -> producer.epoch() > open.get(producer.producerId()).producerEpoch())
             .anyMatch(
                 producer ->
                     !producer.hasOpenTransaction()
-                        || producer.currentTxnFirstOffset() > open.get(producer.producerId()));
+                        || producer.currentTxnFirstOffset()
+                            > open.get(producer.producerId()).lastOffset());
       }
     }
     return false;

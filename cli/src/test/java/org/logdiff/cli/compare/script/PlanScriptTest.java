@@ -211,7 +211,7 @@ class PlanScriptTest {
         new Premises(
             List.of(),
             List.of(),
-            new Premises.Question("Which brokers were down", List.of(), List.of("--away")));
+            new Premises.Question("Who was away?", List.of(), List.of("--away")));
     write(
         "first",
         Planner.of(
@@ -220,7 +220,9 @@ class PlanScriptTest {
                 Planner.resultOf(
                     PartitionFacts.of(
                         open.withBackground(open.background().withPremises(asking)))))));
-    tools.run("first", "", "--execute", SERVER).ends(1, "depends on the answer", "Which brokers were down");
+    tools
+        .run("first", "", "--execute", SERVER)
+        .ends(1, "depends on the answer", "Which brokers were down");
     assertTrue(bar.settings.containsKey(MIN_LAG));
     assertTrue(cluster.calls.stream().noneMatch(call -> call.startsWith("logdiff compare")));
 
