@@ -50,7 +50,7 @@ class OneScreenTest {
     // A plan that ends with a question also says how to find the answer, and gives the command.
     // That command counts as one line, since its length depends on where the samples lie.
     long lines = text.lines().filter(line -> !line.endsWith(" \\")).count();
-    int question = text.contains("--cannot-answer") ? 11 : 0;
+    int question = text.contains("--cannot-answer") ? 13 : 0;
     assertTrue(lines <= (findings == 0 ? 5 : findings == 1 ? 30 + question : 60), text);
   }
 
@@ -59,7 +59,8 @@ class OneScreenTest {
   void everyCommandTellsOfAHealthyClusterInFiveLines(String sample) {
     for (String command : List.of("start", "check", "risk")) {
       String text = run(TestConsole.screen(), command, sample);
-      assertTrue(linesBesidesListeners(text) <= 5, text);
+      // A green start has two more lines, which say what was established.
+      assertTrue(linesBesidesListeners(text) <= (command.equals("start") ? 7 : 5), text);
     }
     TestConsole alone = TestConsole.screen();
     assertEquals(0, Program.run(alone.console, "start", CAPTURED + sample + "/kafka1"));

@@ -150,7 +150,8 @@ class MutatedReplicaTest {
             new SetText("foo-0/leader-epoch-checkpoint", "0\n2\n0 0\n"),
             "foo-0 damaged-leader-epoch-checkpoint",
             "foo-0 log-dir-goes-offline"),
-        // as after DeleteRecords and a crash, which brings an older log start back
+        // A crash after DeleteRecords brings an older log start back, but a clean shutdown does
+        // not.
         row(
             new SetText("foo-0/leader-epoch-checkpoint", "0\n2\n0 300\n2 690\n"),
             "foo-0 open: whether kafka3/log-start-offset-checkpoint or kafka3/foo-0/leader-epoch-checkpoint is right"),

@@ -60,6 +60,10 @@ public final class HiddenNames {
   private final Map<String, String> topics = new TreeMap<>();
   private final Map<String, String> globs = new LinkedHashMap<>();
   private final Map<Pattern, String> brokers = new LinkedHashMap<>();
+
+  /** A sentence about two files that disagree names each from its log dir on. */
+  private final Map<String, String> logDirNames = new LinkedHashMap<>();
+
   private final boolean hidesTopics;
   private Pattern foreign;
 
@@ -100,6 +104,10 @@ public final class HiddenNames {
               given.get(i).toAbsolutePath().normalize(),
               SlimCopies.of(view).originalOf(given.get(i)))) {
         paths.putIfAbsent(logDir(view, path).toString(), "directory-" + (i + 1));
+        Path name = logDir(view, path).getFileName();
+        if (name != null && !name.toString().matches("\\.*")) {
+          names.logDirNames.putIfAbsent(name.toString(), "directory-" + (i + 1));
+        }
       }
     }
     paths.forEach((path, name) -> names.hideDirectory(path, name));
@@ -282,6 +290,13 @@ public final class HiddenNames {
     }
     for (Map.Entry<Pattern, String> broker : brokers.entrySet()) {
       hidden = broker.getKey().matcher(hidden).replaceAll(broker.getValue());
+    }
+    for (Map.Entry<String, String> logDir : logDirNames.entrySet()) {
+      if (hidden.contains(logDir.getKey() + "/")) {
+        hidden =
+            hidden.replaceAll(
+                "(?<![\\w./-])" + Pattern.quote(logDir.getKey()) + "(?=/)", logDir.getValue());
+      }
     }
     // A group's commits can name topics that none of the given brokers has.
     hidden =
