@@ -64,7 +64,8 @@ class WatchIT {
     until(killed, () -> scratch().isEmpty());
 
     Process last = start("");
-    until(last, () -> metrics(last).matches("(?s).*\nlogdiff_partitions\\{.*"));
+    // Until its own comparison has ended, it shows the killed one, which compared no partition.
+    until(last, () -> metrics(last).matches("(?s).*\nlogdiff_partitions\\{[^\n]*} [1-9].*"));
     assertTrue(metrics(last).contains("id=\"lost-tombstone\""), metrics(last));
 
     Process second = start("");
