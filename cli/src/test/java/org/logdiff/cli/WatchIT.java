@@ -65,7 +65,9 @@ class WatchIT {
 
     Process last = start("");
     // Until its own comparison has ended, it shows the killed one, which compared no partition.
-    until(last, () -> metrics(last).matches("(?s).*\nlogdiff_partitions\\{[^\n]*} [1-9].*"));
+    until(
+        last,
+        () -> metrics(last).matches("(?s).*\nlogdiff_partitions\\{[^\n]*\"inconsistent\"} 1.*"));
     assertTrue(metrics(last).contains("id=\"lost-tombstone\""), metrics(last));
 
     Process second = start("");
