@@ -157,8 +157,7 @@ public final class StartRenderer {
     boolean isUnclean =
         brokers.stream().anyMatch(broker -> shutdown(broker).equals(Optional.of("unclean")));
     List<String> sentences = new ArrayList<>(List.of(agreement(report)));
-    sentences.add(
-        "The start was only simulated" + (isUnclean ? ", after an unclean shutdown." : "."));
+    sentences.add("Nothing was started." + (isUnclean ? " There was an unclean shutdown." : ""));
     if (longest.estimatedMs() >= NOTICED_MS) {
       sentences.add(
           "Recovery can take "
@@ -376,8 +375,9 @@ public final class StartRenderer {
     return "The files agree with " + Words.and(witnesses) + ".";
   }
 
-  /** Damage that makes reads fail is there whether the broker runs or not. */
   /**
+   * Damage that makes reads fail is there whether the broker runs or not.
+   *
    * @param isOpen whether part of the start is undetermined; a damaged batch may then cost records,
    *     but an open transaction cannot
    */
