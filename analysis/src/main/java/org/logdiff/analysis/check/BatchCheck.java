@@ -12,7 +12,7 @@ interface BatchCheck extends ReplicaCheck {
    *
    * @param before the producers' state as it is before this batch
    */
-  void batch(WalkedBatch batch, ProducerReplay before) throws IOException;
+  void batch(WalkedBatch batch, WalkedLog before) throws IOException;
 
   /** Ordinary batches between the batch told last and what comes next. */
   default void passed(OrdinaryBatches batches) throws IOException {}

@@ -18,6 +18,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
@@ -52,23 +53,23 @@ final class Coordinator {
       ReplicaSource source,
       Replica replica,
       ClusterMetadataLog metadata,
-      List<ProducerReplay.State> open,
-      ProducerReplay replay)
+      List<ProducerState> open,
+      WalkedLog replay)
       throws IOException {
     List<Outlooks.Judged> judged = judgeSuspects(source, replica, metadata, open, replay);
     for (Outlooks.Judged each : judged) {
       CompletedTransactions.of(source.partition(), replica, metadata, each)
           .ifPresent(found -> contradictions.putIfAbsent(source.directory(), found));
     }
-    for (ProducerReplay.State producer : open) {
+    for (ProducerState producer : open) {
       boolean isDecided =
           judged.stream()
               .map(Outlooks.Judged::outlook)
               .anyMatch(
                   each ->
-                      each.data().producerId() == producer.producerId
+                      each.data().producerId() == producer.producerId()
                           && each.waiting() == Outlook.Waiting.DOES_NOT_HELP);
-      if (producer.openFirstOffset < replica.logStartOffset() && !isDecided) {
+      if (producer.openFirstOffset() < replica.logStartOffset() && !isDecided) {
         undecided
             .computeIfAbsent(source.directory(), any -> new ArrayList<>())
             .add(belowLogStart(source, replica, producer));
@@ -79,13 +80,13 @@ final class Coordinator {
 
   /** Nobody who looks at the records can see such a transaction. */
   private static NotExamined belowLogStart(
-      ReplicaSource source, Replica replica, ProducerReplay.State producer) {
+      ReplicaSource source, Replica replica, ProducerState producer) {
     return new NotExamined(
         source.name(),
         "whether the open transaction of producer %d in %s will end"
-            .formatted(producer.producerId, source.partition()),
+            .formatted(producer.producerId(), source.partition()),
         "it begins at offset %d, below the log start, and holds the last stable offset at %d; see logdiff txns --open with the log dirs of all brokers"
-            .formatted(producer.openFirstOffset, replica.logStartOffset()),
+            .formatted(producer.openFirstOffset(), replica.logStartOffset()),
         false);
   }
 
@@ -93,8 +94,8 @@ final class Coordinator {
       ReplicaSource source,
       Replica replica,
       ClusterMetadataLog metadata,
-      List<ProducerReplay.State> open,
-      ProducerReplay replay)
+      List<ProducerState> open,
+      WalkedLog replay)
       throws IOException {
     Set<Long> suspects =
         open.stream()
@@ -102,12 +103,12 @@ final class Coordinator {
                 producer ->
                     outlooks()
                             .mayShowHanging(
-                                source.partition(), producer.producerId, producer.openEpoch)
-                        || producer.endEpoch > producer.openEpoch
+                                source.partition(), producer.producerId(), producer.openEpoch())
+                        || producer.endEpoch() > producer.openEpoch()
                         || replay
                             .gaps()
-                            .intersects(producer.openLastOffset, replica.logEndOffset()))
-            .map(producer -> producer.producerId)
+                            .intersects(producer.openLastOffset(), replica.logEndOffset()))
+            .map(ProducerState::producerId)
             .collect(Collectors.toSet());
     if (suspects.isEmpty()) {
       return List.of();

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.check;
 
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.ProducerState;
 
 /**
  * The coordinator epochs in a producer's end markers do not go down: a leader refuses a marker of a
@@ -16,12 +17,12 @@ final class CoordinatorEpochCheck implements BatchCheck {
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay before) {
-    ProducerReplay.State producer = before.of(batch.header().producerId());
+  public void batch(WalkedBatch batch, WalkedLog before) {
+    ProducerState producer = before.producer(batch.header().producerId());
     if (producer == null
         || !batch.isEnd()
         || batch.coordinatorEpoch() < 0
-        || batch.coordinatorEpoch() >= producer.coordinatorEpoch) {
+        || batch.coordinatorEpoch() >= producer.coordinatorEpoch()) {
       return;
     }
     findings.add(
@@ -29,15 +30,15 @@ final class CoordinatorEpochCheck implements BatchCheck {
             .draft(
                 FindingKind.COORDINATOR_EPOCH_BACKWARDS,
                 "a transaction marker of producer "
-                    + producer.producerId
+                    + producer.producerId()
                     + " has a lower coordinator epoch than the one before it")
             .at(batch.baseOffset())
-            .of(producer.producerId)
+            .of(producer.producerId())
             .observed(
                 "the coordinator epoch is "
-                    + producer.coordinatorEpoch
+                    + producer.coordinatorEpoch()
                     + " in the marker at "
-                    + producer.endOffset)
+                    + producer.endOffset())
             .observed("it is " + batch.coordinatorEpoch() + " at " + batch.baseOffset())
             .derived(
                 "a leader rejects a marker from a fenced coordinator, as long as it remembers the previous marker",

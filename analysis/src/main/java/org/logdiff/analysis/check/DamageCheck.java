@@ -65,7 +65,7 @@ abstract class DamageCheck implements ReplicaCheck {
   }
 
   @Override
-  public final void end(ProducerReplay state) throws IOException {
+  public final void end(WalkedLog state) throws IOException {
     flush();
   }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.survey.Outlooks;
@@ -20,27 +21,25 @@ import org.logdiff.analysis.witness.CoordinatorEntry;
 final class HangingTransactionCheck implements ReplicaCheck {
   private final ReplicaFindings findings;
   private final Judge judge;
-  private final Predicate<ProducerReplay.State> isTold;
+  private final Predicate<ProducerState> isTold;
 
   /** Judges some of the transactions that are open at the log's end. */
   interface Judge {
-    List<Outlooks.Judged> of(List<ProducerReplay.State> open, ProducerReplay replay)
-        throws IOException;
+    List<Outlooks.Judged> of(List<ProducerState> open, WalkedLog replay) throws IOException;
   }
 
   /**
    * @param isTold whether the end of a producer's open transaction is known to be lost
    */
-  HangingTransactionCheck(
-      ReplicaFindings findings, Judge judge, Predicate<ProducerReplay.State> isTold) {
+  HangingTransactionCheck(ReplicaFindings findings, Judge judge, Predicate<ProducerState> isTold) {
     this.findings = findings;
     this.judge = judge;
     this.isTold = isTold;
   }
 
   @Override
-  public void end(ProducerReplay state) throws IOException {
-    List<ProducerReplay.State> open =
+  public void end(WalkedLog state) throws IOException {
+    List<ProducerState> open =
         state.openAtEnd(findings.context().replica().untilNextStart()).stream()
             .filter(isTold.negate())
             .toList();

@@ -90,7 +90,7 @@ final class IndexDensityCheck implements IndexCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) {
+  public void end(WalkedLog state) {
     if (isWithTimeIndexes) {
       withoutTimeIndex.forEach(s -> missing(s, LogFileName.Kind.TIME_INDEX, "time index"));
     }
@@ -118,7 +118,7 @@ final class IndexDensityCheck implements IndexCheck {
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay before) throws IOException {
+  public void batch(WalkedBatch batch, WalkedLog before) throws IOException {
     isWithTimeIndexes |= batch.header().magic() == RecordBatchHeader.MAGIC;
     if (isFarFromEntries(batch.position(), batch.header().sizeBytes())) {
       sparse(batch);

@@ -58,7 +58,7 @@ final class KraftSnapshotCheck implements ReplicaCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) throws IOException {
+  public void end(WalkedLog state) throws IOException {
     for (LogFile snapshot : snapshots) {
       try (ReadOnlyFile opened = view.open(snapshot.path())) {
         check(opened);

@@ -3,6 +3,7 @@ package org.logdiff.analysis.check;
 import java.util.function.Predicate;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.ProducerState;
 
 /**
  * No transactional data that was appended after the end of its own transaction (KAFKA-14402, the
@@ -12,26 +13,26 @@ import org.logdiff.analysis.report.FindingKind;
  */
 final class LateTransactionalDataCheck implements BatchCheck {
   private final ReplicaFindings findings;
-  private final Predicate<ProducerReplay.State> isTold;
+  private final Predicate<ProducerState> isTold;
 
   /**
    * @param isTold whether the end of a producer's open transaction is known to be lost
    */
-  LateTransactionalDataCheck(ReplicaFindings findings, Predicate<ProducerReplay.State> isTold) {
+  LateTransactionalDataCheck(ReplicaFindings findings, Predicate<ProducerState> isTold) {
     this.findings = findings;
     this.isTold = isTold;
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay before) {
-    ProducerReplay.State producer = before.of(batch.header().producerId());
+  public void batch(WalkedBatch batch, WalkedLog before) {
+    ProducerState producer = before.producer(batch.header().producerId());
     if (producer == null
         || !producer.isOpen()
-        || producer.openLastOffset < findings.context().replica().logStartOffset()
+        || producer.openLastOffset() < findings.context().replica().logStartOffset()
         || isTold.test(producer)
         || !LostEndMarkerCheck.raisesEpoch(batch, producer)
-        || before.gaps().intersects(producer.openLastOffset + 1, batch.baseOffset() - 1)
-        || before.hides(producer.openLastOffset, batch.baseOffset())) {
+        || before.gaps().intersects(producer.openLastOffset() + 1, batch.baseOffset() - 1)
+        || before.hides(producer.openLastOffset(), batch.baseOffset())) {
       return;
     }
     findings.add(
@@ -39,18 +40,18 @@ final class LateTransactionalDataCheck implements BatchCheck {
             .draft(
                 FindingKind.LATE_TRANSACTIONAL_DATA,
                 "producer "
-                    + producer.producerId
+                    + producer.producerId()
                     + " has transactional data without a COMMIT or ABORT marker of its own")
-            .at(producer.openEpochOffset)
-            .of(producer.producerId)
+            .at(producer.openEpochOffset())
+            .of(producer.producerId())
             .sure(Confidence.DERIVED)
             .observed(
                 "the data from "
-                    + producer.openEpochOffset
+                    + producer.openEpochOffset()
                     + " to "
-                    + producer.openLastOffset
+                    + producer.openLastOffset()
                     + " is of epoch "
-                    + producer.openEpoch
+                    + producer.openEpoch()
                     + "; the producer continues at epoch "
                     + batch.header().producerEpoch()
                     + " at "

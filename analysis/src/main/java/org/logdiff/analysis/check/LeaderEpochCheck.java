@@ -53,7 +53,7 @@ final class LeaderEpochCheck implements BatchCheck {
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay state) {
+  public void batch(WalkedBatch batch, WalkedLog state) {
     told = batch;
     if (epoch(batch) == NO_EPOCH || batch.baseOffset() < logStartOffset) {
       return;
@@ -91,7 +91,7 @@ final class LeaderEpochCheck implements BatchCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) {
+  public void end(WalkedLog state) {
     close(null);
   }
 

@@ -32,7 +32,7 @@ final class LeftoversCheck implements ReplicaCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) {
+  public void end(WalkedLog state) {
     List<LogFile> files =
         Stream.concat(
                 directory.leftoverSegments().stream().map(SegmentFiles::log),

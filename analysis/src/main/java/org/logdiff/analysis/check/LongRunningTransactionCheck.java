@@ -10,6 +10,7 @@ import java.util.Map;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.InheritedTransactions;
+import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
@@ -40,8 +41,8 @@ final class LongRunningTransactionCheck implements BatchCheck {
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay before) {
-    ProducerReplay.State producer = before.of(batch.header().producerId());
+  public void batch(WalkedBatch batch, WalkedLog before) {
+    ProducerState producer = before.producer(batch.header().producerId());
     if (batch.isTransactionalData() && (producer == null || !producer.isOpen())) {
       fresh.add(batch.header().producerId());
     } else if (batch.isEnd()) {
@@ -59,9 +60,9 @@ final class LongRunningTransactionCheck implements BatchCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) {
-    for (ProducerReplay.State producer : state.openAtEnd(findings.context().replica())) {
-      Long since = openAtMs.get(producer.producerId);
+  public void end(WalkedLog state) {
+    for (ProducerState producer : state.openAtEnd(findings.context().replica())) {
+      Long since = openAtMs.get(producer.producerId());
       if (since != null
           && since >= 0
           && lastMarker.header().maxTimestamp() - since > MAX_TIMEOUT_MS) {
@@ -70,22 +71,22 @@ final class LongRunningTransactionCheck implements BatchCheck {
     }
   }
 
-  private void tell(ProducerReplay.State producer, long since) {
+  private void tell(ProducerState producer, long since) {
     findings.add(
         findings
             .draft(
                 FindingKind.LONG_RUNNING_TRANSACTION,
                 "a transaction of producer "
-                    + producer.producerId
+                    + producer.producerId()
                     + " has been open for "
                     + (lastMarker.header().maxTimestamp() - since) / 60_000
                     + " minutes or more")
-            .at(producer.openFirstOffset)
-            .of(producer.producerId)
+            .at(producer.openFirstOffset())
+            .of(producer.producerId())
             .sure(Confidence.DERIVED)
             .observed(
                 "it begins at offset "
-                    + producer.openFirstOffset
+                    + producer.openFirstOffset()
                     + ", and was already open at "
                     + Instant.ofEpochMilli(since)
                     + ", when another transaction ended")
@@ -102,7 +103,7 @@ final class LongRunningTransactionCheck implements BatchCheck {
             .effectOnCommitted(
                 "the last stable offset is stuck at "
                     + Math.max(
-                        producer.openFirstOffset, findings.context().replica().logStartOffset()))
+                        producer.openFirstOffset(), findings.context().replica().logStartOffset()))
             .exhibit(lastMarker, "the latest marker in the log"));
   }
 }

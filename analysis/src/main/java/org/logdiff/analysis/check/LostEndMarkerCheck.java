@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerState;
 
 /**
  * No data of a transaction without its end marker, if the log itself shows that the transaction had
@@ -43,12 +44,13 @@ final class LostEndMarkerCheck implements BatchCheck {
   }
 
   /** Whether the end of what a producer has open was found to be lost. */
-  boolean hasTold(ProducerReplay.State producer) {
-    return told.getOrDefault(producer.producerId, ProducerReplay.NONE) == producer.openEpochOffset;
+  boolean hasTold(ProducerState producer) {
+    return told.getOrDefault(producer.producerId(), ProducerState.NONE)
+        == producer.openEpochOffset();
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay before) {
+  public void batch(WalkedBatch batch, WalkedLog before) {
     judge(batch, before);
     boolean isCommit = batch.kind() == ProducerEvent.Kind.COMMIT;
     if (!undecided.isEmpty() && (isCommit || batch.kind() == ProducerEvent.Kind.ABORT)) {
@@ -61,13 +63,13 @@ final class LostEndMarkerCheck implements BatchCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) {
+  public void end(WalkedLog state) {
     Replica replica = findings.context().replica();
-    for (ProducerReplay.State open : state.openAtEnd(replica)) {
-      long offset = Math.max(open.openFirstOffset, replica.logStartOffset());
-      if (!state.hides(open.openLastOffset, replica.logEndOffset())) {
+    for (ProducerState open : state.openAtEnd(replica)) {
+      long offset = Math.max(open.openFirstOffset(), replica.logStartOffset());
+      if (!state.hides(open.openLastOffset(), replica.logEndOffset())) {
         decide(
-            open.producerId,
+            open.producerId(),
             "the last stable offset is stuck at or below %d until the producer's next transaction marker, whose outcome the data then takes, right or wrong"
                 .formatted(offset),
             new Effect.Seen(Effect.Kind.STUCK, offset));
@@ -88,23 +90,23 @@ final class LostEndMarkerCheck implements BatchCheck {
     undecided.remove(producerId);
   }
 
-  private void keep(ProducerReplay.State producer, FindingDraft draft) {
-    undecided.computeIfAbsent(producer.producerId, any -> new ArrayList<>()).add(draft);
-    told.put(producer.producerId, producer.openEpochOffset);
+  private void keep(ProducerState producer, FindingDraft draft) {
+    undecided.computeIfAbsent(producer.producerId(), any -> new ArrayList<>()).add(draft);
+    told.put(producer.producerId(), producer.openEpochOffset());
   }
 
-  private void judge(WalkedBatch batch, ProducerReplay before) {
-    ProducerReplay.State producer = before.of(batch.header().producerId());
+  private void judge(WalkedBatch batch, WalkedLog before) {
+    ProducerState producer = before.producer(batch.header().producerId());
     if (producer == null
         || !producer.isOpen()
-        || producer.openLastOffset < findings.context().replica().logStartOffset()
+        || producer.openLastOffset() < findings.context().replica().logStartOffset()
         || hasTold(producer)
-        || before.hides(producer.openLastOffset, batch.baseOffset())) {
+        || before.hides(producer.openLastOffset(), batch.baseOffset())) {
       return;
     }
-    int above = batch.header().producerEpoch() - producer.openEpoch;
+    int above = batch.header().producerEpoch() - producer.openEpoch();
     List<OffsetRange> gaps =
-        before.gaps().within(producer.openLastOffset + 1, batch.baseOffset() - 1, CANDIDATES);
+        before.gaps().within(producer.openLastOffset() + 1, batch.baseOffset() - 1, CANDIDATES);
     if (batch.kind() == ProducerEvent.Kind.GRAVESTONE && (above == 0 || above == 1)) {
       gravestone(batch, producer, gaps);
     } else if (!gaps.isEmpty() && raisesEpoch(batch, producer)) {
@@ -113,8 +115,8 @@ final class LostEndMarkerCheck implements BatchCheck {
   }
 
   /** Whether a producer's batch is of an epoch that none can have with this data still open. */
-  static boolean raisesEpoch(WalkedBatch batch, ProducerReplay.State producer) {
-    int above = batch.header().producerEpoch() - producer.openEpoch;
+  static boolean raisesEpoch(WalkedBatch batch, ProducerState producer) {
+    int above = batch.header().producerEpoch() - producer.openEpoch();
     return switch (batch.kind()) {
       case DATA -> batch.header().isTransactional() && above > 0;
       case GRAVESTONE, COMMIT -> above > 1;
@@ -123,10 +125,9 @@ final class LostEndMarkerCheck implements BatchCheck {
     };
   }
 
-  private void gravestone(
-      WalkedBatch batch, ProducerReplay.State producer, List<OffsetRange> gaps) {
+  private void gravestone(WalkedBatch batch, ProducerState producer, List<OffsetRange> gaps) {
     boolean isItsOwn =
-        producer.speaksProtocol2 && batch.header().producerEpoch() == producer.openEpoch + 1;
+        producer.speaksProtocol2() && batch.header().producerEpoch() == producer.openEpoch() + 1;
     List<OffsetRange> candidates = new ArrayList<>(isItsOwn ? List.of() : gaps);
     candidates.add(new OffsetRange(batch.baseOffset(), batch.baseOffset()));
     keep(
@@ -141,7 +142,7 @@ final class LostEndMarkerCheck implements BatchCheck {
             .exhibit(batch, "the empty control batch"));
   }
 
-  private void epochBump(WalkedBatch batch, ProducerReplay.State producer, List<OffsetRange> gaps) {
+  private void epochBump(WalkedBatch batch, ProducerState producer, List<OffsetRange> gaps) {
     FindingDraft draft =
         draft(producer, gaps)
             .observed(
@@ -154,47 +155,47 @@ final class LostEndMarkerCheck implements BatchCheck {
                 "5.2 k")
             .exhibit(batch, "the producer's next batch");
     boolean canBeLate =
-        producer.endOffset != ProducerReplay.NONE && producer.endEpoch == producer.openEpoch;
+        producer.endOffset() != ProducerState.NONE && producer.endEpoch() == producer.openEpoch();
     if (canBeLate) {
       draft
           .reading(FindingKind.LOST_END_MARKER)
           .reading(
               FindingKind.LATE_TRANSACTIONAL_DATA,
               "the data at "
-                  + producer.openEpochOffset
+                  + producer.openEpochOffset()
                   + " arrived after the "
-                  + producer.endKind
+                  + producer.endKind()
                   + " at "
-                  + producer.endOffset
+                  + producer.endOffset()
                   + " that was to end it");
     }
     keep(producer, draft);
   }
 
-  private FindingDraft draft(ProducerReplay.State producer, List<OffsetRange> candidates) {
+  private FindingDraft draft(ProducerState producer, List<OffsetRange> candidates) {
     String data =
-        producer.openEpochOffset == producer.openLastOffset
-            ? "offset " + producer.openLastOffset
-            : "offsets " + producer.openEpochOffset + " to " + producer.openLastOffset;
+        producer.openEpochOffset() == producer.openLastOffset()
+            ? "offset " + producer.openLastOffset()
+            : "offsets " + producer.openEpochOffset() + " to " + producer.openLastOffset();
     return findings
         .draft(
             FindingKind.LOST_END_MARKER,
             findings.context().name()
                 + " missed the transaction marker of producer "
-                + producer.producerId
+                + producer.producerId()
                 + " for "
                 + data)
-        .about(producer.openEpochOffset)
+        .about(producer.openEpochOffset())
         .among(candidates)
-        .of(producer.producerId)
+        .of(producer.producerId())
         .sure(Confidence.DERIVED)
         .observed(
             "producer "
-                + producer.producerId
+                + producer.producerId()
                 + " has data at "
                 + data
                 + " at epoch "
-                + producer.openEpoch
+                + producer.openEpoch()
                 + ", and no transaction marker after it")
         .assuming("the cleaners that ran on these replicas follow Kafka's rules for markers");
   }

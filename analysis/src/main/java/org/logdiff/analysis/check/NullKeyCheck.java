@@ -41,7 +41,7 @@ final class NullKeyCheck implements RecordCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) {
+  public void end(WalkedLog state) {
     if (first == null) {
       return;
     }

@@ -84,7 +84,7 @@ final class OffsetIndexCheck implements IndexCheck {
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay before) {
+  public void batch(WalkedBatch batch, WalkedLog before) {
     at(batch.position(), batch.baseOffset());
   }
 
@@ -134,7 +134,7 @@ final class OffsetIndexCheck implements IndexCheck {
 
   /** What lies behind the log's end is told of the log if offset and position both do. */
   @Override
-  public void endOfSegment(ProducerReplay state) {
+  public void endOfSegment(WalkedLog state) {
     for (; next < entries.length && !isAfterDamage; next++) {
       boolean isBeyond = index.entry(entries[next]).offset(baseOffset) >= state.nextOffset();
       if (!isBeyond || isActive && isCleanlyStopped) {

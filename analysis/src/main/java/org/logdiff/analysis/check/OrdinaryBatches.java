@@ -15,13 +15,13 @@ import org.logdiff.format.batch.SegmentCursor;
  *
  * <p>They are data of magic 2 and no larger than a broker's default allows, with the leader epoch
  * of the batch before the stretch, and change nothing but how far their producer has come ({@link
- * ProducerReplay#goOn}).
+ * WalkedLog#goOn}).
  */
 final class OrdinaryBatches {
   /** {@code message.max.bytes}, rounded. */
   static final int LARGEST_BYTES = 1 << 20;
 
-  private final ProducerReplay producers;
+  private final WalkedLog producers;
   private final List<BatchCheck> checks;
   private final Wanted byIndexes;
   private final Wanted byOthers;
@@ -42,7 +42,7 @@ final class OrdinaryBatches {
    * @param producers take note of each batch
    * @param checks to tell
    */
-  OrdinaryBatches(ProducerReplay producers, List<BatchCheck> checks) {
+  OrdinaryBatches(WalkedLog producers, List<BatchCheck> checks) {
     this.producers = producers;
     this.checks = checks;
     byIndexes = new Wanted(checks.stream().filter(IndexCheck.class::isInstance).toList());

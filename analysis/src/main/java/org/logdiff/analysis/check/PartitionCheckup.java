@@ -124,7 +124,7 @@ final class PartitionCheckup {
       return new CheckedPartition(
           source.partition().toString(),
           topicId,
-          summary(replica, walk.producers(), bytes.total),
+          summary(replica, walk.log(), bytes.total),
           withStart(findings, bytes.total == 0, notes).stream()
               .filter(target::isAsked)
               .sorted(ORDER)
@@ -308,8 +308,7 @@ final class PartitionCheckup {
         .orElseThrow();
   }
 
-  private static ReplicaSummary summary(
-      Replica replica, ProducerReplay producers, long damagedBytes) {
+  private static ReplicaSummary summary(Replica replica, WalkedLog producers, long damagedBytes) {
 
     return ReplicaSummaries.of(replica, producers.lastStableOffset(replica), damagedBytes, null);
   }

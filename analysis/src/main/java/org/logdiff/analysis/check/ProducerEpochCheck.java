@@ -2,6 +2,7 @@ package org.logdiff.analysis.check;
 
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.ProducerState;
 
 /**
  * Producer epochs do not go down: a leader refuses what a fenced producer writes. They may after
@@ -23,12 +24,12 @@ final class ProducerEpochCheck implements BatchCheck {
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay before) {
-    ProducerReplay.State producer = before.of(batch.header().producerId());
+  public void batch(WalkedBatch batch, WalkedLog before) {
+    ProducerState producer = before.producer(batch.header().producerId());
     boolean changesState = !batch.header().isControl() || batch.kind().isEnd();
     if (producer == null
         || !changesState
-        || batch.header().producerEpoch() >= producer.epoch
+        || batch.header().producerEpoch() >= producer.epoch()
         || wasForgotten(producer, batch)) {
       return;
     }
@@ -36,10 +37,11 @@ final class ProducerEpochCheck implements BatchCheck {
         findings
             .draft(
                 FindingKind.PRODUCER_EPOCH_BACKWARDS,
-                "the epoch of producer " + producer.producerId + " goes down")
+                "the epoch of producer " + producer.producerId() + " goes down")
             .at(batch.baseOffset())
-            .of(producer.producerId)
-            .observed("the producer's epoch is " + producer.epoch + " at " + producer.seenOffset)
+            .of(producer.producerId())
+            .observed(
+                "the producer's epoch is " + producer.epoch() + " at " + producer.seenOffset())
             .observed("it is " + batch.header().producerEpoch() + " at " + batch.baseOffset())
             .derived("a leader rejects a producer epoch below the last one that it knows", "4")
             .inferred("so this leader had expired the producer, or lost its earlier records", null)
@@ -48,16 +50,16 @@ final class ProducerEpochCheck implements BatchCheck {
   }
 
   /** Whether it can be seen that the broker may have forgotten the producer before a batch. */
-  private boolean wasForgotten(ProducerReplay.State producer, WalkedBatch batch) {
+  private boolean wasForgotten(ProducerState producer, WalkedBatch batch) {
     boolean isLongAgo =
-        producer.timestamp >= 0
-            && batch.header().maxTimestamp() - producer.timestamp >= EXPIRATION_MS;
+        producer.timestampMs() >= 0
+            && batch.header().maxTimestamp() - producer.timestampMs() >= EXPIRATION_MS;
     return isLongAgo
         || replica.snapshots().stream()
-            .filter(s -> producer.seenOffset < s.offset() && s.offset() <= batch.baseOffset())
+            .filter(s -> producer.seenOffset() < s.offset() && s.offset() <= batch.baseOffset())
             .anyMatch(
                 s ->
                     s.state().producerEntries().stream()
-                        .noneMatch(entry -> entry.producerId() == producer.producerId));
+                        .noneMatch(entry -> entry.producerId() == producer.producerId()));
   }
 }

@@ -19,12 +19,12 @@ interface ReplicaCheck {
   default void span(WalkedSpan span) throws IOException {}
 
   /** The segment told last ends. */
-  default void endOfSegment(ProducerReplay state) throws IOException {}
+  default void endOfSegment(WalkedLog state) throws IOException {}
 
   /**
    * The log ends.
    *
    * @param state the producers' state there
    */
-  default void end(ProducerReplay state) throws IOException {}
+  default void end(WalkedLog state) throws IOException {}
 }

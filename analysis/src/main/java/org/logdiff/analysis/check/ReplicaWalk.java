@@ -25,7 +25,7 @@ final class ReplicaWalk {
   private final boolean decodesRecords;
   private final SegmentCursor spans;
   private final RecordCursor records = new RecordCursor();
-  private final ProducerReplay producers = new ProducerReplay();
+  private final WalkedLog producers = new WalkedLog();
   private final List<ReplicaCheck> checks;
   private final List<BatchCheck> batchChecks = new ArrayList<>();
   private final List<RecordCheck> recordChecks = new ArrayList<>();
@@ -92,8 +92,8 @@ final class ReplicaWalk {
     }
   }
 
-  /** The producers' state at the log's end, once it was walked. */
-  ProducerReplay producers() {
+  /** What the log has shown, once it was walked. */
+  WalkedLog log() {
     return producers;
   }
 
@@ -136,7 +136,7 @@ final class ReplicaWalk {
             spans.position(),
             spans.length(),
             spans.damage(),
-            hasHeader ? spans.baseOffset() : ProducerReplay.NONE,
+            hasHeader ? spans.baseOffset() : WalkedLog.NONE,
             due,
             spans.position() + spans.length() == spans.file().sizeBytes());
     for (ReplicaCheck check : checks) {

@@ -26,7 +26,7 @@ record SchemasTopicCheck(ReplicaFindings findings, ConfigValue policy) implement
   }
 
   @Override
-  public void end(ProducerReplay state) {
+  public void end(WalkedLog state) {
     long logStart = findings.context().replica().logStartOffset();
     findings.add(
         findings

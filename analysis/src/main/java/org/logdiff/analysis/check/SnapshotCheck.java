@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.format.snapshot.ProducerEntry;
 import org.logdiff.format.snapshot.ProducerSnapshot;
 
@@ -59,7 +60,7 @@ final class SnapshotCheck implements BatchCheck {
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay before) {
+  public void batch(WalkedBatch batch, WalkedLog before) {
     while (!pending.isEmpty() && pending.get(0).offset() <= batch.lastOffset()) {
       Replica.SnapshotAt snapshot = pending.remove(0);
       if (snapshot.offset() <= batch.baseOffset()) {
@@ -74,28 +75,28 @@ final class SnapshotCheck implements BatchCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) {
+  public void end(WalkedLog state) {
     pending.forEach(snapshot -> judge(snapshot, state));
     pending.clear();
   }
 
-  private void judge(Replica.SnapshotAt snapshot, ProducerReplay log) {
+  private void judge(Replica.SnapshotAt snapshot, WalkedLog log) {
     Set<Long> known = new HashSet<>();
     for (ProducerEntry entry : snapshot.state().producerEntries()) {
       known.add(entry.producerId());
       if (Math.max(entry.lastOffset(), entry.currentTxnFirstOffset()) >= snapshot.offset()) {
         ahead(entry);
-      } else if (log.of(entry.producerId()) != null) {
-        judge(snapshot, entry, log.of(entry.producerId()), log);
+      } else if (log.producer(entry.producerId()) != null) {
+        judge(snapshot, entry, log.producer(entry.producerId()), log);
       }
     }
-    for (ProducerReplay.State producer : log.all()) {
-      if (!known.contains(producer.producerId) && isSurelyOpen(producer, snapshot, log)) {
+    for (ProducerState producer : log.producers()) {
+      if (!known.contains(producer.producerId()) && isSurelyOpen(producer, snapshot, log)) {
         mismatch(
-            producer.producerId,
+            producer.producerId(),
             "it does not know the producer",
             "the log has a transaction of the producer that is open there since offset "
-                + producer.openFirstOffset,
+                + producer.openFirstOffset(),
             "B");
       }
     }
@@ -112,10 +113,7 @@ final class SnapshotCheck implements BatchCheck {
   }
 
   private void judge(
-      Replica.SnapshotAt snapshot,
-      ProducerEntry entry,
-      ProducerReplay.State producer,
-      ProducerReplay log) {
+      Replica.SnapshotAt snapshot, ProducerEntry entry, ProducerState producer, WalkedLog log) {
     long open = entry.currentTxnFirstOffset();
     String stored =
         "it says: epoch %d, last sequence %d, last offset %d, open transaction from %d"
@@ -124,43 +122,42 @@ final class SnapshotCheck implements BatchCheck {
     String row = null;
     if (open < 0 && isSurelyOpen(producer, snapshot, log)) {
       row = "B";
-      contradiction = "the log has an open transaction since offset " + producer.openFirstOffset;
-    } else if (open >= 0 && producer.endOffset >= open) {
+      contradiction = "the log has an open transaction since offset " + producer.openFirstOffset();
+    } else if (open >= 0 && producer.endOffset() >= open) {
       row = "C";
       contradiction =
-          "the log has the producer's " + producer.endKind + " at " + producer.endOffset;
+          "the log has the producer's " + producer.endKind() + " at " + producer.endOffset();
     } else if (open >= 0
         && isSurelyOpen(producer, snapshot, log)
-        && open > producer.openFirstOffset) {
+        && open > producer.openFirstOffset()) {
       row = "D";
-      contradiction = "in the log, the transaction begins at " + producer.openFirstOffset;
+      contradiction = "in the log, the transaction begins at " + producer.openFirstOffset();
     } else if (entry.hasData()
-        && entry.epoch() == producer.epoch
-        && entry.lastOffset() < producer.lastOffset) {
+        && entry.epoch() == producer.epoch()
+        && entry.lastOffset() < producer.lastOffset()) {
       row = "E";
-      contradiction = "the log has data of the producer up to " + producer.lastOffset;
+      contradiction = "the log has data of the producer up to " + producer.lastOffset();
     } else if (entry.hasData()
-        && entry.lastOffset() == producer.lastOffset
-        && (entry.lastSequence() != producer.lastSequence
-            || entry.offsetDelta() != producer.offsetDelta)) {
+        && entry.lastOffset() == producer.lastOffset()
+        && (entry.lastSequence() != producer.lastSequence()
+            || entry.offsetDelta() != producer.offsetDelta())) {
       row = "F";
       contradiction =
           "the log has last sequence %d at that offset, in a batch that begins at %d"
-              .formatted(producer.lastSequence, producer.lastOffset - producer.offsetDelta);
-    } else if (entry.epoch() >= 0 && entry.epoch() < producer.epoch && !producer.hasGoneBack) {
+              .formatted(producer.lastSequence(), producer.lastOffset() - producer.offsetDelta());
+    } else if (entry.epoch() >= 0 && entry.epoch() < producer.epoch() && !producer.hasGoneBack()) {
       row = "G";
-      contradiction = "the log has producer epoch " + producer.epoch + " below that offset";
+      contradiction = "the log has producer epoch " + producer.epoch() + " below that offset";
     }
     if (row != null) {
       mismatch(entry.producerId(), stored, contradiction, row);
     }
   }
 
-  private boolean isSurelyOpen(
-      ProducerReplay.State producer, Replica.SnapshotAt snapshot, ProducerReplay log) {
+  private boolean isSurelyOpen(ProducerState producer, Replica.SnapshotAt snapshot, WalkedLog log) {
     return producer.isOpen()
-        && producer.openFirstOffset >= logStartOffset
-        && !log.hides(producer.openFirstOffset, snapshot.offset());
+        && producer.openFirstOffset() >= logStartOffset
+        && !log.hides(producer.openFirstOffset(), snapshot.offset());
   }
 
   private void ahead(ProducerEntry entry) {

@@ -17,7 +17,7 @@ final class SnapshotOffsetCheck implements ReplicaCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) {
+  public void end(WalkedLog state) {
     Replica replica = findings.context().replica();
     for (Replica.SnapshotAt snapshot : replica.snapshots()) {
       if (snapshot.offset() > replica.logEndOffset()) {

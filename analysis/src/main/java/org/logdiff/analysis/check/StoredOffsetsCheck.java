@@ -7,6 +7,7 @@ import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 
@@ -40,7 +41,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) throws IOException {
+  public void end(WalkedLog state) throws IOException {
     Replica replica = findings.context().replica();
     judge(
         OffsetCheckpoint.Kind.HIGH_WATERMARK,
@@ -74,7 +75,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
     judgeLastStable(state);
   }
 
-  private void judgeLastStable(ProducerReplay state) throws IOException {
+  private void judgeLastStable(WalkedLog state) throws IOException {
     Replica replica = findings.context().replica();
     OptionalLong cleanedTo = replica.cleanedTo();
     Optional<Long> open =
@@ -119,11 +120,11 @@ final class StoredOffsetsCheck implements ReplicaCheck {
   /**
    * First offset of a transaction that only the snapshot has open, if the cleaner has passed it.
    */
-  private static Optional<Long> passedBySnapshot(ProducerReplay state, Replica replica)
+  private static Optional<Long> passedBySnapshot(WalkedLog state, Replica replica)
       throws IOException {
-    for (ProducerReplay.State open : state.openBySnapshot(replica)) {
-      if (StableOffset.isPassedByCleaner(replica, open.openFirstOffset)) {
-        return Optional.of(open.openFirstOffset);
+    for (ProducerState open : state.openBySnapshot(replica)) {
+      if (StableOffset.isPassedByCleaner(replica, open.openFirstOffset())) {
+        return Optional.of(open.openFirstOffset());
       }
     }
     return Optional.empty();

@@ -62,7 +62,7 @@ final class TimeIndexCheck implements IndexCheck {
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay before) {
+  public void batch(WalkedBatch batch, WalkedLog before) {
     if (batch.header().magic() == 0) {
       index = null;
     }
@@ -112,7 +112,7 @@ final class TimeIndexCheck implements IndexCheck {
   }
 
   @Override
-  public void endOfSegment(ProducerReplay state) {
+  public void endOfSegment(WalkedLog state) {
     if (index == null) {
       return;
     }

@@ -38,7 +38,7 @@ final class TopicIdCheck implements ReplicaCheck {
   }
 
   @Override
-  public void end(ProducerReplay state) {
+  public void end(WalkedLog state) {
     String stored = findings.context().topicId();
     if (stored != null) {
       judging(metadata, partition.topic())

@@ -13,6 +13,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.format.index.AbortedTxn;
 import org.logdiff.format.index.TransactionIndex;
 import org.logdiff.format.layout.LogFileName;
@@ -111,32 +112,32 @@ final class TransactionIndexCheck implements BatchCheck {
   }
 
   @Override
-  public void batch(WalkedBatch batch, ProducerReplay before) throws IOException {
+  public void batch(WalkedBatch batch, WalkedLog before) throws IOException {
     if (!isReadable
         || batch.kind() != ProducerEvent.Kind.ABORT
         || !batch.header().hasProducerId()) {
       return;
     }
-    ProducerReplay.State producer = before.of(batch.header().producerId());
+    ProducerState producer = before.producer(batch.header().producerId());
     boolean isSure =
         producer != null
             && producer.isOpen()
-            && producer.openFirstOffset >= replica.logStartOffset()
-            && !before.hides(producer.openFirstOffset, batch.baseOffset());
+            && producer.openFirstOffset() >= replica.logStartOffset()
+            && !before.hides(producer.openFirstOffset(), batch.baseOffset());
     Numbered entry = open.remove(batch.baseOffset());
     if (entry != null) {
       judge(entry, batch, producer, isSure, before);
     } else if (isSure) {
-      missing.add(new Missing(batch, producer.openFirstOffset));
+      missing.add(new Missing(batch, producer.openFirstOffset()));
     }
   }
 
   private void judge(
       Numbered numbered,
       WalkedBatch abort,
-      ProducerReplay.State producer,
+      ProducerState producer,
       boolean isSure,
-      ProducerReplay before)
+      WalkedLog before)
       throws IOException {
     AbortedTxn entry = numbered.entry();
     long producerId = abort.header().producerId();
@@ -151,8 +152,8 @@ final class TransactionIndexCheck implements BatchCheck {
                       + " may be hidden"));
       return;
     }
-    if (isSure && entry.firstOffset() > producer.openFirstOffset) {
-      long first = producer.openFirstOffset;
+    if (isSure && entry.firstOffset() > producer.openFirstOffset()) {
+      long first = producer.openFirstOffset();
       findings.add(
           wrong(numbered, abort, "its data begins at " + first + ", below the entry", "D")
               .effectOnCommitted(
@@ -162,9 +163,9 @@ final class TransactionIndexCheck implements BatchCheck {
                       + entry.firstOffset()
                       + " is served"));
     } else if (producer != null
-        && producer.endOffset != ProducerReplay.NONE
-        && entry.firstOffset() <= producer.endOffset) {
-      String end = producer.endKind + " at " + producer.endOffset;
+        && producer.endOffset() != ProducerState.NONE
+        && entry.firstOffset() <= producer.endOffset()) {
+      String end = producer.endKind() + " at " + producer.endOffset();
       findings.add(
           wrong(numbered, abort, "the producer's " + end + " lies within the entry", "E")
               .effectOnCommitted(
@@ -174,7 +175,7 @@ final class TransactionIndexCheck implements BatchCheck {
     }
   }
 
-  private void judgeStableOffset(Numbered numbered, WalkedBatch abort, ProducerReplay before)
+  private void judgeStableOffset(Numbered numbered, WalkedBatch abort, WalkedLog before)
       throws IOException {
     AbortedTxn entry = numbered.entry();
     long stored = entry.lastStableOffset();
@@ -233,7 +234,7 @@ final class TransactionIndexCheck implements BatchCheck {
   }
 
   @Override
-  public void endOfSegment(ProducerReplay state) {
+  public void endOfSegment(WalkedLog state) {
     for (Missing abort : missing) {
       Optional<Numbered> strayed =
           open.values().stream()

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
-import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
+import org.logdiff.analysis.transaction.ProducerReplay;
+import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.format.Internal;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
-import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
  * The producer state that a broker has of a log once it has loaded it: the newest snapshot above
@@ -23,38 +23,13 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * batches of. It keeps those for its periodic snapshots, so that they are in the newest snapshot
  * unless they came after it.
  *
- * <p>Source: {@code UnifiedLog.rebuildProducerState}, {@code ProducerStateManager}, {@code
- * ProducerAppendInfo}, {@code ProducerStateEntry}, Kafka 4.4.0.
+ * <p>Source: {@code UnifiedLog.rebuildProducerState}, Kafka 4.4.0.
  */
 @Internal
 public final class ProducerStates {
-  private static final long NONE = -1;
+  private final ProducerReplay producers = new ProducerReplay();
 
-  private final Replica replica;
-  private final Map<Long, Entry> entries = new HashMap<>();
-  private long fromOffset;
-
-  private static final class Entry {
-    private short epoch = -1;
-    private long lastDataOffset = NONE;
-    private long lastTimestampMs = NONE;
-    private long openFirstOffset = NONE;
-
-    private boolean isExpired(long nowMs, long expirationMs) {
-      return openFirstOffset == NONE && nowMs - lastTimestampMs >= expirationMs;
-    }
-
-    private void epoch(short next) {
-      if (next != epoch) {
-        epoch = next;
-        lastDataOffset = NONE;
-      }
-    }
-  }
-
-  private ProducerStates(Replica replica) {
-    this.replica = replica;
-  }
+  private ProducerStates() {}
 
   /**
    * Replays a log.
@@ -63,10 +38,16 @@ public final class ProducerStates {
    * @throws IOException if the medium fails
    */
   static ProducerStates of(Replica replica, long expirationMs, long loadedAtMs) throws IOException {
-    ProducerStates replay = new ProducerStates(replica);
-    replay.load(expirationMs, loadedAtMs);
-    replay.walk();
-    return replay;
+    ProducerStates states = new ProducerStates();
+    Optional<Replica.SnapshotAt> snapshot = replica.snapshotAtStart();
+    snapshot.stream()
+        .flatMap(loaded -> loaded.state().producerEntries().stream())
+        .map(ProducerState::new)
+        .filter(state -> !isExpired(state, loadedAtMs, expirationMs))
+        .forEach(states.producers::load);
+    states.replay(
+        replica, snapshot.map(Replica.SnapshotAt::offset).orElse(replica.logStartOffset()));
+    return states;
   }
 
   /**
@@ -78,14 +59,9 @@ public final class ProducerStates {
 
   /** The oldest open transaction; empty without one. */
   public Optional<Open> firstOpen() {
-    return entries.entrySet().stream()
-        .filter(entry -> entry.getValue().openFirstOffset != NONE)
-        .map(
-            entry ->
-                new Open(
-                    entry.getKey(),
-                    entry.getValue().openFirstOffset,
-                    entry.getValue().lastTimestampMs))
+    return producers
+        .open()
+        .map(state -> new Open(state.producerId(), state.openFirstOffset(), state.timestampMs()))
         .min(Comparator.comparingLong(Open::firstOffset));
   }
 
@@ -96,32 +72,19 @@ public final class ProducerStates {
    */
   public Map<Long, ActiveProducer> active(long nowMs, long expirationMs) {
     Map<Long, ActiveProducer> active = new HashMap<>();
-    entries.forEach(
-        (producerId, entry) -> {
-          if (!entry.isExpired(nowMs, expirationMs)) {
-            active.put(producerId, new ActiveProducer(entry.lastDataOffset, entry.epoch));
-          }
-        });
+    for (ProducerState state : producers.all()) {
+      if (!isExpired(state, nowMs, expirationMs)) {
+        active.put(state.producerId(), new ActiveProducer(state.lastOffset(), state.epoch()));
+      }
+    }
     return active;
   }
 
-  private void load(long expirationMs, long loadedAtMs) {
-    Optional<Replica.SnapshotAt> snapshot = replica.snapshotAtStart();
-    fromOffset = snapshot.map(Replica.SnapshotAt::offset).orElse(replica.logStartOffset());
-    snapshot.ifPresent(loaded -> loaded.state().producerEntries().forEach(this::load));
-    entries.values().removeIf(entry -> entry.isExpired(loadedAtMs, expirationMs));
+  private static boolean isExpired(ProducerState state, long nowMs, long expirationMs) {
+    return !state.isOpen() && nowMs - state.timestampMs() >= expirationMs;
   }
 
-  private void load(ProducerEntry stored) {
-    Entry entry = new Entry();
-    entry.epoch = stored.epoch();
-    entry.lastDataOffset = stored.lastOffset();
-    entry.lastTimestampMs = stored.timestamp();
-    entry.openFirstOffset = stored.hasOpenTransaction() ? stored.currentTxnFirstOffset() : NONE;
-    entries.put(stored.producerId(), entry);
-  }
-
-  private void walk() throws IOException {
+  private void replay(Replica replica, long fromOffset) throws IOException {
     if (fromOffset >= replica.logEndOffset()) {
       return;
     }
@@ -133,26 +96,11 @@ public final class ProducerStates {
         if (kind == SpanKind.BATCH
             && batches.lastOffset() >= fromOffset
             && batches.producerId() >= 0) {
-          take(batches);
+          // A broker makes an entry even for an empty control batch.
+          producers.register(batches.producerId());
+          producers.add(batches, ProducerEvents.kindOf(batches));
         }
       }
-    }
-  }
-
-  private void take(SegmentCursor batch) {
-    Entry entry = entries.computeIfAbsent(batch.producerId(), id -> new Entry());
-    ProducerEvent.Kind kind = ProducerEvents.kindOf(batch);
-    if (kind == ProducerEvent.Kind.DATA) {
-      entry.epoch(batch.producerEpoch());
-      entry.lastDataOffset = batch.lastOffset();
-      entry.lastTimestampMs = batch.maxTimestamp();
-      if (batch.isTransactional() && entry.openFirstOffset == NONE) {
-        entry.openFirstOffset = batch.baseOffset();
-      }
-    } else if (kind.isEnd()) {
-      entry.epoch(batch.producerEpoch());
-      entry.lastTimestampMs = batch.maxTimestamp();
-      entry.openFirstOffset = NONE;
     }
   }
 }

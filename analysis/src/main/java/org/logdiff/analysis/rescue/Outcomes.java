@@ -18,6 +18,7 @@ import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.InheritedTransactions;
+import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
@@ -213,9 +214,9 @@ final class Outcomes {
       run.isFollowedBy(header, outcome);
       if (run.holes.isEmpty()) {
         int bump = header.producerEpoch() - run.epoch;
-        // Under the older protocol only an ABORT by the coordinator bumps the epoch.
         producer.bumpsEpoch =
-            bump != 0 && (producer.bumpsEpoch || (bump == 1 && outcome == Outcome.COMMITTED));
+            ProducerState.speaksProtocol2After(
+                producer.bumpsEpoch, bump, outcome == Outcome.COMMITTED);
       }
       settle(producer, outcome);
     }

@@ -32,30 +32,13 @@ public record OpenAtLogEnd(
   static List<OpenAtLogEnd> of(int r, Replica replica, EventsByProducer events) {
     InheritedTransactions inherited = InheritedTransactions.of(replica);
     OpenTransactions open = new OpenTransactions(replica.logStartOffset(), inherited);
-    Map<Long, ProducerEvent> lastData = new HashMap<>();
-    events.forEachFromLastEnd(
-        r,
-        event -> {
-          open.add(event);
-          if (event.kind() == ProducerEvent.Kind.DATA
-              && event.lastOffset() >= replica.logStartOffset()) {
-            lastData.put(event.producerId(), event);
-          }
-        });
+    events.forEachFromLastEnd(r, open::add);
     Map<Long, OpenAtLogEnd> all = new HashMap<>();
     inherited.producers().forEach(entry -> all.put(entry.producerId(), of(entry)));
     Map<Long, Long> firstOffsets = open.firstOffsets();
-    lastData.forEach(
-        (id, data) ->
-            all.put(
-                id,
-                new OpenAtLogEnd(
-                    id,
-                    data.producerEpoch(),
-                    firstOffsets.get(id),
-                    data.lastOffset(),
-                    data.lastTimestamp(),
-                    true)));
+    for (ProducerState state : open.withData()) {
+      all.put(state.producerId(), of(state, firstOffsets.get(state.producerId()), true));
+    }
     return all.values().stream()
         .sorted(Comparator.comparingLong(OpenAtLogEnd::firstOffset))
         .toList();
@@ -78,14 +61,17 @@ public record OpenAtLogEnd(
   }
 
   private static OpenAtLogEnd of(ProducerEntry entry) {
-    long first = entry.currentTxnFirstOffset();
+    return of(new ProducerState(entry), entry.currentTxnFirstOffset(), false);
+  }
+
+  private static OpenAtLogEnd of(ProducerState state, long firstOffset, boolean hasData) {
     return new OpenAtLogEnd(
-        entry.producerId(),
-        entry.epoch(),
-        first,
-        Math.max(first, entry.lastOffset()),
-        entry.timestamp(),
-        false);
+        state.producerId(),
+        state.openEpoch(),
+        firstOffset,
+        state.openLastOffset(),
+        state.timestampMs(),
+        hasData);
   }
 
   /** Whether a snapshot's entry shows this very transaction open. */

@@ -1,6 +1,6 @@
 package org.logdiff.analysis.transaction;
 
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
@@ -8,15 +8,14 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
- * The transactions that are open at some point of a replica's log, replayed batch by batch: any
- * transactional data, even an empty batch, opens one for its producer; any full end marker closes
- * what its producer has open. Batches below the log start are not replayed; what a broker knows of
- * them it has from a snapshot. Source: {@code ProducerAppendInfo}, Kafka 4.4.0.
+ * The transactions that are open at some point of a replica's log: those that a {@link
+ * ProducerReplay} finds from the log start on, and those that the broker has from a snapshot. A log
+ * can have millions of producers, so each is forgotten at its marker.
  */
 final class OpenTransactions {
   private final long logStartOffset;
   private final InheritedTransactions inherited;
-  private final Map<Long, Long> firstOffsets = new HashMap<>();
+  private final ProducerReplay producers = new ProducerReplay();
 
   OpenTransactions(Replica replica) {
     this(replica.logStartOffset(), InheritedTransactions.of(replica));
@@ -31,42 +30,51 @@ final class OpenTransactions {
   }
 
   void add(SegmentCursor batch, ProducerEvent.Kind kind) {
-    if (batch.producerId() >= 0 && (kind.isEnd() || batch.isTransactional())) {
-      add(batch.producerId(), kind, batch.baseOffset(), batch.lastOffset());
+    if (batch.producerId() < 0) {
+      return;
+    }
+    if (kind.isEnd()) {
+      end(batch.producerId(), batch.baseOffset());
+    } else if (batch.isTransactional() && batch.lastOffset() >= logStartOffset) {
+      producers.add(batch, kind);
     }
   }
 
   void add(ProducerEvent event) {
-    add(event.producerId(), event.kind(), event.firstOffset(), event.lastOffset());
+    if (event.kind().isEnd()) {
+      end(event.producerId(), event.firstOffset());
+    } else if (event.kind() == ProducerEvent.Kind.DATA && event.lastOffset() >= logStartOffset) {
+      producers.addData(event);
+    }
   }
 
-  /** Takes a batch of a transaction. */
-  void add(long producerId, ProducerEvent.Kind kind, long firstOffset, long lastOffset) {
-    if (kind.isEnd()) {
-      firstOffsets.remove(producerId);
-      inherited.end(producerId, firstOffset);
-    } else if (kind == ProducerEvent.Kind.DATA && lastOffset >= logStartOffset) {
-      firstOffsets.putIfAbsent(producerId, firstOffset);
-    }
+  private void end(long producerId, long markerOffset) {
+    producers.forget(producerId);
+    inherited.end(producerId, markerOffset);
+  }
+
+  /** The producers whose open transaction has data in the log. */
+  Collection<ProducerState> withData() {
+    return producers.all();
   }
 
   /** Where a producer's open transaction has its first data in the log; empty for none. */
   OptionalLong firstOffsetOf(long producerId) {
-    Long first = firstOffsets.get(producerId);
-    return first == null ? OptionalLong.empty() : OptionalLong.of(first);
+    ProducerState state = producers.of(producerId);
+    return state == null ? OptionalLong.empty() : OptionalLong.of(state.openFirstOffset());
   }
 
   /** First offset of the one that began first; empty if none is open. */
   OptionalLong oldest() {
     return LongStream.concat(
-            inherited.oldest().stream(), firstOffsets.values().stream().mapToLong(Long::longValue))
+            inherited.oldest().stream(), producers.open().mapToLong(ProducerState::openFirstOffset))
         .min();
   }
 
   /** First offset of each, by producer id. */
   Map<Long, Long> firstOffsets() {
-    Map<Long, Long> all = new HashMap<>(firstOffsets);
-    inherited.firstOffsets().forEach((id, first) -> all.merge(id, first, Math::min));
+    Map<Long, Long> all = inherited.firstOffsets();
+    withData().forEach(state -> all.merge(state.producerId(), state.openFirstOffset(), Math::min));
     return all;
   }
 }

@@ -114,7 +114,7 @@ class OrdinaryBatchesTest {
     }
 
     @Override
-    public void batch(WalkedBatch batch, ProducerReplay before) {
+    public void batch(WalkedBatch batch, WalkedLog before) {
       batches++;
     }
 

@@ -31,6 +31,7 @@ import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.replica.walk.SpareThreads;
+import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.samples.Effort;
@@ -111,7 +112,7 @@ class ProducerReplayOracleTest {
         ReplicaWalk walk = new ReplicaWalk(replica, List.of(), false, SpareThreads.none());
         walk.tell(bytes -> {});
         SortedMap<Long, ProducerEntry> entries = new TreeMap<>();
-        walk.producers().all().forEach(state -> entries.put(state.producerId, entry(state)));
+        walk.log().producers().forEach(state -> entries.put(state.producerId(), entry(state)));
         return entries;
       }
     } catch (IOException e) {
@@ -119,15 +120,15 @@ class ProducerReplayOracleTest {
     }
   }
 
-  private static ProducerEntry entry(ProducerReplay.State state) {
+  private static ProducerEntry entry(ProducerState state) {
     return new ProducerEntry(
-        state.producerId,
-        state.epoch,
-        state.lastSequence,
-        state.lastOffset,
-        state.offsetDelta,
-        state.timestamp,
-        state.coordinatorEpoch,
-        state.isOpen() ? OptionalLong.of(state.openFirstOffset) : OptionalLong.empty());
+        state.producerId(),
+        state.epoch(),
+        state.lastSequence(),
+        state.lastOffset(),
+        state.offsetDelta(),
+        state.timestampMs(),
+        state.coordinatorEpoch(),
+        state.isOpen() ? OptionalLong.of(state.openFirstOffset()) : OptionalLong.empty());
   }
 }

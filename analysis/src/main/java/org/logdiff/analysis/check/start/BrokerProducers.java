@@ -3,25 +3,23 @@ package org.logdiff.analysis.check.start;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.check.start.BrokerBatches.Batch;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerReplay;
+import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.snapshot.ProducerEntry;
 import org.logdiff.format.snapshot.ProducerSnapshot;
 
 /**
- * The open transactions while a broker loads a log: of the producers' state, only they can make it
- * fail. Source: {@code ProducerAppendInfo.appendDataBatch}, {@code
+ * Finds the batches at which a broker's replay of producer state fails while it loads a log. Only
+ * open transactions can make it fail. Source: {@code ProducerAppendInfo.appendDataBatch}, {@code
  * ProducerStateManager.completeTxn}, Kafka 4.0.2.
  */
 final class BrokerProducers {
-  private final Map<Long, Long> firstOffsets = new HashMap<>();
-
-  /** Kafka keeps them by first offset, so of two that claim the same one it forgets one. */
-  private final Set<Long> ongoing = new HashSet<>();
+  private final ProducerReplay replay = new ProducerReplay();
 
   /** The snapshot that says that a producer's transaction is open, where the log has not. */
   private final Map<Long, Path> claimedBy = new HashMap<>();
@@ -30,7 +28,7 @@ final class BrokerProducers {
     BrokerProducers producers = new BrokerProducers();
     for (ProducerEntry entry : snapshot.producerEntries()) {
       if (entry.hasOpenTransaction()) {
-        producers.begin(entry.producerId(), entry.currentTxnFirstOffset());
+        producers.replay.load(new ProducerState(entry));
         producers.claimedBy.put(entry.producerId(), file);
       }
     }
@@ -40,7 +38,7 @@ final class BrokerProducers {
   /** As it is after a snapshot was taken and read again. */
   BrokerProducers copy() {
     BrokerProducers copy = new BrokerProducers();
-    firstOffsets.forEach(copy::begin);
+    replay.open().map(ProducerState::copyOfTransaction).forEach(copy.replay::load);
     copy.claimedBy.putAll(claimedBy);
     return copy;
   }
@@ -54,7 +52,8 @@ final class BrokerProducers {
       return true;
     }
     long producerId = header.producerId();
-    Long first = firstOffsets.get(producerId);
+    ProducerState state = replay.of(producerId);
+    boolean isOpen = state != null && state.isOpen();
     if (header.isControl()) {
       if (header.recordsCount() == 0) {
         return true;
@@ -62,26 +61,21 @@ final class BrokerProducers {
       if (!batches.isEndMarker(batch)) {
         return false;
       }
-      if (first != null && !ongoing.remove(first)) {
+      if (isOpen && !replay.openByFirstOffset().containsKey(state.openFirstOffset())) {
         throw failure(
             batch,
             batches,
-            first,
+            state.openFirstOffset(),
             "ends it after another producer's transaction that began at the same offset");
       }
-      firstOffsets.remove(producerId);
+      replay.forget(producerId);
       claimedBy.remove(producerId);
-    } else if (first != null && !header.isTransactional()) {
-      throw failure(batch, batches, first, "writes outside that transaction");
-    } else if (first == null && header.isTransactional()) {
-      begin(producerId, header.baseOffset());
+    } else if (header.isTransactional()) {
+      replay.add(header, ProducerEvent.Kind.DATA, -1);
+    } else if (isOpen) {
+      throw failure(batch, batches, state.openFirstOffset(), "writes outside that transaction");
     }
     return true;
-  }
-
-  private void begin(long producerId, long firstOffset) {
-    firstOffsets.put(producerId, firstOffset);
-    ongoing.add(firstOffset);
   }
 
   private LoadFailure failure(Batch batch, BrokerBatches batches, long first, String does) {
