@@ -38,6 +38,8 @@ class PackageOrderTest {
           "check",
           "compare",
           ROOT,
+          "examination",
+          "readiness",
           "deletion",
           "usage",
           "rescue",

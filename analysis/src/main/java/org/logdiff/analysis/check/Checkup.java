@@ -92,7 +92,7 @@ public final class Checkup {
     return new Checkup(view, request, names, progress).run();
   }
 
-  /** Checks the logs that a broker will serve, for {@code start}. See {@link Examination#read}. */
+  /** Checks the logs that a broker will serve, and returns the results by partition directory. */
   @Internal
   @SuppressWarnings("exports")
   public static Map<Path, Examination.CheckedLog> ofLogsToServe(

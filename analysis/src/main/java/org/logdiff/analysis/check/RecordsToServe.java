@@ -21,7 +21,6 @@ import org.logdiff.format.layout.PartitionDirectory;
 final class RecordsToServe {
   private RecordsToServe() {}
 
-  /** See {@link Examination#read}. */
   static Map<Path, Examination.CheckedLog> check(
       EvidenceView view,
       List<Path> logDirs,

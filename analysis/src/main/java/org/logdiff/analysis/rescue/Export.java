@@ -41,7 +41,6 @@ public final class Export implements Closeable {
   private final long firstOffset;
 
   private List<Path> alternatives = List.of();
-  private DonorComparison comparison = DonorComparison.NOT_MADE;
   private Outcomes outcomes;
   private long stableOffset = Long.MAX_VALUE;
   private LatestRecords latestCommitted;
@@ -119,10 +118,8 @@ public final class Export implements Closeable {
 
   /**
    * @param directories other replicas of the partition, to be named if this one is damaged
-   * @param compared the comparison of all of them
    */
-  void knowAlternatives(List<Path> directories, DonorComparison compared) {
-    comparison = compared;
+  void knowAlternatives(List<Path> directories) {
     alternatives = directories;
   }
 
@@ -351,17 +348,12 @@ public final class Export implements Closeable {
                         ? entry
                         : entry.judged(Reason.Status.IN_DOUBT))
             .toList();
-    return comparison.verified(
-        given,
-        given
-            .extent()
-            .balance(
-                new OffsetRange(
-                    Math.min(request.firstOffset(), pass.lastAskedOffset()),
-                    pass.lastAskedOffset()),
-                pass.walk().dueOffset(),
-                pass.holes(),
-                leftOut));
+    return given.balance(
+        new OffsetRange(
+            Math.min(request.firstOffset(), pass.lastAskedOffset()), pass.lastAskedOffset()),
+        pass.walk().dueOffset(),
+        pass.holes(),
+        leftOut);
   }
 
   private Optional<OffsetRange> aboveHighWatermark(ExportPass pass) {

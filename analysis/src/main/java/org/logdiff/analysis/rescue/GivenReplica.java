@@ -11,10 +11,13 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.check.start.Examination;
+import org.logdiff.analysis.check.account.Balance;
+import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.examination.ComparedReplica;
+import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.plan.Origin;
 import org.logdiff.analysis.plan.Replacement;
@@ -23,7 +26,9 @@ import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
@@ -44,6 +49,7 @@ final class GivenReplica implements Closeable {
   private final LogExtent extent;
 
   private ReplicaConfig config;
+  private Optional<ComparedReplica> compared = Optional.empty();
 
   private GivenReplica(
       LogExtent extent,
@@ -230,11 +236,42 @@ final class GivenReplica implements Closeable {
         || extent.isBeyondAllCommitted(Math.max(storedEndOffset(), replica().logEndOffset()));
   }
 
+  /** Takes what a comparison says about this replica. */
+  void consider(ComparisonReport comparison) throws IOException {
+    for (ComparedReplica each :
+        comparison.partitions().stream().flatMap(ComparedReplica::allIn).toList()) {
+      if (replica().view().isSame(each.replica().directory(), replica().directory())) {
+        compared = Optional.of(each);
+      }
+    }
+  }
+
+  /** Empty if this replica was not compared with another one. */
+  Optional<ComparedReplica> compared() {
+    return compared;
+  }
+
+  /** Why no records should be taken from this replica. */
+  Optional<String> objection() {
+    return compared
+        .flatMap(own -> own.wrongRecords(mayBeCompacted()))
+        .map(finding -> "the comparison of the replicas finds " + finding.kind().id());
+  }
+
+  /** The {@link LogExtent#balance}, with the gaps that the comparison shows to be compacted. */
+  Balance balance(OffsetRange asked, long readToOffset, List<Hole> holes, List<Entry> leftOut) {
+    Balance balance = extent.balance(asked, readToOffset, holes, leftOut);
+    return compared.map(own -> own.verified(balance)).orElse(balance);
+  }
+
   /** Whether the log ends inside a completed transaction. This reads the log once more. */
-  Optional<NotExamined> againstCoordinators(Examination examination) {
+  Optional<NotExamined> againstCoordinators(ReplicaExamination examination) {
     return logDirs().isEmpty() || isSetAside()
         ? Optional.empty()
-        : examination.read(cluster.logDirs(), List.of(found.source()), metadata()).values().stream()
+        : examination
+            .read(cluster.logDirs(), List.of(found.source()), metadata(), progress)
+            .values()
+            .stream()
             .flatMap(log -> log.contradiction().stream())
             .findFirst()
             .map(Contradiction::note);

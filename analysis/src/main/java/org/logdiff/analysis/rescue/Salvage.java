@@ -20,11 +20,13 @@ import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Location;
 import org.logdiff.analysis.check.account.Reason;
-import org.logdiff.analysis.check.start.Examination;
 import org.logdiff.analysis.check.start.ReplacementStart;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.examination.ComparedReplica;
+import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.plan.words.RescueWords;
+import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
@@ -53,8 +55,6 @@ public final class Salvage {
 
   /** The others, without those that have missed a tombstone or a marker. */
   private final List<OtherReplica> witnesses;
-
-  private DonorComparison comparison = DonorComparison.NOT_MADE;
 
   private Salvage(
       SalvageRequest request,
@@ -155,7 +155,7 @@ public final class Salvage {
       return Optional.empty();
     }
     if (!unended(draft, Outcome.OPEN).isEmpty() && !draft.isFilled && draft.lost.isEmpty()) {
-      given.againstCoordinators(examination(progress)).ifPresent(notes::add);
+      given.againstCoordinators(examination()).ifPresent(notes::add);
     }
     DirectoryWriter writer =
         new DirectoryWriter(draft, destination.isNewTopic(), output, request.nowMs());
@@ -229,29 +229,32 @@ public final class Salvage {
     return best;
   }
 
-  private Examination examination(Progress progress) {
+  private ReplicaExamination examination() {
     List<List<Path>> all = new ArrayList<>(request.beside());
     all.add(0, request.directories());
-    return new RescueExamination(
-        given.replica().view(), all, partition, request.config(), request.brokerNames(), progress);
+    return ReplicaExamination.ofPartition(
+        given.replica().view(), all, partition, request.config(), request.brokerNames());
   }
 
   /** Only the comparison shows conflicting records, a missed tombstone, or some lost segments. */
   private void compare(Progress progress) throws IOException {
-    comparison = DonorComparison.of(examination(progress));
-    for (OffsetRange offsets : comparison.missingOn(given)) {
+    ComparisonReport comparison = examination().compare(progress);
+    given.consider(comparison);
+    for (OffsetRange offsets :
+        given.compared().map(ComparedReplica::missingOffsets).orElse(List.of())) {
       given.extent().addMissing(offsets, "the other replicas show that a segment is missing");
     }
     for (OtherReplica other : others) {
-      comparison.objectionTo(other.given()).ifPresent(why -> differences.put(other, why));
+      other.given().consider(comparison);
+      other.given().objection().ifPresent(why -> differences.put(other, why));
     }
     witnesses.removeAll(differences.keySet());
   }
 
   /** A loss that leaves no hole may be a segment that is gone without a trace. */
-  private void noteDisagreement() throws IOException {
-    comparison
-        .objectionTo(given)
+  private void noteDisagreement() {
+    given
+        .objection()
         .or(() -> differences.values().stream().findFirst())
         .ifPresent(
             why ->
@@ -266,7 +269,9 @@ public final class Salvage {
 
   /** Whether it is only as right as the one replica that has filled it. */
   private boolean restsOnDonor(Draft draft) {
-    return draft.isFilled && given.mayBeCompacted() && !comparison.hasWitness();
+    return draft.isFilled
+        && given.mayBeCompacted()
+        && given.compared().filter(own -> own.partition().replicas().size() > 2).isEmpty();
   }
 
   private String whyNotFilled(OtherReplica other, Draft draft) {
@@ -407,12 +412,7 @@ public final class Salvage {
         writer.keptRecords,
         writer.kept.toList(),
         holes,
-        comparison.verified(
-            given,
-            given
-                .extent()
-                .balance(
-                    new OffsetRange(0, Long.MAX_VALUE - 1), writer.endOffset, holes, omissions())),
+        given.balance(new OffsetRange(0, Long.MAX_VALUE - 1), writer.endOffset, holes, omissions()),
         given.mayBeCompacted(),
         draft.outcomes.hasTransactions(),
         filled,
@@ -486,12 +486,14 @@ public final class Salvage {
       objections.add("It joins batches of several replicas, and check finds an error in it.");
     }
     Optional<String> loss =
-        comparison.objectionTo(given).filter(any -> !draft.isFilled && draft.holes.isEmpty());
+        given.objection().filter(any -> !draft.isFilled && draft.holes.isEmpty());
     if (loss.isPresent() && !destination.isNewTopic() && !given.isSetAside() && !restoresDeleted) {
       objections.add("It repairs nothing: " + loss.get() + " on this replica.");
     }
-    comparison
-        .conflictOf(given, true)
+    given
+        .compared()
+        .flatMap(own -> own.conflict(true))
+        .map(Finding::summary)
         .filter(any -> !destination.isNewTopic() && !given.isSetAside())
         .ifPresent(
             conflict ->

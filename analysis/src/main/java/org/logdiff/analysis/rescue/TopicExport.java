@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
@@ -108,9 +111,12 @@ public final class TopicExport {
         return Optional.empty();
       }
       opened.sort(Comparator.comparing(Opened::given, BEST_FIRST));
-      DonorComparison comparison = compare(partition, opened);
-      best = withoutKnownLoss(comparison, opened);
-      Optional<String> conflict = comparison.conflictOf(best.given(), false);
+      if (opened.size() > 1) {
+        compare(partition, opened);
+      }
+      best = withoutKnownLoss(opened);
+      Optional<String> conflict =
+          best.given().compared().flatMap(own -> own.conflict(false)).map(Finding::summary);
       if (conflict.isPresent()) {
         best.notes()
             .add(
@@ -134,7 +140,7 @@ public final class TopicExport {
       export.ifPresent(
           each ->
               each.knowAlternatives(
-                  others.stream().map(other -> other.replica().directory()).toList(), comparison));
+                  others.stream().map(other -> other.replica().directory()).toList()));
       return export;
     } finally {
       opened.remove(best);
@@ -167,30 +173,32 @@ public final class TopicExport {
 
   private record Opened(GivenReplica given, List<NotExamined> notes) {}
 
-  private DonorComparison compare(TopicPartition partition, List<Opened> bestFirst) {
-    return bestFirst.size() == 1
-        ? DonorComparison.NOT_MADE
-        : DonorComparison.of(
-            new RescueExamination(
+  private void compare(TopicPartition partition, List<Opened> bestFirst) throws IOException {
+    ComparisonReport comparison =
+        ReplicaExamination.ofPartition(
                 view,
                 bestFirst.stream()
                     .map(each -> List.of(each.given().replica().directory()))
                     .toList(),
                 partition,
                 request.config(),
-                request.brokerNames(),
-                progress));
+                request.brokerNames())
+            .compare(progress);
+    for (Opened each : bestFirst) {
+      each.given().consider(comparison);
+    }
   }
 
   /** A replica that missed a tombstone or a marker would bring deleted or aborted records back. */
-  private Opened withoutKnownLoss(DonorComparison comparison, List<Opened> bestFirst)
-      throws IOException {
+  private Opened withoutKnownLoss(List<Opened> bestFirst) {
     Opened first = bestFirst.get(0);
     List<String> objections = new ArrayList<>();
     for (Opened each : bestFirst) {
-      Optional<String> objection = comparison.objectionTo(each.given());
+      Optional<String> objection = each.given().objection();
       if (objection.isEmpty()
-          && (!each.given().mayBeCompacted() || comparison.missingOn(each.given()).isEmpty())) {
+          && (!each.given().mayBeCompacted()
+              || each.given().compared().stream()
+                  .allMatch(own -> own.missingOffsets().isEmpty()))) {
         return each;
       }
       objection.filter(why -> !objections.contains(why)).ifPresent(objections::add);

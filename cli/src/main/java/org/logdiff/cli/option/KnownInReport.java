@@ -12,7 +12,7 @@ import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
-import org.logdiff.analysis.check.start.StartReport;
+import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;

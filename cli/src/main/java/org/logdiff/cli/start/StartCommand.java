@@ -7,17 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.check.start.MetadataVersions;
-import org.logdiff.analysis.check.start.StartReport;
-import org.logdiff.analysis.check.start.StartRequest;
-import org.logdiff.analysis.check.start.Starts;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
+import org.logdiff.analysis.readiness.MetadataVersions;
+import org.logdiff.analysis.readiness.StartReport;
+import org.logdiff.analysis.readiness.StartRequest;
+import org.logdiff.analysis.readiness.Starts;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -25,7 +24,6 @@ import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
-import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.BrokerLogsOption;
 import org.logdiff.cli.option.ClusterOptions;
@@ -160,7 +158,7 @@ public final class StartCommand extends ConsoleCommand {
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     if (!cluster.isGiven(spec.commandLine())) {
       ComparisonRequest given = comparison(all, request.config());
-      return replay(request, given, () -> compare(given), privacy, detail);
+      return replay(request, given, Optional.empty(), privacy, detail);
     }
     if (isQuick) {
       return refuse(
@@ -190,7 +188,7 @@ public final class StartCommand extends ConsoleCommand {
               readable.get(),
               console.brokerNames()),
           whole,
-          () -> compared,
+          Optional.of(compared),
           privacy,
           detail);
     } catch (IOException e) {
@@ -201,7 +199,7 @@ public final class StartCommand extends ConsoleCommand {
   private int replay(
       StartRequest request,
       ComparisonRequest comparison,
-      Supplier<ComparisonReport> compared,
+      Optional<ComparisonReport> streamed,
       RedactOptions.Privacy privacy,
       Detail detail) {
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
@@ -211,8 +209,9 @@ public final class StartCommand extends ConsoleCommand {
                 isQuick
                     ? Optional.empty()
                     : Optional.of(
-                        new StartExamination(
-                            console, compared, request.config(), fingerprints, redact.redacts())));
+                        new Starts.Reading(
+                            new ReplicaExamination(console.view(), comparison, streamed),
+                            new StartProgress(console, fingerprints, redact.redacts()))));
     StartReport found = result.report();
     found.failures().forEach(console::complain);
     Redaction redaction =
@@ -259,11 +258,5 @@ public final class StartCommand extends ConsoleCommand {
             false)
         .withBrokerNames(console.brokerNames())
         .withStatement(statement.given(spec.commandLine()));
-  }
-
-  private ComparisonReport compare(ComparisonRequest request) {
-    try (ProgressLine progress = console.progress()) {
-      return Comparison.run(console.view(), request, progress);
-    }
   }
 }

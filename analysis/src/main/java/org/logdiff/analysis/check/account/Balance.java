@@ -5,11 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -99,35 +96,5 @@ public record Balance(
   public Balance with(UnaryOperator<Entry> judgement) {
     return new Balance(
         partition, directory, claim, present, absent.stream().map(judgement).toList());
-  }
-
-  /**
-   * Settles the unverified gaps that an undamaged replica covers. If this log had lost the latest
-   * record of a key there, the comparison would have a finding.
-   *
-   * @param own this log, among the compared replicas
-   */
-  public Balance verifiedBy(PartitionReport comparison, ReplicaSummary own) {
-    boolean isDoubted =
-        comparison.findings().stream()
-            .filter(finding -> finding.replica() == null || finding.replica().equals(own.name()))
-            .anyMatch(KindMeaning::asksWhoIsCorrect);
-    return with(
-        entry ->
-            entry.status() != Reason.Status.UNVERIFIED || isDoubted
-                ? entry
-                : comparison.replicas().stream()
-                    .filter(other -> !other.name().equals(own.name()) && covers(other, entry))
-                    .findFirst()
-                    .map(other -> entry.because(Reason.COMPACTED, other.name() + " agrees"))
-                    .orElse(entry));
-  }
-
-  private static boolean covers(ReplicaSummary replica, Entry gap) {
-    return replica.logStartOffset() != null
-        && replica.logEndOffset() != null
-        && replica.damagedBytes() == 0
-        && replica.logStartOffset() <= gap.offsets().first()
-        && replica.logEndOffset() > gap.offsets().last();
   }
 }

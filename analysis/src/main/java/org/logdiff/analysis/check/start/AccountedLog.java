@@ -13,10 +13,10 @@ import org.logdiff.analysis.check.account.Balance;
  *     reported
  * @param servedFromOffset below it, the log certainly serves nothing once retention has run
  */
-record AccountedLog(Optional<Balance> balance, List<Hazard> hazards, long servedFromOffset) {
-  static final AccountedLog NOTHING = new AccountedLog(Optional.empty(), List.of(), 0);
+public record AccountedLog(Optional<Balance> balance, List<Hazard> hazards, long servedFromOffset) {
+  public static final AccountedLog NOTHING = new AccountedLog(Optional.empty(), List.of(), 0);
 
-  AccountedLog {
+  public AccountedLog {
     hazards = List.copyOf(hazards);
   }
 }

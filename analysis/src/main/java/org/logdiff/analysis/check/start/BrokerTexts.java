@@ -26,7 +26,7 @@ import org.logdiff.format.layout.PartitionDirectory;
  * that handler. Source: {@code CheckpointFile.CheckpointReadBuffer}, {@code
  * PartitionMetadataReadBuffer}, Kafka 4.4.0.
  */
-final class BrokerTexts {
+public final class BrokerTexts {
   private static final Pattern COLON = Pattern.compile(":\\s+");
   private static final Pattern BLANKS = Pattern.compile("\\s+");
 
@@ -90,7 +90,8 @@ final class BrokerTexts {
   }
 
   /** Of a partition directory; empty also if the file is malformed, which loading it tells. */
-  static Optional<KafkaUuid> topicIdIfAny(EvidenceView view, Path directory) throws IOException {
+  public static Optional<KafkaUuid> topicIdIfAny(EvidenceView view, Path directory)
+      throws IOException {
     try {
       return topicId(view, directory.resolve(PartitionMetadata.FILE_NAME));
     } catch (LoadFailure e) {
@@ -99,7 +100,7 @@ final class BrokerTexts {
   }
 
   /** Of a partition directory; -1 if it knows none. */
-  static int latestLeaderEpoch(EvidenceView view, Path directory) throws IOException {
+  public static int latestLeaderEpoch(EvidenceView view, Path directory) throws IOException {
     Optional<PartitionDirectory> listing = PartitionDirectory.list(view, directory);
     return listing.isEmpty()
         ? -1

@@ -4,11 +4,11 @@ import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 
 /** What each cause does at a start, in words. */
-final class HazardWords {
+public final class HazardWords {
   private static final String NEVER_HAD =
       ". The metadata log has never had these topics: it was recreated, belongs to another cluster, or they were not migrated from ZooKeeper";
 
-  static final String FETCHES_AGAIN = "as a follower, the broker fetches them again";
+  public static final String FETCHES_AGAIN = "as a follower, the broker fetches them again";
 
   private HazardWords() {}
 
@@ -16,7 +16,7 @@ final class HazardWords {
     return "the broker stops serving " + hazard.seen() + " and renames their directories to -stray";
   }
 
-  static String happens(Hazard hazard) {
+  public static String happens(Hazard hazard) {
     String offsets =
         hazard.offsets() == null
             ? "records"

@@ -40,7 +40,7 @@ public record LoadedLog(
     this(partition, directory, use, logStartOffset, logEndOffset, segments, hazards, null, null);
   }
 
-  LoadedLog usedAs(Use other) {
+  public LoadedLog usedAs(Use other) {
     return new LoadedLog(
         partition,
         directory,

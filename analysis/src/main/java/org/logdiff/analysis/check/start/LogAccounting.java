@@ -25,7 +25,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * Holds the account of a partition directory against what the broker serves after it has loaded
  * that directory. Every offset that drops out is either intended to, or gets a hazard.
  */
-final class LogAccounting {
+public final class LogAccounting {
   private final EvidenceView view;
   private final BrokerAccount broker;
   private final LoadedLog log;
@@ -183,8 +183,8 @@ final class LogAccounting {
   }
 
   /** Whether the directory has the id of a topic with another name. */
-  static boolean isOfOtherTopic(EvidenceView view, LoadedLog log, ClusterMetadataLog metadata)
-      throws IOException {
+  public static boolean isOfOtherTopic(
+      EvidenceView view, LoadedLog log, ClusterMetadataLog metadata) throws IOException {
     return BrokerTexts.topicIdIfAny(view, log.directory())
         .flatMap(metadata::topic)
         .filter(topic -> !topic.name().equals(log.partition().topic()))

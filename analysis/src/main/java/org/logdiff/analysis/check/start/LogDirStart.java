@@ -26,6 +26,7 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
@@ -120,7 +121,8 @@ public final class LogDirStart {
   }
 
   /** What drops out of one of its directories. */
-  AccountedLog account(LoadedLog log, BrokerAccount account, List<BrokerAccount> beside, long atMs)
+  public AccountedLog account(
+      LoadedLog log, BrokerAccount account, List<BrokerAccount> beside, long atMs)
       throws IOException {
     return quoted.isPresent()
         ? Optional.ofNullable(quoted.get().accounts().get(log.directory().getFileName().toString()))
@@ -129,31 +131,31 @@ public final class LogDirStart {
         : LogAccounting.of(listing.view(), account, beside, metadata, log, atMs);
   }
 
-  Path path() {
+  public Path path() {
     return listing.path();
   }
 
-  Optional<MetaProperties> meta() {
+  public Optional<MetaProperties> meta() {
     return meta;
   }
 
-  List<PartitionDirectoryName> partitions() {
+  public List<PartitionDirectoryName> partitions() {
     return listing.partitions().stream()
         .filter(name -> quoted.isEmpty() || quoted.get().logs().containsKey(name.name()))
         .toList();
   }
 
-  boolean isQuoted() {
+  public boolean isQuoted() {
     return quoted.isPresent();
   }
 
   /** Whether it is a slim copy that was made of some partitions only. */
-  boolean isPartial() {
+  public boolean isPartial() {
     return SlimCopies.of(listing.view()).holding(path()).filter(SlimCopy::isPartial).isPresent();
   }
 
   /** The partitions of which a slim copy cannot tell. */
-  Predicate<TopicPartition> notReplayed() {
+  public Predicate<TopicPartition> notReplayed() {
     Set<PartitionDirectoryName> replayed = Set.copyOf(partitions());
     Set<TopicPartition> others =
         listing.partitions().stream()
@@ -169,7 +171,7 @@ public final class LogDirStart {
   }
 
   /** What is to be said if it is a slim copy. */
-  Optional<NotExamined> remark(String broker) {
+  public Optional<NotExamined> remark(String broker) {
     return SlimCopies.of(listing.view())
         .holding(path())
         .map(
@@ -187,22 +189,27 @@ public final class LogDirStart {
             });
   }
 
-  boolean wasClean() {
-    return BrokerLogDirs.hasCleanShutdownFile(listing);
+  public boolean wasClean() {
+    return hasCleanShutdownFile(listing);
+  }
+
+  public static boolean hasCleanShutdownFile(LogDirectory listing) {
+    return listing.brokerFiles().stream()
+        .anyMatch(file -> file.name().equals(CleanShutdownMarker.FILE_NAME));
   }
 
   Map<TopicPartition, Long> stored(OffsetCheckpoint.Kind kind) {
     return checkpoints.getOrDefault(kind, Map.of());
   }
 
-  LoadedLog load(PartitionDirectoryName name, boolean wasClean, GivenConfig given, long atMs)
+  public LoadedLog load(PartitionDirectoryName name, boolean wasClean, GivenConfig given, long atMs)
       throws IOException {
 
     return load(
         name, wasClean, new PartitionStart(meta, metadata, given, cleanedTopics::contains, atMs));
   }
 
-  LoadedLog load(PartitionDirectoryName name, boolean wasClean, PartitionStart start)
+  public LoadedLog load(PartitionDirectoryName name, boolean wasClean, PartitionStart start)
       throws IOException {
     if (quoted.isPresent()) {
       return quoted.get().logs().get(name.name());
@@ -223,7 +230,7 @@ public final class LogDirStart {
         false);
   }
 
-  static Optional<Hazard> ifForeign(Path directory) {
+  public static Optional<Hazard> ifForeign(Path directory) {
     String name = directory.getFileName().toString();
     return name.equals(LogDirectory.REMOTE_LOG_INDEX_CACHE)
             || PartitionDirectoryName.parse(name).isPresent()

@@ -43,8 +43,8 @@ public record PartitionStart(
     Predicate<String> cleaned,
     long atMs,
     CleanerProfile version) {
-  static final String METADATA_TOPIC = "__cluster_metadata";
-  static final TopicPartition METADATA = new TopicPartition(METADATA_TOPIC, 0);
+  public static final String METADATA_TOPIC = "__cluster_metadata";
+  public static final TopicPartition METADATA = new TopicPartition(METADATA_TOPIC, 0);
 
   /** Of the version that the broker has registered with; else of the latest. */
   PartitionStart(
@@ -123,7 +123,7 @@ public record PartitionStart(
   }
 
   /** The metadata log of a log dir; empty if a running node has changed it meanwhile. */
-  static Optional<LoadedLog> metadataLog(
+  public static Optional<LoadedLog> metadataLog(
       EvidenceView view, Path logDir, Optional<MetaProperties> meta, ClusterMetadataLog metadata)
       throws IOException {
     Optional<QuotedStart> quoted = QuotedStart.in(view, logDir);

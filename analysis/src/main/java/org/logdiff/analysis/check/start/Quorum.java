@@ -18,7 +18,7 @@ import org.logdiff.format.KafkaUuid;
  * was committed. A voter grants its vote to any voter whose log is not behind its own. Source:
  * {@code KafkaRaftClient.handleVoteRequest}, Kafka 4.4.0.
  */
-final class Quorum {
+public final class Quorum {
   private static final Comparator<QuorumNode> LATEST_LAST =
       Comparator.comparing(QuorumNode::log, RaftLog.LATEST_LAST);
 
@@ -29,7 +29,7 @@ final class Quorum {
 
   private final List<QuorumNode> electable;
 
-  Quorum(List<QuorumNode> nodes) {
+  public Quorum(List<QuorumNode> nodes) {
     this.nodes = nodes;
     best =
         nodes.stream()
@@ -40,7 +40,7 @@ final class Quorum {
   }
 
   /** Of the quorum as a whole; it stands for every node. */
-  Optional<Hazard> hazard() {
+  public Optional<Hazard> hazard() {
     return best == null
         ? Optional.empty()
         : wrongLeader().filter(this::isCertain).map(this::loss).or(this::noLeader);
@@ -52,7 +52,7 @@ final class Quorum {
   }
 
   /** What ends one node when it joins. */
-  Optional<Hazard> hazardOf(String name) {
+  public Optional<Hazard> hazardOf(String name) {
     return leader()
         .flatMap(
             leader ->
@@ -73,7 +73,7 @@ final class Quorum {
    * Of a voter of a dynamic quorum that has a new directory id, while the other voters are a
    * majority. It cannot vote, so its empty log does no harm.
    */
-  Optional<Hazard> replacedDiskOf(String name) {
+  public Optional<Hazard> replacedDiskOf(String name) {
     return best == null || hazard().isPresent()
         ? Optional.empty()
         : voters().stream()
@@ -93,16 +93,16 @@ final class Quorum {
   }
 
   /** The latest metadata log that was given. */
-  Optional<RaftLog> latest() {
+  public Optional<RaftLog> latest() {
     return Optional.ofNullable(best).map(QuorumNode::log);
   }
 
-  Optional<RaftLog> logOf(String name) {
+  public Optional<RaftLog> logOf(String name) {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst().map(QuorumNode::log);
   }
 
   /** The voter of a dynamic quorum whose metadata log is in that directory. */
-  Optional<Integer> voterWith(KafkaUuid directoryId) {
+  public Optional<Integer> voterWith(KafkaUuid directoryId) {
     return latest().stream()
         .flatMap(log -> log.voters().entrySet().stream())
         .filter(voter -> voter.getValue().equals(directoryId.toString()))
@@ -110,7 +110,7 @@ final class Quorum {
         .findFirst();
   }
 
-  boolean endsOnJoining(String name) {
+  public boolean endsOnJoining(String name) {
     return nodes.stream()
         .anyMatch(
             node ->
@@ -120,7 +120,7 @@ final class Quorum {
   }
 
   /** The log dir whose metadata the cluster will go by; empty if what is given does not tell. */
-  Optional<Path> decidingLogDir() {
+  public Optional<Path> decidingLogDir() {
     return wrongLeader().isPresent()
         ? Optional.empty()
         : leader().filter(node -> !node.log().isEmpty()).map(QuorumNode::logDir);
@@ -132,7 +132,7 @@ final class Quorum {
   }
 
   /** Whether the quorum can do without what a node has of the metadata log. */
-  boolean canRefill(String name) {
+  public boolean canRefill(String name) {
     return best != null
         && !best.log().voters().isEmpty()
         && (voters().stream()
@@ -145,7 +145,7 @@ final class Quorum {
   }
 
   /** What looks wrong, and is not certain. */
-  List<NotExamined> doubts() {
+  public List<NotExamined> doubts() {
     List<NotExamined> doubts = new ArrayList<>();
     wrongLeader()
         .filter(leader -> !isCertain(leader))
@@ -175,7 +175,7 @@ final class Quorum {
     return doubts;
   }
 
-  List<MetadataCopy> copies() {
+  public List<MetadataCopy> copies() {
     return nodes.stream()
         .map(
             node ->

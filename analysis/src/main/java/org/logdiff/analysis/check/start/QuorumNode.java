@@ -13,7 +13,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
  * @param directoryId of that log dir; empty if it has none yet
  * @param wasClean whether it is a broker that was stopped cleanly, and so no copy of a running one
  */
-record QuorumNode(
+public record QuorumNode(
     String name,
     int id,
     String clusterId,
@@ -23,7 +23,7 @@ record QuorumNode(
     RaftLog log) {
 
   /** Empty if {@code meta.properties} does not say who it is. */
-  static Optional<QuorumNode> of(
+  public static Optional<QuorumNode> of(
       String name, Optional<MetaProperties> meta, Path logDir, boolean wasClean, RaftLog log) {
     return meta.filter(own -> own.nodeId().isPresent() && own.clusterId().isPresent())
         .map(

@@ -38,7 +38,7 @@ public record RaftLog(
     int highestMetadataVersion,
     Map<String, Integer> features,
     int storedEpoch) {
-  static final RaftLog EMPTY =
+  public static final RaftLog EMPTY =
       new RaftLog(0, 0, 0, 0, -1, null, -1, Map.of(), Map.of(), 0, 0, 0, Map.of(), 0);
 
   /** The order by which votes are granted. */
@@ -55,7 +55,7 @@ public record RaftLog(
   }
 
   /** With the voters of {@code controller.quorum.voters}, unless its own files name some. */
-  RaftLog orStaticVoters(Set<Integer> nodeIds) {
+  public RaftLog orStaticVoters(Set<Integer> nodeIds) {
     return !voters.isEmpty()
         ? this
         : new RaftLog(
@@ -75,7 +75,7 @@ public record RaftLog(
             storedEpoch);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return endOffset == 0;
   }
 
@@ -84,7 +84,7 @@ public record RaftLog(
     return Math.max(lastEpoch, storedEpoch);
   }
 
-  boolean isDynamic() {
+  public boolean isDynamic() {
     return voters.values().stream().anyMatch(directoryId -> !directoryId.isEmpty());
   }
 

@@ -43,7 +43,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
           Hazard.Cause.LOG_START_BEYOND_END);
 
   /** What is wrong with the quorum as a whole, as a finding of the voter at fault. */
-  static Optional<Finding> of(EvidenceView view, Quorum quorum) {
+  public static Optional<Finding> of(EvidenceView view, Quorum quorum) {
     return quorum
         .hazard()
         .flatMap(

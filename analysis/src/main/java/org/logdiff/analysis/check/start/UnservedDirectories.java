@@ -25,7 +25,7 @@ import org.logdiff.format.disk.EvidenceView;
  * Directories with records that the metadata does not place on their broker. There is one hazard
  * for all of a cause, since a loss of the metadata hits every directory.
  */
-final class UnservedDirectories {
+public final class UnservedDirectories {
   private static final int TOPICS_NAMED = 4;
 
   private final EvidenceView view;
@@ -34,7 +34,7 @@ final class UnservedDirectories {
 
   private record Unserved(TopicPartition partition, RecordCount count) {}
 
-  UnservedDirectories(EvidenceView view, ClusterMetadataLog metadata) {
+  public UnservedDirectories(EvidenceView view, ClusterMetadataLog metadata) {
     this.view = view;
     this.metadata = metadata;
   }
@@ -61,7 +61,7 @@ final class UnservedDirectories {
    *
    * @return whether it becomes stray
    */
-  boolean addUnlessMigrated(LoadedLog log) throws IOException {
+  public boolean addUnlessMigrated(LoadedLog log) throws IOException {
     boolean isStray =
         BrokerTexts.topicIdIfAny(view, log.directory()).flatMap(metadata::topic).isEmpty();
     if (isStray) {
@@ -73,9 +73,10 @@ final class UnservedDirectories {
   /**
    * One that is in use.
    *
+   * @param isDeciding whether the metadata is that by which the cluster will go
    * @return whether it is certain to become stray
    */
-  boolean addLoaded(LoadedLog log, BrokerStart.Cluster cluster) throws IOException {
+  public boolean addLoaded(LoadedLog log, Quorum quorum, boolean isDeciding) throws IOException {
     String topic = log.partition().topic();
     Optional<KafkaUuid> id = BrokerTexts.topicIdIfAny(view, log.directory());
     // Another id under a name that the metadata has is told for each directory, with the id to
@@ -85,9 +86,9 @@ final class UnservedDirectories {
       return false;
     }
     Hazard.Cause cause = Hazard.Cause.TOPIC_IS_GONE;
-    if (isUnknown && cluster.quorum().beginsAnew()) {
+    if (isUnknown && quorum.beginsAnew()) {
       cause = Hazard.Cause.METADATA_IS_GONE;
-    } else if (isUnknown && !cluster.isDeciding()) {
+    } else if (isUnknown && !isDeciding) {
       cause = Hazard.Cause.TOPIC_NOT_CONFIRMED;
     } else if (metadata.neverHad(topic, id.get())) {
       cause = Hazard.Cause.UNKNOWN_TOPIC;
@@ -96,7 +97,7 @@ final class UnservedDirectories {
     return cause != Hazard.Cause.TOPIC_NOT_CONFIRMED;
   }
 
-  List<Hazard> hazards(Path logDir) {
+  public List<Hazard> hazards(Path logDir) {
     List<Hazard> hazards = new ArrayList<>();
     found.forEach(
         (cause, all) -> {

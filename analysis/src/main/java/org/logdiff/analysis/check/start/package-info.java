@@ -1,2 +1,2 @@
-/** What a broker does with its log dirs when it starts, replayed without writing anything. */
+/** How a broker loads its log dirs when it starts, replayed without writing anything. */
 package org.logdiff.analysis.check.start;

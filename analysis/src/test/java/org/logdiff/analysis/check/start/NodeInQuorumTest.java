@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.readiness.MetadataVersions;
 
 /** What the metadata log says about one node: its place among the voters, and its release. */
 class NodeInQuorumTest {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
-import org.logdiff.analysis.check.start.StartReport;
+import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;

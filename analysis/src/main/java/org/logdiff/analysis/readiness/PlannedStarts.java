@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import static org.logdiff.analysis.assess.Hazard.Cause.DELETED_SEGMENTS;
 import static org.logdiff.analysis.assess.Hazard.Cause.DOUBTFUL_DELETED_SEGMENTS;
@@ -27,6 +27,9 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.check.start.PartitionStart;
+import org.logdiff.analysis.check.start.StartFindings;
+import org.logdiff.analysis.check.start.TopicIdsLeftOut;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.plan.PartitionResult;

@@ -1,10 +1,11 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.check.start.LoadedLog;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;

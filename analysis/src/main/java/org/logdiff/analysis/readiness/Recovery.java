@@ -1,10 +1,11 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.check.start.LoadedLog;
 
 /**
  * How much a start reads to recover logs, and how long that may take. Log dirs are recovered side

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -7,6 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.check.start.PartitionStart;
+import org.logdiff.analysis.check.start.Quorum;
+import org.logdiff.analysis.check.start.RaftLog;
 import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.check.start.PartitionStart;
+import org.logdiff.analysis.check.start.RaftLog;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.replica.intake.SameNode;

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -14,6 +14,10 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.check.account.BrokerAccount;
+import org.logdiff.analysis.check.start.Examination;
+import org.logdiff.analysis.check.start.PartitionStart;
+import org.logdiff.analysis.check.start.Quorum;
+import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.invariant.ClusterWitnesses;
 import org.logdiff.analysis.invariant.Contradiction;
@@ -52,6 +56,9 @@ public final class Starts {
   /** Null until the replay has begun. */
   private StartFacts facts;
 
+  /** How the records are read, and who follows that. */
+  public record Reading(ReplicaExamination examination, StartListener listener) {}
+
   public Starts(EvidenceView view, StartRequest request) {
     this.view = view;
     this.request = request;
@@ -61,10 +68,10 @@ public final class Starts {
    * Replays the starts, and plans for them. Bad input is in the report's failures, never an
    * exception.
    *
-   * @param examination empty to simulate only the loading
+   * @param reading empty to simulate only the loading
    */
-  public Result<StartReport> result(Optional<Examination> examination) {
-    StartReport report = replay(examination);
+  public Result<StartReport> result(Optional<Reading> reading) {
+    StartReport report = replay(reading);
     List<PartitionResult> partitions = partitionsOf(report);
     return Results.of(
         partitions.isEmpty()
@@ -87,7 +94,7 @@ public final class Starts {
     return replay(Optional.empty());
   }
 
-  private StartReport replay(Optional<Examination> examination) {
+  private StartReport replay(Optional<Reading> reading) {
     List<StartReport.StartedBroker> started = new ArrayList<>();
     List<MetadataCopy> copies = List.of();
     List<StartReport.ReplicaError> otherErrors = List.of();
@@ -121,18 +128,19 @@ public final class Starts {
       }
       ComparedReplicas compared =
           new ComparedReplicas(List.of(), cluster.metadata(), request.config());
-      if (examination.isPresent()) {
-        tellHarm(starts, compared, examination.get());
+      if (reading.isPresent()) {
+        tellHarm(starts, compared, reading.get().listener());
       }
-      if (examination.isPresent() && isComparable) {
-        ComparisonReport comparison = examination.get().compare();
+      if (reading.isPresent() && isComparable) {
+        ComparisonReport comparison =
+            reading.get().listener().during(reading.get().examination()::compare);
         failures.addAll(comparison.failures());
         areReplicasCompared =
             comparison.partitions().stream()
                 .anyMatch(each -> !each.topic().equals(PartitionStart.METADATA_TOPIC));
         compared =
             new ComparedReplicas(comparison.partitions(), cluster.metadata(), request.config());
-        tellHarm(starts, compared, examination.get());
+        tellHarm(starts, compared, reading.get().listener());
       }
       facts =
           new StartFacts(
@@ -143,7 +151,13 @@ public final class Starts {
                   .map(each -> new Broker(each.name(), each.nodeId().orElse(null)))
                   .toList());
       for (BrokerStart start : starts) {
-        Map<Path, Examination.CheckedLog> checked = examination.map(start::read).orElse(Map.of());
+        Map<Path, Examination.CheckedLog> checked =
+            reading
+                .map(
+                    each ->
+                        each.listener()
+                            .during(progress -> start.read(each.examination(), progress)))
+                .orElse(Map.of());
         checked.values().stream()
             .flatMap(log -> log.failures().stream())
             .sorted()
@@ -172,17 +186,17 @@ public final class Starts {
         failures,
         notes,
         partitions,
-        examination.isPresent(),
+        reading.isPresent(),
         areReplicasCompared);
   }
 
   private static void tellHarm(
-      List<BrokerStart> starts, ComparedReplicas compared, Examination examination) {
+      List<BrokerStart> starts, ComparedReplicas compared, StartListener listener) {
     long bytes = starts.stream().mapToLong(BrokerStart::servedBytes).sum();
     for (BrokerStart start : starts) {
       List<Finding> harm = start.harm(compared);
       if (!harm.isEmpty()) {
-        examination.harmFound(start.name(), harm, bytes);
+        listener.harmFound(start.name(), harm, bytes);
       }
     }
   }

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,9 @@ import org.logdiff.analysis.assess.Consequence;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.check.account.Balance;
+import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.examination.ComparedReplica;
 import org.logdiff.analysis.replica.UnknownEvidence;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.Finding;
@@ -65,15 +67,12 @@ record ComparedReplicas(
       return balance;
     }
     String name = balance.partition().toString();
-    for (PartitionReport partition : partitions) {
-      for (ReplicaSummary replica :
-          partition.partition().equals(name) ? partition.replicas() : List.<ReplicaSummary>of()) {
-        if (nodeId.equals(Optional.ofNullable(replica.nodeId()))) {
-          return balance.verifiedBy(partition, replica);
-        }
-      }
-    }
-    return balance;
+    return partitions.stream()
+        .filter(partition -> partition.partition().equals(name))
+        .flatMap(partition -> replicasOn(partition, nodeId))
+        .findFirst()
+        .map(replica -> replica.verified(balance))
+        .orElse(balance);
   }
 
   /** Without those of the start itself, which the replay tells. */
@@ -185,14 +184,13 @@ record ComparedReplicas(
 
   private static boolean concerns(
       PartitionReport partition, Finding finding, Optional<Integer> nodeId) {
-    return replicasOf(partition, finding).stream()
-        .anyMatch(replica -> nodeId.equals(Optional.ofNullable(replica.nodeId())));
+    return replicasOn(partition, nodeId).anyMatch(replica -> replica.isConcernedBy(finding));
   }
 
-  private static List<ReplicaSummary> replicasOf(PartitionReport partition, Finding finding) {
-    return partition.replicas().stream()
-        .filter(replica -> finding.replica() == null || replica.name().equals(finding.replica()))
-        .toList();
+  private static Stream<ComparedReplica> replicasOn(
+      PartitionReport partition, Optional<Integer> nodeId) {
+    return ComparedReplica.allIn(partition)
+        .filter(each -> nodeId.equals(Optional.ofNullable(each.replica().nodeId())));
   }
 
   /** An error that the check has found on one node. */

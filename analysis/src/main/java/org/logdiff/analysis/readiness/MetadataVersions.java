@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.util.List;
 import java.util.Map;
@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.logdiff.analysis.check.start.RaftLog;
 
 /**
  * The feature levels of {@code metadata.version} that a release can run with. Source: {@code
@@ -56,7 +57,7 @@ public record MetadataVersions(String release, int lowest, int highest) {
    * Why it cannot load a log; empty if it can. It ends at any level that it does not take, even if
    * a later record raises it ({@code FeaturesDelta.replay}, Kafka 4.4.0).
    */
-  Optional<String> refusal(RaftLog log) {
+  public Optional<String> refusal(RaftLog log) {
     return refusalOfLatest(log)
         .or(
             () ->
@@ -94,7 +95,7 @@ public record MetadataVersions(String release, int lowest, int highest) {
                     .formatted(feature.getKey(), feature.getValue(), release));
   }
 
-  boolean supports(String feature, int level) {
+  public boolean supports(String feature, int level) {
     List<String> since = FEATURES.getOrDefault(feature, List.of());
     return level <= 0 || (level <= since.size() && isAtLeast(since.get(level - 1)));
   }

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.check.start.BrokerTexts;
+import org.logdiff.analysis.check.start.PartitionStart;
+import org.logdiff.analysis.check.start.Quorum;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.KafkaUuid;

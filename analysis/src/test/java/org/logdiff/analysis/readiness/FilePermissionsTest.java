@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.logdiff.analysis.check.start.FilePermissions.FileAccess;
+import org.logdiff.analysis.readiness.FilePermissions.FileAccess;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;

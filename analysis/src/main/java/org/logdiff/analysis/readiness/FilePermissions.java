@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

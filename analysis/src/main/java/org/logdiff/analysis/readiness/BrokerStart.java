@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
@@ -23,6 +24,19 @@ import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Reason;
+import org.logdiff.analysis.check.start.AccountedLog;
+import org.logdiff.analysis.check.start.BrokerTexts;
+import org.logdiff.analysis.check.start.Examination;
+import org.logdiff.analysis.check.start.HazardWords;
+import org.logdiff.analysis.check.start.LoadedLog;
+import org.logdiff.analysis.check.start.LogAccounting;
+import org.logdiff.analysis.check.start.LogDirStart;
+import org.logdiff.analysis.check.start.PartitionStart;
+import org.logdiff.analysis.check.start.Quorum;
+import org.logdiff.analysis.check.start.RaftLog;
+import org.logdiff.analysis.check.start.StartFindings;
+import org.logdiff.analysis.check.start.UnservedDirectories;
+import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.invariant.ClusterWitnesses;
 import org.logdiff.analysis.invariant.Contradiction;
@@ -210,14 +224,15 @@ final class BrokerStart {
   }
 
   /** Has every record read that the broker will serve. */
-  Map<Path, Examination.CheckedLog> read(Examination examination) {
+  Map<Path, Examination.CheckedLog> read(ReplicaExamination examination, Progress progress) {
     return examination.read(
         cluster.nodes().stream()
             .filter(node -> node == own || !FetchManifest.isIn(view, node.first()))
             .flatMap(node -> node.paths().stream())
             .toList(),
         servedLogs().map(log -> account.sourceOf(name, log.partition(), log.directory())).toList(),
-        metadata);
+        metadata,
+        progress);
   }
 
   /** Whether the account shows that a replica of this broker lacks only intended offsets. */
@@ -450,7 +465,7 @@ final class BrokerStart {
       LoadedLog log = logs.get(i);
       if ((log.use() == LoadedLog.Use.SERVED || log.use() == LoadedLog.Use.RENAMED_TO_STRAY)
           && !log.partition().equals(PartitionStart.METADATA)
-          && unserved.addLoaded(log, cluster)) {
+          && unserved.addLoaded(log, cluster.quorum(), cluster.isDeciding())) {
         logs.set(i, log.usedAs(LoadedLog.Use.RENAMED_TO_STRAY));
       }
     }

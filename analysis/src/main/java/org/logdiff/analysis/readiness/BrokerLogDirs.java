@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.logdiff.analysis.check.start.LogDirStart;
+import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.layout.LogDirectory;
@@ -92,7 +93,7 @@ final class BrokerLogDirs {
   boolean wasClean() {
     return listings.stream()
         .filter(BrokerLogDirs::hasData)
-        .allMatch(BrokerLogDirs::hasCleanShutdownFile);
+        .allMatch(LogDirStart::hasCleanShutdownFile);
   }
 
   /** Whether it is a broker, and not only a controller or an empty volume. */
@@ -106,11 +107,6 @@ final class BrokerLogDirs {
             .anyMatch(name -> !name.partition().equals(PartitionStart.METADATA))
         || listing.brokerFiles().stream()
             .anyMatch(file -> file.name().equals(OffsetCheckpoint.Kind.RECOVERY_POINT.fileName()));
-  }
-
-  static boolean hasCleanShutdownFile(LogDirectory listing) {
-    return listing.brokerFiles().stream()
-        .anyMatch(file -> file.name().equals(CleanShutdownMarker.FILE_NAME));
   }
 
   /** The log dir that has {@code __cluster_metadata-0}. */

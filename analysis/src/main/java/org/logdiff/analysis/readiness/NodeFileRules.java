@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import static org.logdiff.analysis.config.node.NodeFile.BOOTSTRAP_SERVERS;
 import static org.logdiff.analysis.config.node.NodeFile.BROKER_ID;

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -6,6 +6,7 @@ import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.Conclusion;
 import org.logdiff.analysis.check.account.Reason;
+import org.logdiff.analysis.check.start.LoadedLog;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.MetadataCopy;

@@ -1,58 +1,40 @@
 package org.logdiff.cli.start;
 
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
-import org.logdiff.analysis.check.Checkup;
-import org.logdiff.analysis.check.start.Examination;
-import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.ReplicaSource;
-import org.logdiff.analysis.report.ComparisonReport;
+import java.util.function.Function;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.readiness.StartListener;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 
-/** Reads the records for {@code start}, with progress, and warns early if that takes a while. */
-final class StartExamination implements Examination {
+/**
+ * Shows the progress of {@code start} while it reads the records, and warns early if that takes a
+ * while.
+ */
+final class StartProgress implements StartListener {
   /** Less is read within a second or two, and the report then comes soon enough. */
   static final long LONG_READ_BYTES = 64 << 20;
 
   private final Console console;
-  private final Supplier<ComparisonReport> comparison;
-  private final GivenConfig config;
   private final Set<String> known;
   private final boolean redacts;
   private final Set<String> warned = new HashSet<>();
 
-  StartExamination(
-      Console console,
-      Supplier<ComparisonReport> comparison,
-      GivenConfig config,
-      Set<String> known,
-      boolean redacts) {
+  StartProgress(Console console, Set<String> known, boolean redacts) {
+
     this.console = console;
-    this.comparison = comparison;
-    this.config = config;
     this.known = known;
     this.redacts = redacts;
   }
 
   @Override
-  public ComparisonReport compare() {
-    return comparison.get();
-  }
-
-  @Override
-  public Map<Path, CheckedLog> read(
-      List<Path> logDirs, List<ReplicaSource> logs, ClusterMetadataLog metadata) {
+  public <T> T during(Function<Progress, T> step) {
     try (ProgressLine progress = console.progress()) {
-      return Checkup.ofLogsToServe(
-          console.view(), logDirs, logs, metadata, config, console.brokerNames(), progress);
+      return step.apply(progress);
     }
   }
 

@@ -1,10 +1,11 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.check.start.LoadedLog;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.OffsetRange;

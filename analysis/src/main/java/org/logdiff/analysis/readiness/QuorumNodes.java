@@ -1,4 +1,4 @@
-package org.logdiff.analysis.check.start;
+package org.logdiff.analysis.readiness;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -6,6 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.check.start.LoadedLog;
+import org.logdiff.analysis.check.start.PartitionStart;
+import org.logdiff.analysis.check.start.QuorumNode;
+import org.logdiff.analysis.check.start.RaftLog;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.report.NotExamined;
