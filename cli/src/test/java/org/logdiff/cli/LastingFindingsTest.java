@@ -288,7 +288,7 @@ class LastingFindingsTest {
   @ValueSource(strings = {"rebuilt", "spread", "seen to spread"})
   void aFindingOfTheFirstReleaseEndsOnlyIfACorrectReplicaHasStayed(String life) throws IOException {
     Files.copy(
-        Golden.RESOURCES.resolve("released/2677fddb/cluster.state"),
+        Released.file("2677fddb/cluster.state"),
         cluster.state,
         StandardCopyOption.REPLACE_EXISTING);
     cluster.idleFor(Duration.ofDays(3650));

@@ -178,6 +178,6 @@ class SlimCopyLawTest {
     List<String> fields = List.of("verdict", "fingerprint", "wrong", "right");
     assertIterableEquals(
         said(fields, Samples.named("lost-tombstone").brokers(), "-p", "foo-0"),
-        said(fields, Golden.RESOURCES.resolve("released/slim-1")));
+        said(fields, Released.file("slim-1")));
   }
 }

@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.luben.zstd.ZstdInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -25,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.cli.Golden;
 import org.logdiff.cli.Program;
+import org.logdiff.cli.Released;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.WatchedCluster;
 import org.logdiff.cli.output.json.Names;
@@ -43,16 +46,16 @@ import org.logdiff.samples.Samples;
  */
 @Tag(Effort.SLOW)
 class ReleasedTest {
-  private static final Path RELEASED = Golden.RESOURCES.resolve("released");
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final String LOST = "lost-tombstone";
   private static final String STUCK = "stuck-lso-gravestone-tv2-killed";
 
   /** The files of all releases that match. An early release lacks what came with a later one. */
   private static List<Path> recorded(String glob) throws IOException {
-    PathMatcher matcher = RELEASED.getFileSystem().getPathMatcher("glob:????????/" + glob);
-    try (Stream<Path> all = Files.walk(RELEASED)) {
-      return all.filter(file -> matcher.matches(RELEASED.relativize(file))).sorted().toList();
+    Path folder = Released.folder();
+    PathMatcher matcher = folder.getFileSystem().getPathMatcher("glob:????????/" + glob);
+    try (Stream<Path> all = Files.walk(folder)) {
+      return all.filter(file -> matcher.matches(folder.relativize(file))).sorted().toList();
     }
   }
 
@@ -62,7 +65,7 @@ class ReleasedTest {
 
   static List<Path> documentsWithSchema() throws IOException {
     return recorded(
-        "{evidence*,export,check,risk,clean,transactions,inspection,start,producer,usage,key,record,records-export,salvage,survey,topic-export,outages,fleet/clusters/*}.json*");
+        "{evidence*,export,ticket,check,risk,clean,transactions,inspection,start,producer,usage,key,record,records-export,salvage,survey,topic-export,outages,fleet/clusters/*}.json*");
   }
 
   static List<Path> outputsOfCommands() throws IOException {
@@ -75,7 +78,7 @@ class ReleasedTest {
   }
 
   static List<Path> evidence() throws IOException {
-    return recorded("{evidence*,export}.json");
+    return recorded("{evidence*,export,ticket}.json");
   }
 
   static List<Path> slimCopies() throws IOException {
@@ -95,7 +98,7 @@ class ReleasedTest {
   }
 
   static List<Path> stateFiles() throws IOException {
-    return recorded("cluster.state");
+    return recorded("{cluster,watch/orders}.state");
   }
 
   static List<Arguments> samplesOfReleases() throws IOException {
@@ -121,7 +124,7 @@ class ReleasedTest {
                     : file.getFileName()
                         .toString()
                         .replaceAll("[-.].*", "")
-                        .replace("export", "evidence");
+                        .replaceAll("export|ticket", "evidence");
     JsonNode schema = MAPPER.readTree(PublishedSchema.named(kind).orElseThrow().text());
     for (JsonNode document : documents(Files.readString(file))) {
       assertEquals(List.of(), EvidenceSchema.problems(document, schema));
@@ -190,14 +193,15 @@ class ReleasedTest {
   @ParameterizedTest
   @MethodSource("evidence")
   void evidenceHolds(Path file) {
-    String sample = file.endsWith("evidence-of-marker.json") ? STUCK : LOST;
+    String sample =
+        file.endsWith("evidence-of-marker.json") || file.endsWith("ticket.json") ? STUCK : LOST;
     String said = succeeding("verify-evidence", file.toString(), "samples/captured/" + sample);
     assertTrue(said.contains("The report is verified."), said);
   }
 
   @Test
   void anotherJudgementOfAnOlderDocumentIsUndetermined(@TempDir Path folder) throws IOException {
-    JsonNode document = MAPPER.readTree(RELEASED.resolve("96e1a64a/evidence.json").toFile());
+    JsonNode document = MAPPER.readTree(Released.file("96e1a64a/evidence.json").toFile());
     ((ObjectNode) document.at("/partitions/0/findings/0")).put("fingerprint", "0".repeat(24));
     Path file = Files.writeString(folder.resolve("older.json"), document.toString());
     String said = ending(3, "verify-evidence", file.toString(), "samples/captured/lost-tombstone");
@@ -327,10 +331,36 @@ class ReleasedTest {
     }
   }
 
+  /** A field that is written back unchanged has been read whole. */
+  @ParameterizedTest
+  @MethodSource("stateFiles")
+  void stateFilesKeepAllTheirDetailsWhenTheyAreWrittenAgain(Path released, @TempDir Path folder)
+      throws IOException {
+    ObjectNode then = (ObjectNode) MAPPER.readTree(released.toFile());
+    Path copy = Files.copy(released, folder.resolve("copy.state"));
+    new StateFile(copy).update(then.path("clusterId").asText(), state -> {});
+    JsonNode now = MAPPER.readTree(copy.toFile());
+    then.remove("crc32c");
+    then.properties()
+        .forEach(field -> assertEquals(field.getValue(), now.path(field.getKey()), field.getKey()));
+  }
+
+  @Test
+  void noFileNamesTheTemporaryFolderInWhichItWasRecorded() throws IOException {
+    for (Path file : recorded("**").stream().filter(Files::isRegularFile).toList()) {
+      try (InputStream stored = Files.newInputStream(file);
+          InputStream in =
+              file.toString().endsWith(".zst") ? new ZstdInputStream(stored) : stored) {
+        String content = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+        assertFalse(content.contains("/tmp/"), file::toString);
+      }
+    }
+  }
+
   /** These files were recorded from a mock in the same situation. */
   @Test
   void theScheduledRunsStillWriteAllFieldsAndMetrics(@TempDir Path folder) throws IOException {
-    Path released = RELEASED.resolve("2677fddb/cluster.state");
+    Path released = Released.file("2677fddb/cluster.state");
     try (WatchedCluster cluster = new WatchedCluster(folder, 3)) {
       Files.copy(released, folder.resolve("orders.state"));
       cluster.loseTombstone(0);

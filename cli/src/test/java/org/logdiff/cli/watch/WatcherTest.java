@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.brokers.capture.ProtocolMock;
 import org.logdiff.cli.Program;
+import org.logdiff.cli.Released;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.WatchedCluster;
 import org.logdiff.cli.console.Console;
@@ -430,7 +432,7 @@ class WatcherTest implements Runs {
    */
   @Test
   void theFilesOfTheReleasedWatchOpen() throws Exception {
-    Path released = Path.of(getClass().getResource("/released/watch-1").toURI());
+    Path released = Released.file("watch-1");
     Files.copy(released.resolve("orders.state"), folder.resolve("orders.state"));
     Path directory = Files.createDirectory(folder.resolve("orders.state.watch"));
     for (String name : List.of("scheduled.json", "follow-up.json")) {
@@ -448,6 +450,35 @@ class WatcherTest implements Runs {
         .forEach(line -> assertTrue(metrics().contains(line + "\n"), line + metrics()));
     Files.readAllLines(released.resolve("metrics.prom")).stream()
         .filter(line -> line.startsWith("# TYPE") && !line.contains("_risk_"))
+        .forEach(line -> assertTrue(metrics().contains(line), line));
+  }
+
+  /** That build has watched a mock on which broker 2 lacked a tombstone and a COMMIT marker. */
+  @Test
+  void theWholeDirectoryOfAReleasedWatchIsServedAgain() throws Exception {
+    Path released = Released.file("ceb7e9df/watch");
+    try (Stream<Path> files = Files.walk(released)) {
+      for (Path file : files.skip(1).toList()) {
+        Files.copy(file, folder.resolve(released.relativize(file)));
+      }
+    }
+    start();
+    assertEquals("", log.err());
+    assertVerdict("wrong", "orders-1", "orders-2", "The last scheduled comparison ended");
+    List<String> stored =
+        Files.readAllLines(released.resolve("metrics.prom")).stream()
+            .filter(line -> line.matches("logdiff_(failures|findings|exit_status|replicas).*"))
+            .toList();
+    assertFalse(stored.isEmpty());
+    stored.forEach(line -> assertTrue(metrics().contains(line + "\n"), line + metrics()));
+    try (WatchServer server = new WatchServer(new ListenAddress().convert("0"), watcher)) {
+      assertEquals(
+          Files.readString(released.resolve("orders.state.watch/scheduled.html")),
+          request("GET", server.url() + "report").body());
+    }
+    settle();
+    Files.readAllLines(released.resolve("metrics.prom")).stream()
+        .filter(line -> line.startsWith("# TYPE"))
         .forEach(line -> assertTrue(metrics().contains(line), line));
   }
 
