@@ -34,7 +34,6 @@ final class FindingsCommand extends ShowingCommand {
   private static final int LINES = 12;
 
   private static final int FEWEST_LINES_OF_A_CAUSE = 3;
-  private static final int LONGEST_KEY = 60;
 
   @Parameters(
       paramLabel = "WORD",
@@ -93,28 +92,22 @@ final class FindingsCommand extends ShowingCommand {
       throws IOException {
     boolean hasSeveralPartitions = session().report().orElseThrow().partitions().size() > 1;
     boolean hasSeveralReplicas = PlacedFinding.replicas(cause.findings()).size() > 1;
-    List<List<String>> rows = new ArrayList<>();
+    List<FindingRows.Row> rows = new ArrayList<>();
     Set<List<String>> lines = new HashSet<>();
     for (Comparisons.Numbered each : findings.subList(0, shown(findings.size(), most))) {
       Finding finding = each.finding();
-      List<String> row = new ArrayList<>();
-      if (hasSeveralPartitions) {
-        row.add(each.partition());
-      }
-      row.add(
+      String kind =
           finding.kind().id()
-              + (hasSeveralReplicas && finding.replica() != null
-                  ? " on " + finding.replica()
-                  : ""));
+              + (hasSeveralReplicas && finding.replica() != null ? " on " + finding.replica() : "");
       String subject = subject(each);
-      row.add(subject);
-      if (!lines.add(List.copyOf(row))) {
-        row.set(row.size() - 1, subject + ", fingerprint " + finding.fingerprint());
+      if (!lines.add(List.of(each.partition(), kind, subject))) {
+        subject += ", fingerprint " + finding.fingerprint();
       }
-      String text = each.partition() + " " + FindingText.title(finding) + " " + row;
-      row.add(0, "%5d".formatted(each.number()));
+      String text = each.partition() + " " + FindingText.title(finding) + " " + subject;
       if (words.stream().allMatch(text::contains)) {
-        rows.add(row);
+        rows.add(
+            new FindingRows.Row(
+                each.number(), hasSeveralPartitions ? each.partition() : "", kind, subject));
       }
     }
     if (rows.isEmpty()) {
@@ -122,8 +115,7 @@ final class FindingsCommand extends ShowingCommand {
     }
     page.blank();
     page.paragraph(0, cause.paragraph().text());
-    new ListingText(session().console().out(), session().paint(), session().console().printable())
-        .table(rows);
+    new FindingRows(page, session().columns()).render(rows);
     int rest = findings.size() - shown(findings.size(), most);
     if (rest > 0) {
       page.paragraph(
@@ -165,12 +157,8 @@ final class FindingsCommand extends ShowingCommand {
     if (!keys.showsAll()) {
       return keys.digest(finding.key().bytes()).substring(0, RecordCells.HASH_COLUMNS);
     }
-    String key =
-        new KeyLine(session().console().printable(), keys)
-            .of(finding)
-            .replaceFirst(" \\(\\d+ bytes?\\)$", "");
-    return key.length() <= LONGEST_KEY || !session().console().printable().wraps()
-        ? key
-        : key.substring(0, LONGEST_KEY - 1) + "~";
+    return new KeyLine(session().console().printable(), keys)
+        .of(finding)
+        .replaceFirst(" \\(\\d+ bytes?\\)$", "");
   }
 }

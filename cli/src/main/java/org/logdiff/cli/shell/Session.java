@@ -44,6 +44,7 @@ final class Session {
   /** Returns the user's answer to a question; empty if nobody can be asked. */
   private Optional<UnaryOperator<String>> asker = Optional.empty();
 
+  private Runnable clearer = () -> {};
   private Position position;
   private Optional<Result<ComparisonReport>> result = Optional.empty();
   private Optional<ReportRecipe> recipe = Optional.empty();
@@ -109,6 +110,16 @@ final class Session {
   /** Somebody knows how wide the terminal is. */
   void measureBy(IntSupplier measure) {
     columns = measure;
+  }
+
+  /** The session has a terminal whose screen can be cleared. */
+  void clearScreenWith(Runnable ofTerminal) {
+    clearer = ofTerminal;
+  }
+
+  void clearScreen() {
+    console.out().flush();
+    clearer.run();
   }
 
   /** A line that is run. */

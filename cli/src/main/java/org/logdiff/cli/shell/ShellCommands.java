@@ -30,6 +30,7 @@ public final class ShellCommands {
     OWN.put("note", (session, runner) -> new NoteCommand(session));
     OWN.put("export", ExportCommand::new);
     OWN.put("history", (session, runner) -> new HistoryCommand(session));
+    OWN.put("clear", (session, runner) -> new ClearCommand(session));
     OWN.put("exit", (session, runner) -> new ExitCommand(session));
     OWN.put("quit", (session, runner) -> new ExitCommand(session));
   }

@@ -103,11 +103,13 @@ public final class ShellStart {
     int brokers = session.holdings().brokers().size();
     int partitions = session.holdings().partitions().size();
     session.say(
-        "%s, %s. '%s' shows what is wrong; 'help' lists all commands."
+        "%s, %s."
             .formatted(
                 Phrases.count(brokers, "broker", "brokers"),
-                Phrases.count(partitions, "partition", "partitions"),
-                brokers > 1 ? "findings" : "check"));
+                Phrases.count(partitions, "partition", "partitions")));
+    session.say(
+        "'%s' shows what is wrong; 'help' lists all commands."
+            .formatted(brokers > 1 ? "findings" : "check"));
     session.console().out().flush(); // before the prompt
   }
 

@@ -15,6 +15,7 @@ import org.jline.reader.UserInterruptException;
 import org.jline.reader.impl.DefaultParser;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
+import org.jline.utils.InfoCmp;
 import org.logdiff.cli.console.Interruption;
 
 /** Somebody at a terminal: editing, completion, history, pages, Ctrl-C and Ctrl-D. */
@@ -40,6 +41,7 @@ final class TerminalShell {
   int run(Session session, LineRunner runner, Optional<Path> historyFile) {
     LineReader reader = reader(session, runner, historyFile);
     session.measureBy(this::width);
+    session.clearScreenWith(this::clearScreen);
     session.askWith(question -> ask(reader, question));
     session.keepHistory(() -> lines(reader.getHistory()));
     terminal.handle(Terminal.Signal.INT, signal -> interruption.request());
@@ -87,6 +89,11 @@ final class TerminalShell {
     } finally {
       reader.setVariable(LineReader.DISABLE_HISTORY, false);
     }
+  }
+
+  private void clearScreen() {
+    terminal.puts(InfoCmp.Capability.clear_screen);
+    terminal.flush();
   }
 
   private int width() {

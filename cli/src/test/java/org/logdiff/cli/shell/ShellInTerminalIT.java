@@ -92,6 +92,15 @@ class ShellInTerminalIT {
         NOTE, new ObjectMapper().readTree(file.toFile()).at("/session/notes/0/text").asText());
   }
 
+  @Test
+  void clearLeavesOnlyThePrompt() throws IOException {
+    try (Tmux tmux = shell(SAMPLE, 80, 24, "")) {
+      tmux.type("clear; cd foo-0");
+      tmux.press("foo-0>", "Enter");
+      assertEquals("foo-0>", tmux.screen().stripTrailing());
+    }
+  }
+
   /** The output of a command with single blanks, after checking that the terminal broke no line. */
   private static String shown(Tmux tmux, String command) throws IOException {
     String output = tmux.run(command, PROMPT);
@@ -104,7 +113,8 @@ class ShellInTerminalIT {
     Path state = folder.resolve("state");
     String prompt = "kafka2/foo-0@5>";
     try (Tmux tmux = shell(SAMPLE, 80, 24, "XDG_STATE_HOME=" + state)) {
-      tmux.awaitLine("3 brokers, 4 partitions. 'findings' shows what is wrong; .*");
+      tmux.awaitLine("3 brokers, 4 partitions.");
+      tmux.awaitLine("'findings' shows what is wrong; 'help' lists all commands.");
       tmux.press("logdiff> finding", "findi", "Tab");
       tmux.awaitLine("finding +findings");
       tmux.press("logdiff> findings", "s");

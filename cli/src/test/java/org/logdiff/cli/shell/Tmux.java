@@ -144,6 +144,11 @@ final class Tmux implements AutoCloseable {
     return new CursorLine(Integer.parseInt(numbers[0]) + row, lines.get(1 + row).stripTrailing());
   }
 
+  /** What the terminal shows now. */
+  String screen() throws IOException {
+    return tmux("capture-pane", "-p");
+  }
+
   /** All that the terminal has shown. A line that was too long for it is one line here. */
   String everything() throws IOException {
     return tmux("capture-pane", "-p", "-J", "-S", "-");

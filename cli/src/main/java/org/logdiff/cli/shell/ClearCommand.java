@@ -1,0 +1,21 @@
+package org.logdiff.cli.shell;
+
+import picocli.CommandLine.Command;
+
+/** Clears the terminal. */
+@Command(
+    name = "clear",
+    description = {"Clears the screen.", "Does nothing unless the terminal can move its cursor."},
+    synopsisHeading = "Usage: ",
+    customSynopsis = "clear")
+final class ClearCommand extends SessionCommand {
+  ClearCommand(Session session) {
+    super(session);
+  }
+
+  @Override
+  int run() {
+    session().clearScreen();
+    return DONE;
+  }
+}
