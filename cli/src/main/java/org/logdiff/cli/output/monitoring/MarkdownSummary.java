@@ -9,11 +9,12 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.BrokerMentions;
 import org.logdiff.cli.output.text.Summary;
+import org.logdiff.cli.output.text.SummaryText;
 
 /** A comparison short enough for a chat or a ticket. It has no keys. */
 public final class MarkdownSummary {
   private static final int MOST_LINES = 10;
-  private static final int MOST_FINGERPRINTS = 30;
+  private static final int MOST_FINGERPRINTS = 3;
 
   private MarkdownSummary() {}
 
@@ -48,8 +49,11 @@ public final class MarkdownSummary {
     List<String> fingerprints = summary.causes().fingerprints();
     if (!fingerprints.isEmpty()) {
       out.append("\nFindings: " + String.join(", ", summary.causes().ids()) + ". ");
-      out.append("Fingerprints, for --known: " + Words.some(fingerprints, MOST_FINGERPRINTS));
-      out.append(fingerprints.size() > MOST_FINGERPRINTS + 1 ? " (the JSON has all)\n" : "\n");
+      out.append(
+          fingerprints.size() > MOST_FINGERPRINTS
+              ? SummaryText.HOW_TO_MUTE
+              : "Fingerprints, for --known: " + Words.and(fingerprints));
+      out.append("\n");
     }
   }
 

@@ -10,6 +10,10 @@ import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** Prints a summary: what is wrong, a picture, the plan, what was left out, and how sure. */
 public final class SummaryText {
+  /** Takes the place of a long list of fingerprints. */
+  public static final String HOW_TO_MUTE =
+      "To mute these findings, save them with --json FILE, then pass --known FILE.";
+
   /** Of a run that has nothing to tell. */
   private static final int HEALTHY_LINES = 5;
 
@@ -171,9 +175,7 @@ public final class SummaryText {
       page.heading(
           2,
           Style.FAINT,
-          all.size() == 1
-              ? "Fingerprint (to mute it with --known): " + all.get(0)
-              : "To mute these findings, save them with --json FILE, then pass --known FILE.");
+          all.size() == 1 ? "Fingerprint (to mute it with --known): " + all.get(0) : HOW_TO_MUTE);
     }
   }
 }
