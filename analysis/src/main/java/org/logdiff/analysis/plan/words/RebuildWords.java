@@ -58,20 +58,27 @@ record RebuildWords(Subject subject) {
     String title =
         (away.isEmpty()
                 ? "Move"
-                : "Get the correct replica on " + Words.and(away) + " into the ISR, and move")
+                : "Start each stopped broker that this plan and logdiff start allow, and move")
             + " the leadership of "
             + subject.partitionsByName()
             + (isToOne
-                ? " to " + (away.isEmpty() ? next.get(0).name() : "it")
+                ? " to " + next.get(0).name()
                 : hasSameWrong
                     ? " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there")
                     : " away from the wrong replica of each partition"
                         + (isKnown ? "" : ", if it is there"));
+    if (!away.isEmpty()) {
+      title +=
+          " once "
+              + (isToOne ? "it" : Words.and(away))
+              + (away.size() == 1 ? " is" : " are")
+              + " in the ISR";
+    }
     return new AdviceBuilder(title)
         .say(present())
         .sayIf(
             !away.isEmpty(),
-            "No correct replica is in the ISR. Start the stopped brokers, but none that this plan keeps stopped, and each only when logdiff start says that this is safe. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
+            "No correct replica is in the ISR. Start the stopped brokers, but none that this plan keeps stopped, and each only when logdiff start finds no fault in it. Copy a broker's replicas before it starts, unless you have a whole copy. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
         .asking(START_WHEN_SAFE)
         .say(
             subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
