@@ -3,6 +3,7 @@ package org.logdiff.analysis;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -178,103 +179,34 @@ public record ComparisonRequest(
 
   /** The same with configuration given by hand, and with ids ignored or not. */
   public ComparisonRequest with(GivenConfig given, boolean ignored) {
-    return new ComparisonRequest(
-        directories,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        exhibitBytes,
-        manifest,
-        outline,
-        namesNodes,
-        given,
-        ignored,
-        statement,
-        itemized,
-        brokerNames);
+    return new Builder(this).config(given).ignoresIds(ignored).build();
   }
 
   /** The same with what the operator knows of the cluster's past. */
   public ComparisonRequest withStatement(OperatorStatement stated) {
-    return new ComparisonRequest(
-        directories,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        exhibitBytes,
-        manifest,
-        outline,
-        namesNodes,
-        config,
-        ignoresIds,
-        stated,
-        itemized,
-        brokerNames);
+    return changed(copy -> copy.statement = stated);
   }
 
   /** The same, of other directories. */
   public ComparisonRequest withDirectories(List<List<Path>> others) {
-    return new ComparisonRequest(
-        others,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        exhibitBytes,
-        manifest,
-        outline,
-        namesNodes,
-        config,
-        ignoresIds,
-        statement,
-        itemized,
-        brokerNames);
+    return changed(copy -> copy.brokers = others);
   }
 
   /** The same, with or without each partition's lists of transactions and files. */
   public ComparisonRequest withItemized(boolean value) {
-    return new ComparisonRequest(
-        directories,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        exhibitBytes,
-        manifest,
-        outline,
-        namesNodes,
-        config,
-        ignoresIds,
-        statement,
-        value,
-        brokerNames);
+    return changed(copy -> copy.itemized = value);
   }
 
   /** The same, with brokers named as the command line names them. */
   @Internal
   public ComparisonRequest withBrokerNames(BrokerNames names) {
-    return new ComparisonRequest(
-        directories,
-        partitions,
-        topicGlobs,
-        threads,
-        memoryBytes,
-        listedFindings,
-        exhibitBytes,
-        manifest,
-        outline,
-        namesNodes,
-        config,
-        ignoresIds,
-        statement,
-        itemized,
-        names);
+    return changed(copy -> copy.brokerNames = names);
+  }
+
+  private ComparisonRequest changed(Consumer<Builder> change) {
+    Builder copy = new Builder(this);
+    change.accept(copy);
+    return copy.build();
   }
 
   /** Places of exhibits alone, without their bytes, without a manifest or an outline. */
@@ -311,7 +243,7 @@ public record ComparisonRequest(
 
   /** Says a request part by part. */
   public static final class Builder {
-    private final List<List<Path>> brokers = new ArrayList<>();
+    private List<List<Path>> brokers = new ArrayList<>();
     private final List<String> partitions = new ArrayList<>();
     private final List<String> topicGlobs = new ArrayList<>();
     private int threads = Runtime.getRuntime().availableProcessors();
@@ -323,8 +255,29 @@ public record ComparisonRequest(
     private boolean namesNodes;
     private boolean ignoresIds;
     private GivenConfig config = GivenConfig.NONE;
+    private OperatorStatement statement = OperatorStatement.NONE;
+    private boolean itemized = true;
+    private BrokerNames brokerNames = BrokerNames.STORED;
 
     private Builder() {}
+
+    private Builder(ComparisonRequest original) {
+      brokers.addAll(original.directories);
+      partitions.addAll(original.partitions);
+      topicGlobs.addAll(original.topicGlobs);
+      threads = original.threads;
+      memoryBytes = original.memoryBytes;
+      listedFindings = original.listedFindings;
+      exhibitBytes = original.exhibitBytes;
+      manifest = original.manifest;
+      outline = original.outline;
+      namesNodes = original.namesNodes;
+      config = original.config;
+      ignoresIds = original.ignoresIds;
+      statement = original.statement;
+      itemized = original.itemized;
+      brokerNames = original.brokerNames;
+    }
 
     /** Adds a broker: its log dirs, or one partition directory. */
     public Builder broker(Path... directories) {
@@ -402,7 +355,10 @@ public record ComparisonRequest(
           outline,
           namesNodes,
           config,
-          ignoresIds);
+          ignoresIds,
+          statement,
+          itemized,
+          brokerNames);
     }
   }
 }

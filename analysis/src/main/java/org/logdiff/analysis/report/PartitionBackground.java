@@ -2,6 +2,7 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Placement;
@@ -98,141 +99,109 @@ public record PartitionBackground(
   }
 
   public PartitionBackground withImpacts(List<Impact> others) {
-    return new PartitionBackground(
-        knownFindings,
-        readers,
-        clusterId,
-        leaders,
-        others,
-        coverage,
-        premises,
-        placement,
-        quorum,
-        differingKeys);
+    return changed(copy -> copy.impacts = others);
   }
 
   public PartitionBackground withCoverage(Coverage other) {
-    return new PartitionBackground(
-        knownFindings,
-        readers,
-        clusterId,
-        leaders,
-        impacts,
-        other,
-        premises,
-        placement,
-        quorum,
-        differingKeys);
+    return changed(copy -> copy.coverage = other);
   }
 
   public PartitionBackground withPlacement(Placement other) {
-    return new PartitionBackground(
-        knownFindings,
-        readers,
-        clusterId,
-        leaders,
-        impacts,
-        coverage,
-        premises,
-        other,
-        quorum,
-        differingKeys);
+    return changed(copy -> copy.placement = other);
   }
 
   public PartitionBackground withPremises(Premises others) {
-    return new PartitionBackground(
-        knownFindings,
-        readers,
-        clusterId,
-        leaders,
-        impacts,
-        coverage,
-        others,
-        placement,
-        quorum,
-        differingKeys);
+    return changed(copy -> copy.premises = others);
   }
 
   public PartitionBackground withQuorum(List<MetadataCopy> copies) {
-    return new PartitionBackground(
-        knownFindings,
-        readers,
-        clusterId,
-        leaders,
-        impacts,
-        coverage,
-        premises,
-        placement,
-        List.copyOf(copies),
-        differingKeys);
+    return changed(copy -> copy.quorum = List.copyOf(copies));
   }
 
   public PartitionBackground withDifferingKeys(DifferingKeys keys) {
-    return new PartitionBackground(
-        knownFindings,
-        readers,
-        clusterId,
-        leaders,
-        impacts,
-        coverage,
-        premises,
-        placement,
-        quorum,
-        keys);
+    return changed(copy -> copy.differingKeys = keys);
   }
 
   public PartitionBackground withReaders(List<GroupStanding> others) {
-    return new PartitionBackground(
-        knownFindings,
-        List.copyOf(others),
-        clusterId,
-        leaders,
-        impacts,
-        coverage,
-        premises,
-        placement,
-        quorum,
-        differingKeys);
+    return changed(copy -> copy.readers = List.copyOf(others));
   }
 
   public PartitionBackground withCluster(String id, List<TimelineEntry> reigns) {
-    return new PartitionBackground(
-        knownFindings,
-        readers,
-        id,
-        List.copyOf(reigns),
-        impacts,
-        coverage,
-        premises,
-        placement,
-        quorum,
-        differingKeys);
+    Copy copy = new Copy(this);
+    copy.clusterId = id;
+    copy.leaders = List.copyOf(reigns);
+    return copy.build();
   }
 
   /** Readers, impacts and keys of nothing but known findings are left out with them. */
   PartitionBackground withKnown(Stream<Finding> further) {
     List<Finding> known = Stream.concat(knownFindings.stream(), further).toList();
     Set<String> fingerprints = known.stream().map(Finding::fingerprint).collect(Collectors.toSet());
-    return new PartitionBackground(
-        known,
+    Copy copy = new Copy(this);
+    copy.knownFindings = known;
+    copy.readers =
         readers == null
             ? null
             : readers.stream()
                 .filter(reader -> !fingerprints.containsAll(reader.fingerprints()))
-                .toList(),
-        clusterId,
-        leaders,
+                .toList();
+    copy.impacts =
         impacts.stream()
             .filter(impact -> !fingerprints.containsAll(impact.fingerprints()))
-            .toList(),
-        coverage,
-        premises,
-        placement,
-        quorum,
+            .toList();
+    copy.differingKeys =
         differingKeys.without(
             known.stream()
                 .filter(finding -> finding.key() != null)
                 .map(finding -> finding.key().bytes())
-                .collect(Collectors.toSet())));
+                .collect(Collectors.toSet()));
+    return copy.build();
+  }
+
+  private PartitionBackground changed(Consumer<Copy> change) {
+    Copy copy = new Copy(this);
+    change.accept(copy);
+    return copy.build();
+  }
+
+  /** The components, while some of them are being replaced. */
+  private static final class Copy {
+    List<Finding> knownFindings;
+    List<GroupStanding> readers;
+    String clusterId;
+    List<TimelineEntry> leaders;
+    List<Impact> impacts;
+    Coverage coverage;
+    Premises premises;
+    Placement placement;
+    List<MetadataCopy> quorum;
+    DifferingKeys differingKeys;
+
+    Copy(PartitionBackground original) {
+      knownFindings = original.knownFindings;
+      readers = original.readers;
+      clusterId = original.clusterId;
+      leaders = original.leaders;
+      impacts = original.impacts;
+      coverage = original.coverage;
+      premises = original.premises;
+      placement = original.placement;
+      quorum = original.quorum;
+      differingKeys = original.differingKeys;
+    }
+
+    PartitionBackground build() {
+      return new PartitionBackground(
+          knownFindings,
+          readers,
+          clusterId,
+          leaders,
+          impacts,
+          coverage,
+          premises,
+          placement,
+          quorum,
+          differingKeys);
+    }
   }
 }
