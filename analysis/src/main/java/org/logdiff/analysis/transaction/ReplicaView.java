@@ -10,7 +10,6 @@ import java.util.function.LongConsumer;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
-import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.index.AbortedTxn;
@@ -59,26 +58,14 @@ public final class ReplicaView {
   /**
    * Replays the producers of a replica's whole log.
    *
-   * @throws IOException if the medium fails
-   */
-  public static ReplicaView of(Replica replica) throws IOException {
-    return of(replica, FETCH_BYTES);
-  }
-
-  /**
-   * As {@link #of(Replica)}.
-   *
    * @param bytesRead told of bytes that were read, here and in {@link #walk}
+   * @throws IOException if the medium fails
    */
   public static ReplicaView of(Replica replica, LongConsumer bytesRead) throws IOException {
     return of(replica, FETCH_BYTES, bytesRead);
   }
 
-  static ReplicaView of(Replica replica, int fetchBytes) throws IOException {
-    return of(replica, fetchBytes, bytes -> {});
-  }
-
-  private static ReplicaView of(Replica replica, int fetchBytes, LongConsumer bytesRead)
+  static ReplicaView of(Replica replica, int fetchBytes, LongConsumer bytesRead)
       throws IOException {
     OpenTransactions open = new OpenTransactions(replica);
     boolean hasIndexes = replica.inventory().knows(EvidenceKind.TRANSACTION_INDEXES);
@@ -147,28 +134,6 @@ public final class ReplicaView {
             .map(StableOffset.Place::offset)
             .orElse(highWatermark())
         : highWatermark();
-  }
-
-  /** Told each record; the cursor stands on it only meanwhile. */
-  public interface Visitor {
-    void record(RecordCursor record);
-  }
-
-  /**
-   * Where a consumer cannot go on.
-   *
-   * @param offset that it asks for in vain
-   */
-  public record Standstill(long offset, String why) {}
-
-  /**
-   * Tells all records that a consumer gets, from the log start on.
-   *
-   * @return what stops it before the end that its isolation level allows; empty if nothing does
-   * @throws IOException if the medium fails
-   */
-  public Optional<Standstill> read(IsolationLevel isolation, Visitor visitor) throws IOException {
-    return new Reading(isolation, visitor).run();
   }
 
   /** Told each span of the log; the cursor stands on it only meanwhile. */
@@ -243,80 +208,6 @@ public final class ReplicaView {
         return BatchSight.BEYOND_STABLE;
       }
       return fetches.drops(segment, span, what, asked) ? BatchSight.DROPPED : BatchSight.SERVED;
-    }
-  }
-
-  /** One consumer's way through the log. */
-  private final class Reading {
-    private final CommittedFetches fetches =
-        new CommittedFetches(replica, ofMarkers, stable, fetchBytes);
-    private final boolean isCommitted;
-    private final Visitor visitor;
-    private final long end;
-    private final SegmentCursor batch = new SegmentCursor();
-    private final RecordCursor records = new RecordCursor();
-    private long nextOffset = replica.logStartOffset();
-    private int segment;
-
-    Reading(IsolationLevel isolation, Visitor visitor) {
-      this.isCommitted = isolation == IsolationLevel.READ_COMMITTED;
-      this.visitor = visitor;
-      this.end = isCommitted ? lastStableOffset() : highWatermark();
-    }
-
-    Optional<Standstill> run() throws IOException {
-      for (segment = replica.segmentOf(nextOffset);
-          segment < replica.segments().size();
-          segment++) {
-        Segment current = replica.segments().get(segment);
-        batch.open(current.log(), current.baseOffset());
-        for (SpanKind kind = batch.next(); kind != null; kind = batch.next()) {
-          if (kind == SpanKind.PREALLOCATED) {
-            continue;
-          }
-          if (nextOffset >= end || (kind == SpanKind.BATCH && batch.baseOffset() >= end)) {
-            return Optional.empty();
-          }
-          if (kind != SpanKind.BATCH) {
-            return Optional.of(new Standstill(nextOffset, trouble(kind)));
-          }
-          if (batch.lastOffset() >= nextOffset && !readBatch()) {
-            return Optional.of(new Standstill(batch.baseOffset(), records.trouble()));
-          }
-        }
-      }
-      return Optional.empty();
-    }
-
-    private String trouble(SpanKind kind) {
-      return switch (kind) {
-        case DAMAGED -> "damage: " + batch.damage();
-        case OVERSIZED -> "a batch that is too large to read";
-        default -> "a batch with an unknown magic byte";
-      };
-    }
-
-    private boolean readBatch() throws IOException {
-      boolean isDropped =
-          isCommitted && fetches.drops(segment, batch, ProducerEvents.kindOf(batch), nextOffset);
-      if (!isDropped && !batch.isControl() && !readRecords()) {
-        return false;
-      }
-      nextOffset = batch.nextOffset();
-      return true;
-    }
-
-    /** False if the batch cannot be read to its end. */
-    private boolean readRecords() {
-      if (!records.open(batch.array(), batch.at())) {
-        return false;
-      }
-      while (records.next()) {
-        if (records.offset() >= nextOffset) {
-          visitor.record(records);
-        }
-      }
-      return records.trouble() == null;
     }
   }
 }

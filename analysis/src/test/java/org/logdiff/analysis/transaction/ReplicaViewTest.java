@@ -30,6 +30,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.TransactionIndex;
 import org.logdiff.samples.Sample;
@@ -76,7 +77,7 @@ class ReplicaViewTest {
     Map<String, List<Long>> views = new HashMap<>();
     long lastStableOffset;
     try (Replica replica = open(directory)) {
-      lastStableOffset = ReplicaView.of(replica).lastStableOffset();
+      lastStableOffset = ReplicaView.of(replica, bytesRead -> {}).lastStableOffset();
       for (IsolationLevel isolation : IsolationLevel.values()) {
         for (int fetchBytes : FETCH_BYTES) {
           views.put(isolation + " " + fetchBytes, read(replica, isolation, fetchBytes));
@@ -97,8 +98,9 @@ class ReplicaViewTest {
   private static List<Long> read(Replica replica, IsolationLevel isolation, int fetchBytes)
       throws IOException {
     List<Long> offsets = new ArrayList<>();
-    Optional<ReplicaView.Standstill> standstill =
-        ReplicaView.of(replica, fetchBytes).read(isolation, record -> offsets.add(record.offset()));
+    Optional<ViewConsumer.Stop> standstill =
+        new ViewConsumer(replica, isolation, record -> offsets.add(record.offset()))
+            .read(ReplicaView.of(replica, fetchBytes, bytesRead -> {}));
     assertEquals(Optional.empty(), standstill);
     return offsets;
   }
@@ -203,11 +205,12 @@ class ReplicaViewTest {
     Files.write(log, bytes);
     try (Replica replica = open(directory)) {
       List<Long> offsets = new ArrayList<>();
-      Optional<ReplicaView.Standstill> standstill =
-          ReplicaView.of(replica)
-              .read(IsolationLevel.READ_UNCOMMITTED, record -> offsets.add(record.offset()));
+      Optional<ViewConsumer.Stop> standstill =
+          new ViewConsumer(
+                  replica, IsolationLevel.READ_UNCOMMITTED, record -> offsets.add(record.offset()))
+              .read(ReplicaView.of(replica, bytesRead -> {}));
       assertTrue(standstill.isPresent());
-      assertTrue(standstill.get().why().startsWith("damage: "), standstill.get()::why);
+      assertEquals(SpanKind.DAMAGED, standstill.get().kind());
       assertTrue(offsets.stream().allMatch(offset -> offset < standstill.get().offset()));
     }
   }
@@ -229,7 +232,7 @@ class ReplicaViewTest {
     Files.write(directory.resolve("%020d.log".formatted(0)), bytes(data, next));
     Files.write(directory.resolve("%020d.log".formatted(3)), bytes(abort));
     try (Replica replica = open(directory)) {
-      ReplicaView view = ReplicaView.of(replica);
+      ReplicaView view = ReplicaView.of(replica, bytesRead -> {});
       assertEquals(4, view.highWatermark());
       assertEquals(4, view.lastStableOffset());
       assertEquals(

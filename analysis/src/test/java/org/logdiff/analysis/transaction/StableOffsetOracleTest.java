@@ -127,7 +127,7 @@ class StableOffsetOracleTest {
         String where = what + " " + source.partition() + " on " + source.name();
         try (Replica replica =
             ReplicaOpener.open(source, new ArrayList<>(), new ArrayList<>()).orElseThrow()) {
-          ReplicaView view = ReplicaView.of(replica);
+          ReplicaView view = ReplicaView.of(replica, bytesRead -> {});
           belowLogStart +=
               view.openTransactions().values().stream()
                       .anyMatch(first -> first < replica.logStartOffset())

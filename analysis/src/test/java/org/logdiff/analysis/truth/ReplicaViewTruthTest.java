@@ -28,6 +28,7 @@ import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.IsolationLevel;
 import org.logdiff.analysis.transaction.ReplicaView;
+import org.logdiff.analysis.transaction.ViewConsumer;
 import org.logdiff.analysis.transaction.listing.ReplicaTransactions;
 import org.logdiff.analysis.transaction.listing.Seen;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
@@ -112,10 +113,14 @@ class ReplicaViewTruthTest {
       long lastStableOffset)
       throws IOException {
     try (Replica replica = open(captured, consumed)) {
-      ReplicaView view = ReplicaView.of(replica);
+      ReplicaView view = ReplicaView.of(replica, bytesRead -> {});
       List<String> lines = new ArrayList<>();
-      Optional<ReplicaView.Standstill> standstill =
-          view.read(consumed.isolation(), record -> lines.add(ConsumedView.line(record, nullText)));
+      Optional<ViewConsumer.Stop> standstill =
+          new ViewConsumer(
+                  replica,
+                  consumed.isolation(),
+                  record -> lines.add(ConsumedView.line(record, nullText)))
+              .read(view);
       String what = captured.name() + " " + consumed.nameInTruth();
       assertEquals(Optional.empty(), standstill, what);
       assertEquals(highWatermark, view.highWatermark(), what);
