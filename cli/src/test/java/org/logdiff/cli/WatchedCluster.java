@@ -12,15 +12,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.brokers.capture.ProtocolMock;
 import org.logdiff.live.ClientSettings;
 import org.logdiff.live.ClusterObserver;
 import org.logdiff.live.Observation;
+import org.logdiff.live.Scope;
 import org.logdiff.live.state.StateFile;
 
 /** A mock of three brokers with the topic orders, and a state file for it. */
@@ -71,17 +72,19 @@ public final class WatchedCluster implements AutoCloseable {
 
   /** Records the cluster's present state as if a run had seen it some time ago. */
   public void observed(Duration ago) throws IOException {
-    Observation now =
-        ClusterObserver.once(
-            new ClientSettings(List.of(brokers.address()), Map.of(), List.of()),
-            PartitionSelection.ALL,
-            GivenConfig.NONE);
+    Observation now;
+    try (ClusterObserver observer =
+        ClusterObserver.of(new ClientSettings(List.of(brokers.address()), Map.of(), List.of()))) {
+      now = observer.observe(Scope.ALL, Set.of(), GivenConfig.NONE);
+    }
     Observation then =
         new Observation(
             now.clusterId(),
             now.atMs() - ago.toMillis(),
             now.addresses(),
+            now.selection(),
             now.partitions(),
+            now.others(),
             now.settings(),
             now.unmatched());
     new StateFile(state).update(now.clusterId(), content -> content.add(then));

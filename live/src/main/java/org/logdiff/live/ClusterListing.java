@@ -3,7 +3,6 @@ package org.logdiff.live;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.fetched.FetchManifest;
 
 /**
  * What a cluster says about the partitions of a plan. No record is read for it.
@@ -11,8 +10,6 @@ import org.logdiff.analysis.fetched.FetchManifest;
  * @param addresses of the running brokers, by node id
  * @param selected the partitions that the plan asks for, in order
  * @param coordinators the partitions that are fetched as evidence, whether selected or not
- * @param settings as one broker reports them, without the topics whose settings may not be read.
- *     They are only asked for if they decide the selection.
  * @param assumedCompacted the topics that are only selected because their settings may not be read
  * @param whyNoSizes a sentence, if the size of some replica that would be fetched is not reported
  */
@@ -22,6 +19,5 @@ public record ClusterListing(
     Map<Integer, String> addresses,
     List<ListedPartition> selected,
     List<ListedPartition> coordinators,
-    Map<String, FetchManifest.Settings> settings,
     List<String> assumedCompacted,
     Optional<String> whyNoSizes) {}

@@ -49,18 +49,6 @@ public final class ClusterObserver implements AutoCloseable {
         new KafkaBulkWire(new KafkaWire(settings)), System::currentTimeMillis);
   }
 
-  /** One observation, over connections of its own. */
-  public static Observation once(
-      ClientSettings settings, PartitionSelection selection, GivenConfig given) throws IOException {
-    try (ClusterObserver observer = of(settings)) {
-      return observer.observe(selection, given);
-    }
-  }
-
-  public Observation observe(PartitionSelection selection, GivenConfig given) throws IOException {
-    return observe(new Scope(selection, List.of()), Set.of(), given);
-  }
-
   /**
    * @param further topics to observe as well, although they are not selected
    * @param given counts for the topics whose settings may not be read

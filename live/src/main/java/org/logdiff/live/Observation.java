@@ -29,25 +29,6 @@ public record Observation(
     Map<String, TopicSettings> settings,
     List<String> unmatched) {
 
-  /** Of a cluster that has no other partitions. */
-  public Observation(
-      String clusterId,
-      long atMs,
-      Map<Integer, String> addresses,
-      List<Partition> partitions,
-      Map<String, TopicSettings> settings,
-      List<String> unmatched) {
-    this(
-        clusterId,
-        atMs,
-        addresses,
-        PartitionSelection.ALL,
-        partitions,
-        List.of(),
-        settings,
-        unmatched);
-  }
-
   /**
    * @param topicId null before Kafka 2.8
    * @param leader -1 if there is none

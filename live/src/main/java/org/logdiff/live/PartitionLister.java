@@ -95,7 +95,6 @@ final class PartitionLister {
         cluster.addresses(),
         listed,
         evidence,
-        settings,
         topicsOf(selected).stream()
             .filter(topic -> selection.takesAll() && !settings.containsKey(topic))
             .filter(topic -> !CoordinatorTopics.ALL.contains(topic))

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedReplica;
-import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
 /** Brokers whose answers differ from each other, or from one request to the next. */
@@ -32,7 +31,7 @@ class ClusterObserverTest implements BulkQuestions {
   private BiPredicate<Integer, Integer> isOpen = (node, time) -> false;
 
   private Observation observe() throws IOException {
-    return observer.observe(PartitionSelection.ALL, GivenConfig.NONE);
+    return observer.observe(Scope.ALL, Set.of(), GivenConfig.NONE);
   }
 
   private List<List<Integer>> stuckOn() throws IOException {
@@ -84,7 +83,7 @@ class ClusterObserverTest implements BulkQuestions {
   @Test
   void aBrokerWhoseOwnMetadataStillAssignsAReplicaHasNotDeletedIt() throws IOException {
     ClusterObserver observer = new ClusterObserver(this, () -> 1);
-    Observation now = observer.observe(PartitionSelection.ALL, GivenConfig.NONE);
+    Observation now = observer.observe(Scope.ALL, Set.of(), GivenConfig.NONE);
     assertEquals(
         List.of(), observer.goneAmong(2, List.of(new ClusterObserver.LeftLog(FOO, true)), now));
   }

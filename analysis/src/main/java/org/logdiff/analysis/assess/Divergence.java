@@ -16,8 +16,4 @@ public enum Divergence {
   public boolean mayCostCommittedRecords() {
     return this == COMMITTED_TAIL || this == POSSIBLY_COMMITTED_TAIL;
   }
-
-  public boolean provesUncleanElection() {
-    return this == COMMITTED_TAIL || this == ALREADY_TRUNCATED;
-  }
 }

@@ -133,7 +133,7 @@ final class Explanations {
   }
 
   /** What is known of a record, once all batches have been seen. */
-  Optional<Explained> of(RecordBatchHeader batch, Record record) {
+  Optional<Explained> of(Record record) {
     Subject subject = subjects.get(record.offset());
     if (subject == null) {
       return Optional.empty();

@@ -174,7 +174,7 @@ final class SpanItems {
               control,
               reading,
               decoded,
-              explanations.of(header, record),
+              explanations.of(record),
               layout);
       if (!sink.entry(item)) {
         return false;

@@ -204,7 +204,7 @@ public final class InheritedLosses {
    */
   private void judgeUntilRestart(int r, OpenAtLogEnd transaction) throws IOException {
     Optional<ProducerEvent> next = next(transaction);
-    Optional<Witness> witness = witness(r, transaction, next);
+    Optional<Witness> witness = witness(transaction, next);
     if (witness.isPresent()) {
       unexplained.add(
           new UnexplainedOpen(r, transaction, notOpenMask(r, transaction), Reason.UNTIL_RESTART));
@@ -235,7 +235,7 @@ public final class InheritedLosses {
       unexplained.add(new UnexplainedOpen(r, transaction, notOpen, Reason.OUTDATED_SNAPSHOT));
       return;
     }
-    Optional<Witness> witness = witness(r, transaction, next);
+    Optional<Witness> witness = witness(transaction, next);
     if (witness.isEmpty() && notOpen != 0) {
       witness = withoutTrace(transaction, Integer.numberOfTrailingZeros(notOpen), isPassed);
     }
@@ -257,7 +257,7 @@ public final class InheritedLosses {
     } else if (beginsLaterElsewhere(transaction)
         && !isEndStillToCome(r, transaction.producerId())) {
       Reason reason =
-          hasBeginningEnded(r, transaction) ? Reason.JOINED_TO_NEXT : Reason.BEGINS_LATER_ELSEWHERE;
+          hasBeginningEnded(transaction) ? Reason.JOINED_TO_NEXT : Reason.BEGINS_LATER_ELSEWHERE;
       unexplained.add(new UnexplainedOpen(r, transaction, notOpen, reason));
     }
   }
@@ -265,7 +265,7 @@ public final class InheritedLosses {
   /**
    * Whether another replica has seen the end of what was open at the transaction's first offset.
    */
-  private boolean hasBeginningEnded(int r, OpenAtLogEnd transaction) {
+  private boolean hasBeginningEnded(OpenAtLogEnd transaction) {
     OpenAtLogEnd beginning =
         new OpenAtLogEnd(
             transaction.producerId(),
@@ -274,7 +274,7 @@ public final class InheritedLosses {
             transaction.firstOffset(),
             transaction.lastTimestampMs(),
             false);
-    return witness(r, beginning, next(beginning)).isPresent();
+    return witness(beginning, next(beginning)).isPresent();
   }
 
   private boolean beginsLaterElsewhere(OpenAtLogEnd transaction) {
@@ -432,7 +432,7 @@ public final class InheritedLosses {
   }
 
   /** A replica whose files show that it has seen the end. */
-  private Optional<Witness> witness(int r, OpenAtLogEnd transaction, Optional<ProducerEvent> next) {
+  private Optional<Witness> witness(OpenAtLogEnd transaction, Optional<ProducerEvent> next) {
     if (next.isPresent() && next.get().kind() != ProducerEvent.Kind.DATA) {
       int holder = Integer.numberOfTrailingZeros(next.get().mask());
       return Optional.of(new Witness(holder, Proof.MARKER, next.get().firstOffset()));

@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.live.Observation;
 
 /**
  * A long run's view of a state file that other runs change meanwhile. A large file takes seconds to
@@ -34,14 +33,10 @@ public final class SharedState implements ObservedHistory.Source {
   }
 
   /**
-   * Adds an observation to the file.
+   * Makes a first change to the file.
    *
    * @throws IOException if the file is refused or cannot be written
    */
-  public static SharedState after(Observation observation, StateFile file) throws IOException {
-    return after(state -> state.add(observation), observation.clusterId(), file, System::nanoTime);
-  }
-
   static SharedState after(
       Consumer<ClusterState> change, String clusterId, StateFile file, LongSupplier nanos)
       throws IOException {

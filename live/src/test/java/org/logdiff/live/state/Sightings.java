@@ -2,6 +2,7 @@ package org.logdiff.live.state;
 
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.Observation;
 
@@ -32,7 +33,9 @@ final class Sightings {
         CLUSTER,
         atMs,
         Map.of(),
+        PartitionSelection.ALL,
         List.of(partitions),
+        List.of(),
         Map.of("foo", new Observation.TopicSettings(true, true, DAY_MS, 0, false, Map.of())),
         List.of());
   }

@@ -64,7 +64,9 @@ class StateScheduleTest {
 
     Run(OptionalLong budget, OptionalLong size) throws IOException {
       Observation observation = at(++nowMs, cluster);
-      shared = SharedState.after(observation, file);
+      shared =
+          SharedState.after(
+              content -> content.add(observation), observation.clusterId(), file, System::nanoTime);
       schedule =
           new StateSchedule(
               EvidenceView.shared(),
@@ -89,7 +91,6 @@ class StateScheduleTest {
                       Map.of(1, "a:1", 2, "b:1", 3, "c:1"),
                       listed,
                       List.of(),
-                      Map.of(),
                       List.of(),
                       Optional.empty()))
               .stream()

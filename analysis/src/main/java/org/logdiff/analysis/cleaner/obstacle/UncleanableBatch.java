@@ -20,7 +20,7 @@ import org.logdiff.format.batch.SpanKind;
  * @param isDamaged else it is too large
  * @param observation what is there
  */
-public record UncleanableBatch(boolean isDamaged, long sizeBytes, String observation) {
+public record UncleanableBatch(boolean isDamaged, String observation) {
   /** The buffer also grew up to the broker's {@code message.max.bytes}, by default this. */
   private static final long OLD_BROKERS_LIMIT_BYTES = 1_000_012;
 
@@ -61,7 +61,6 @@ public record UncleanableBatch(boolean isDamaged, long sizeBytes, String observa
   private static UncleanableBatch damaged(Replica replica, Segment segment, SegmentCursor span) {
     return new UncleanableBatch(
         true,
-        span.length(),
         segment.log().path().getFileName()
             + " is damaged at position "
             + replica.originalPosition(segment.log().path(), span.position())
@@ -71,7 +70,6 @@ public record UncleanableBatch(boolean isDamaged, long sizeBytes, String observa
   private static UncleanableBatch tooLarge(long offset, long sizeBytes, long largestBytes) {
     return new UncleanableBatch(
         false,
-        sizeBytes,
         "the batch at "
             + offset
             + " has "

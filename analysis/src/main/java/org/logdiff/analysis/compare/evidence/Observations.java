@@ -17,8 +17,6 @@ import org.logdiff.analysis.fetched.ObservedPeriod;
  * out, and only if the cause would have happened within the observed time.
  */
 public final class Observations {
-  public static final Observations NONE = new Observations(Optional::empty, false);
-
   /** An absence is named in a finding only if its beginning and its end are known this well. */
   private static final long MOST_BLUR_MS = 600_000;
 

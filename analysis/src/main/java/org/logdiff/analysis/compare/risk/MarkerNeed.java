@@ -39,10 +39,6 @@ final class MarkerNeed {
     Arrays.fill(heldBy, NOT_HELD);
   }
 
-  long offset() {
-    return end.offset();
-  }
-
   /** The marker's batch was met. */
   synchronized void met(int replica, OptionalLong deleteHorizonMs) {
     horizons[replica] = deleteHorizonMs;

@@ -20,7 +20,6 @@ import org.logdiff.format.DamageKind;
 import org.logdiff.format.FormatLimits;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
-import org.logdiff.format.batch.SpanKind;
 
 /**
  * The first pass over one chunk: which keys are touched by a difference, where replicas contradict
@@ -128,12 +127,7 @@ public final class DifferenceScan implements AlignmentListener {
 
   /** A stretch that is intact and was not decoded. */
   public record UnreadSpan(
-      int replica,
-      java.nio.file.Path file,
-      SpanKind kind,
-      long position,
-      long length,
-      String why) {}
+      int replica, java.nio.file.Path file, long position, long length, String why) {}
 
   @Override
   public void batch(int mask, ReplicaCursor first, Alignment alignment) {
@@ -407,13 +401,7 @@ public final class DifferenceScan implements AlignmentListener {
     if (unread.size() < LISTED) {
       SegmentCursor span = cursor.span();
       unread.add(
-          new UnreadSpan(
-              cursor.number(),
-              span.file().path(),
-              span.kind(),
-              span.position(),
-              span.length(),
-              why));
+          new UnreadSpan(cursor.number(), span.file().path(), span.position(), span.length(), why));
     }
   }
 

@@ -49,7 +49,6 @@ class FetchReporterTest {
             Map.of(),
             partitions,
             List.of(),
-            Map.of(),
             assumedCompacted,
             Optional.of("an ACL is missing").filter(why -> bytesEach.isEmpty()));
     return new FetchEstimate(
