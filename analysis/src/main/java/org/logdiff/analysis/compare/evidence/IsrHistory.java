@@ -2,11 +2,8 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.IntUnaryOperator;
 import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
@@ -16,12 +13,10 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * metadata does not always show.
  */
 final class IsrHistory {
-  /** Every set of brokers is followed, so the work doubles with each. */
-  private static final int MOST_NODES = 10;
 
   private final List<PartitionEvent> events;
   private final List<Integer> nodes;
-  private final Map<Absences, Set<Integer>> answers = new HashMap<>();
+  private final Map<Absences, PossibleLosers> answers = new HashMap<>();
 
   /**
    * The absences in which it can have been missed.
@@ -50,18 +45,12 @@ final class IsrHistory {
 
   /** Whether it can be that some nodes lack it now and others do not. */
   boolean allows(Absences absences, Collection<Integer> lacking, Collection<Integer> having) {
-    if (nodes.size() > MOST_NODES) {
-      return true;
-    }
-    int lack = mask(lacking);
-    int have = mask(having);
-    return answers.computeIfAbsent(absences, this::follow).stream()
-        .anyMatch(state -> (state & lack) == lack && (state & have) == 0);
+    return nodes.size() > PossibleLosers.MOST_NODES
+        || answers.computeIfAbsent(absences, this::follow).allows(lacking, having);
   }
 
-  /** The sets of nodes that can lack it in the end, as masks. */
-  private Set<Integer> follow(Absences absences) {
-    Set<Integer> states = new HashSet<>(Set.of(0));
+  private PossibleLosers follow(Absences absences) {
+    PossibleLosers losers = new PossibleLosers(nodes);
     Map<Integer, Integer> outSince = new HashMap<>();
     for (int i = 0; i < events.size(); i++) {
       PartitionEvent event = events.get(i);
@@ -69,38 +58,25 @@ final class IsrHistory {
         if (event.isOutOfSync(node)) {
           outSince.putIfAbsent(node, i);
         } else if (outSince.containsKey(node) && counts(absences, node, outSince.remove(node), i)) {
-          widen(states, state -> state | bit(node));
+          losers.mayLose(node);
         }
       }
-      int leader = bit(event.leader());
-      for (int node : leader == 0 ? Set.<Integer>of() : outSince.keySet()) {
-        widen(states, state -> (state & leader) == 0 ? state & ~bit(node) : state | bit(node));
+      for (int node : outSince.keySet()) {
+        losers.mayCopy(node, event.leader());
       }
     }
     outSince.forEach(
         (node, left) -> {
           if (left <= absences.lastEvent && absences.length.isEnough(node, left, events.size())) {
-            widen(states, state -> state | bit(node));
+            losers.mayLose(node);
           }
         });
-    return states;
+    return losers;
   }
 
   private boolean counts(Absences absences, int node, int left, int back) {
     return back >= absences.firstEvent
         && (events.get(left).kind() == PartitionEvent.Kind.SNAPSHOT
             || (left <= absences.lastEvent && absences.length.isEnough(node, left, back)));
-  }
-
-  private static void widen(Set<Integer> states, IntUnaryOperator change) {
-    List.copyOf(states).forEach(state -> states.add(change.applyAsInt(state)));
-  }
-
-  private int mask(Collection<Integer> some) {
-    return some.stream().mapToInt(this::bit).reduce(0, (a, b) -> a | b);
-  }
-
-  private int bit(int node) {
-    return nodes.contains(node) ? 1 << nodes.indexOf(node) : 0;
   }
 }

@@ -1,13 +1,10 @@
 package org.logdiff.analysis.compare.evidence;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 
 /**
@@ -17,8 +14,6 @@ import org.logdiff.analysis.fetched.ObservedPeriod;
  * have left the ISR, and can have been rebuilt from the leader.
  */
 final class ObservedPast {
-  /** Every set of brokers is followed, so the work doubles with each. */
-  private static final int MOST_NODES = 10;
 
   /** For the age of a broker's metadata and for the clocks; less where tombstones go sooner. */
   private static final long MOST_MARGIN_MS = 45_000;
@@ -26,22 +21,24 @@ final class ObservedPast {
   private final List<ObservedPeriod> periods;
   private final List<Integer> nodes;
 
-  /** The sets of nodes that can lack a tombstone or a marker in the end, as masks. */
-  private final Set<Integer> afterAbsences = new HashSet<>(Set.of(0));
+  /** The sets of nodes that can lack a tombstone or a marker in the end. */
+  private final PossibleLosers afterAbsences;
 
   /** The sets of nodes that can lack a value because a truncated record has superseded it. */
-  private final Set<Integer> afterElections = new HashSet<>(Set.of(0));
+  private final PossibleLosers afterElections;
 
   private ObservedPast(List<ObservedPeriod> periods, List<Integer> nodes) {
     this.periods = periods;
     this.nodes = nodes;
+    afterAbsences = new PossibleLosers(nodes);
+    afterElections = new PossibleLosers(nodes);
     long[] inSyncMs = new long[nodes.size()];
     long[] retentionMs = new long[nodes.size()];
     Arrays.fill(inSyncMs, periods.get(0).firstMs());
     Arrays.fill(retentionMs, Long.MAX_VALUE);
     for (int i = 0; i < periods.size(); i++) {
       ObservedPeriod period = periods.get(i);
-      int missing = 0;
+      List<Integer> missing = new ArrayList<>();
       for (int n = 0; n < nodes.size(); n++) {
         retentionMs[n] = Math.min(retentionMs[n], period.deleteRetentionMs());
         // A broker that is no replica at two observations can have been one in between.
@@ -50,7 +47,7 @@ final class ObservedPast {
             ? isLong(period.firstMs() - inSyncMs[n], retentionMs[n])
                 || isLong(period.longestGapMs(), period.deleteRetentionMs())
             : i == periods.size() - 1 || isLong(period.lastMs() - inSyncMs[n], retentionMs[n])) {
-          missing |= 1 << n;
+          missing.add(nodes.get(n));
         }
         if (lacksNothingNew) {
           inSyncMs[n] = period.lastMs();
@@ -65,7 +62,7 @@ final class ObservedPast {
   static Optional<ObservedPast> of(List<ObservedPeriod> periods) {
     List<Integer> nodes =
         periods.stream().flatMap(period -> period.replicas().stream()).distinct().toList();
-    return nodes.size() > MOST_NODES
+    return nodes.size() > PossibleLosers.MOST_NODES
         ? Optional.empty()
         : Optional.of(new ObservedPast(periods, nodes));
   }
@@ -80,7 +77,7 @@ final class ObservedPast {
    *
    * @param missing the nodes that can have missed something by an absence of their own by then
    */
-  private void follow(ObservedPeriod before, ObservedPeriod period, int missing) {
+  private void follow(ObservedPeriod before, ObservedPeriod period, List<Integer> missing) {
     int elections = period.leaderEpoch() - before.leaderEpoch();
     boolean areLeadersKnown =
         elections <= 1
@@ -88,20 +85,20 @@ final class ObservedPast {
             && before.leader() != ObservedPeriod.SEVERAL_LEADERS;
     if (!areLeadersKnown) {
       // Each broker can have been elected, cleanly or not, and each can have copied from it.
-      if (missing != 0 || afterAbsences.size() > 1) {
-        addEverySet(afterAbsences);
+      if (!missing.isEmpty() || afterAbsences.allowsAnyLoss()) {
+        afterAbsences.addEverySet();
       }
-      addEverySet(afterElections);
+      afterElections.addEverySet();
       return;
     }
-    addLosses(afterAbsences, missing);
+    missing.forEach(afterAbsences::mayLose);
     copyFrom(before.leader());
     if (period.leader() != before.leader() && period.leader() >= 0 && !isClean(before, period)) {
-      addLosses(afterElections, ((1 << nodes.size()) - 1) & ~bit(period.leader()));
+      nodes.stream().filter(node -> node != period.leader()).forEach(afterElections::mayLose);
     }
-    addLosses(afterAbsences, missing);
+    missing.forEach(afterAbsences::mayLose);
     copyFrom(period.leader());
-    addLosses(afterAbsences, missing);
+    missing.forEach(afterAbsences::mayLose);
   }
 
   /**
@@ -114,31 +111,11 @@ final class ObservedPast {
     return after.hasEarlierLeaderRun() && after.isr().contains(before.leader());
   }
 
-  private void addEverySet(Set<Integer> states) {
-    IntStream.range(0, 1 << nodes.size()).forEach(states::add);
-  }
-
-  private void addLosses(Set<Integer> states, int losers) {
-    for (int n = 0; n < nodes.size(); n++) {
-      int loser = losers & 1 << n;
-      if (loser != 0) {
-        widen(states, state -> state | loser);
-      }
-    }
-  }
-
   private void copyFrom(int leader) {
-    int source = bit(leader);
-    for (int n = 0; n < nodes.size() && source != 0; n++) {
-      int copy = 1 << n;
-      for (Set<Integer> states : List.of(afterAbsences, afterElections)) {
-        widen(states, state -> (state & source) == 0 ? state & ~copy : state | copy);
-      }
+    for (int node : nodes) {
+      afterAbsences.mayCopy(node, leader);
+      afterElections.mayCopy(node, leader);
     }
-  }
-
-  private static void widen(Set<Integer> states, IntUnaryOperator change) {
-    List.copyOf(states).forEach(state -> states.add(change.applyAsInt(state)));
   }
 
   /** Whether some nodes can lack a tombstone or a marker that others have received. */
@@ -153,18 +130,10 @@ final class ObservedPast {
 
   /** Nothing is known of a node that is no replica now. */
   private boolean allows(
-      Set<Integer> states, Collection<Integer> lacking, Collection<Integer> having) {
+      PossibleLosers losers, Collection<Integer> lacking, Collection<Integer> having) {
     List<Integer> replicas = periods.get(periods.size() - 1).replicas();
-    int lack = mask(lacking.stream().filter(replicas::contains).toList());
-    int have = mask(having.stream().filter(replicas::contains).toList());
-    return states.stream().anyMatch(state -> (state & lack) == lack && (state & have) == 0);
-  }
-
-  private int mask(Collection<Integer> some) {
-    return some.stream().mapToInt(this::bit).reduce(0, (a, b) -> a | b);
-  }
-
-  private int bit(int node) {
-    return nodes.contains(node) ? 1 << nodes.indexOf(node) : 0;
+    return losers.allows(
+        lacking.stream().filter(replicas::contains).toList(),
+        having.stream().filter(replicas::contains).toList());
   }
 }
