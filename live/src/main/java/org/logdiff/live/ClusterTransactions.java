@@ -9,7 +9,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
@@ -88,14 +87,7 @@ public final class ClusterTransactions {
   }
 
   static List<String> unmatched(PartitionSelection selection, Collection<Brokers.Partition> all) {
-    return Stream.concat(
-            selection.partitions().stream()
-                .map(name -> new PartitionSelection(List.of(name), List.of())),
-            selection.topicGlobs().stream()
-                .map(glob -> new PartitionSelection(List.of(), List.of(glob))))
-        .filter(one -> all.stream().noneMatch(partition -> one.takes(partition.name())))
-        .map(PartitionSelection::toString)
-        .toList();
+    return selection.unmatchedAmong(all.stream().map(Brokers.Partition::name).toList());
   }
 
   private void ask(Brokers.Partition partition, int node) {

@@ -1,7 +1,6 @@
 package org.logdiff.live;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -117,7 +116,7 @@ final class OpenTransactionProbe {
     Round<Long> endsWithMarker = round(replicasOf(left), brokers::logEndOffsets);
     Round<Long> ends = endsWithMarker;
     for (int i = 0; i < LATER_ROUNDS && !left.isEmpty(); i++) {
-      pause();
+      PartitionFetch.pause(PAUSE_MS);
       ends = round(replicasOf(left), brokers::logEndOffsets);
       Round<List<FetchedReplica.Producer>> later =
           round(replicasOf(left), brokers::openTransactions);
@@ -215,14 +214,5 @@ final class OpenTransactionProbe {
         .computeIfAbsent(
             new Unanswered(why, refusal.kind() == Refusal.Kind.UNSUPPORTED), any -> new TreeSet<>())
         .addAll(partitions);
-  }
-
-  private static void pause() throws InterruptedIOException {
-    try {
-      Thread.sleep(PAUSE_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
-    }
   }
 }

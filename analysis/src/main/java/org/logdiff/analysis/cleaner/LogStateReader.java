@@ -13,11 +13,10 @@ import java.util.Set;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.SegmentsAtStart;
+import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.Internal;
-import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SegmentExtent;
-import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.AbortedTxn;
@@ -148,20 +147,6 @@ public final class LogStateReader {
     }
     return firstOpen.get() >= replica.logStartOffset()
         ? firstOpen.get()
-        : firstBatchAt(replica, replica.logStartOffset());
-  }
-
-  private static long firstBatchAt(Replica replica, long offset) throws IOException {
-    SegmentCursor batch = new SegmentCursor();
-    for (int s = replica.segmentOf(offset); s < replica.segments().size(); s++) {
-      Segment segment = replica.segments().get(s);
-      batch.open(segment.log(), segment.baseOffset());
-      for (SpanKind kind = batch.next(); kind != null; kind = batch.next()) {
-        if (kind == SpanKind.BATCH && batch.lastOffset() >= offset) {
-          return batch.baseOffset();
-        }
-      }
-    }
-    return replica.logEndOffset();
+        : StableOffset.heldFrom(replica, firstOpen.get());
   }
 }

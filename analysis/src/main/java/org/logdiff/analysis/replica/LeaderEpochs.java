@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.logdiff.analysis.fetched.FetchedReplica;
+import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 
 /**
  * The lineage of a replica by its leader-epoch-checkpoint: from which offset on which epoch led.
@@ -17,6 +18,11 @@ public record LeaderEpochs(List<Entry> entries) {
 
   public LeaderEpochs {
     entries = List.copyOf(entries);
+  }
+
+  public static LeaderEpochs of(LeaderEpochCheckpoint checkpoint) {
+    return new LeaderEpochs(
+        checkpoint.entries().stream().map(e -> new Entry(e.epoch(), e.startOffset())).toList());
   }
 
   /** As a running broker reported them. */

@@ -369,12 +369,7 @@ public final class ReplicaOpener {
   private static LeaderEpochs leaderEpochs(PartitionDirectory directory, SmallFiles files) {
     return files
         .whole(directory.path().resolve(LeaderEpochCheckpoint.FILE_NAME), directory::leaderEpochs)
-        .map(
-            checkpoint ->
-                new LeaderEpochs(
-                    checkpoint.entries().stream()
-                        .map(e -> new LeaderEpochs.Entry(e.epoch(), e.startOffset()))
-                        .toList()))
+        .map(LeaderEpochs::of)
         .orElse(LeaderEpochs.NONE);
   }
 

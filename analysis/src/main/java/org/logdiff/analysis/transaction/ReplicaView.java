@@ -130,9 +130,7 @@ public final class ReplicaView {
             .mapToLong(Map.Entry::getValue)
             .min();
     return oldest.isPresent()
-        ? StableOffset.place(replica, oldest.getAsLong())
-            .map(StableOffset.Place::offset)
-            .orElse(highWatermark())
+        ? StableOffset.heldFrom(replica, oldest.getAsLong())
         : highWatermark();
   }
 

@@ -28,9 +28,12 @@ public final class StableOffset {
   public static long of(int replica, EventsByProducer events, Replica opened) throws IOException {
     OptionalLong first =
         firstOpen(replica, events, opened.logStartOffset(), InheritedTransactions.of(opened));
-    return first.isEmpty()
-        ? opened.logEndOffset()
-        : place(opened, first.getAsLong()).map(Place::offset).orElse(opened.logEndOffset());
+    return first.isEmpty() ? opened.logEndOffset() : heldFrom(opened, first.getAsLong());
+  }
+
+  /** The last stable offset if the oldest open transaction begins at an offset. */
+  public static long heldFrom(Replica replica, long firstOpenOffset) throws IOException {
+    return place(replica, firstOpenOffset).map(Place::offset).orElse(replica.logEndOffset());
   }
 
   /**

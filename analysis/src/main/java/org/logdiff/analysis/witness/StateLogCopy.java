@@ -103,16 +103,7 @@ final class StateLogCopy implements RecordVisitor {
     if (fetched.isPresent()) {
       return LeaderEpochs.of(fetched.get());
     }
-    return directory
-        .leaderEpochs()
-        .value()
-        .map(
-            checkpoint ->
-                new LeaderEpochs(
-                    checkpoint.entries().stream()
-                        .map(e -> new LeaderEpochs.Entry(e.epoch(), e.startOffset()))
-                        .toList()))
-        .orElse(LeaderEpochs.NONE);
+    return directory.leaderEpochs().value().map(LeaderEpochs::of).orElse(LeaderEpochs.NONE);
   }
 
   @Override

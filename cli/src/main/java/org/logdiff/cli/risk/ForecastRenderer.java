@@ -14,7 +14,6 @@ import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Detail;
-import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
@@ -59,7 +58,7 @@ final class ForecastRenderer {
   void render(Result<OutageForecast> result) throws IOException {
     OutageForecast forecast = result.report();
     List<OutageWords> outages = OutageWords.of(forecast);
-    page.heading(0, style(forecast.answer()), verdict(forecast, outages));
+    page.heading(0, RiskSection.style(forecast.answer()), verdict(forecast, outages));
     if (detail != Detail.QUIET) {
       outages(outages);
       transactions(forecast);
@@ -78,14 +77,6 @@ final class ForecastRenderer {
       page.blank();
       new NotExaminedSection(page).render(forecast.notExamined());
     }
-  }
-
-  private static Style style(Answer answer) {
-    return switch (answer) {
-      case AT_RISK -> Style.BAD;
-      case UNDETERMINED -> Style.WARNING;
-      case NOT_AT_RISK -> Style.GOOD;
-    };
   }
 
   private static String verdict(OutageForecast forecast, List<OutageWords> outages) {

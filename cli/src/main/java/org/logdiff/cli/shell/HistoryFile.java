@@ -1,16 +1,14 @@
 package org.logdiff.cli.shell;
 
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.live.file.DurableFiles;
 
 /**
  * Where the lines that were typed are kept: {@code $XDG_STATE_HOME/logdiff/history}, else {@code
@@ -39,10 +37,10 @@ final class HistoryFile {
         console.complain("history is not saved: " + objection);
         return Optional.empty();
       }
-      Files.createDirectories(state, permissions("rwx------"));
+      Files.createDirectories(state, DurableFiles.mode(state, "rwx------"));
       Path file = state.resolve(NAME);
       if (Files.notExists(file)) {
-        Files.createFile(file, permissions("rw-------"));
+        Files.createFile(file, DurableFiles.mode(file, "rw-------"));
       }
       return Files.isWritable(file) ? Optional.of(file) : Optional.empty();
     } catch (IOException e) {
@@ -64,13 +62,5 @@ final class HistoryFile {
     } catch (InvalidPathException e) {
       return Optional.empty();
     }
-  }
-
-  private static FileAttribute<?>[] permissions(String mode) {
-    return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))
-        }
-        : new FileAttribute<?>[0];
   }
 }

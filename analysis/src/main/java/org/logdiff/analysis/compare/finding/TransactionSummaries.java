@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -75,7 +74,7 @@ public final class TransactionSummaries {
         transaction.producerId(),
         transaction.producerEpoch(),
         new OffsetRange(transaction.firstOffset(), transaction.lastOffset()),
-        names(transaction.holders()),
+        context.nameList(transaction.holders()),
         outcomes.size() == 1 ? outcome(last.outcome()) : TouchedTransaction.Outcome.UNPROVEN,
         outcomes.size() == 1 ? last.proof() : null,
         transaction.parts().size() == 1,
@@ -88,8 +87,8 @@ public final class TransactionSummaries {
         end.offset(),
         end.kind().map(TransactionSummaries::endKind).orElse(null),
         end.timestamp(),
-        names(end.fullMask()),
-        names(end.gravestoneMask()));
+        context.nameList(end.fullMask()),
+        context.nameList(end.gravestoneMask()));
   }
 
   private static TouchedTransaction.EndKind endKind(ProducerEvent.Kind kind) {
@@ -105,12 +104,5 @@ public final class TransactionSummaries {
       case UNPROVEN -> TouchedTransaction.Outcome.UNPROVEN;
       case OPEN -> TouchedTransaction.Outcome.OPEN;
     };
-  }
-
-  private List<String> names(int mask) {
-    return IntStream.range(0, context.replicas().size())
-        .filter(r -> (mask & 1 << r) != 0)
-        .mapToObj(context::name)
-        .toList();
   }
 }

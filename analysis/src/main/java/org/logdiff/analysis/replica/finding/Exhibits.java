@@ -3,7 +3,6 @@ package org.logdiff.analysis.replica.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.Exhibit;
@@ -16,34 +15,27 @@ public final class Exhibits {
 
   /** The batch of a replica that holds an offset. */
   public Exhibits batch(Replica replica, long offset, String shows) throws IOException {
-    Optional<BatchLocator.Located> located = locator.holding(replica, offset);
-    if (located.isPresent()) {
-      exhibits.add(
-          new Exhibit(
-              replica.name(),
-              located.get().segment().log().path(),
-              located.get().position(),
-              located.get().header().sizeBytes(),
-              offset,
-              shows));
-    }
+    locator.holding(replica, offset).ifPresent(batch -> add(replica, batch, offset, shows));
     return this;
   }
 
   /** The place where a replica goes on above an offset that it does not have. */
   public Exhibits absence(Replica replica, long offset, String shows) throws IOException {
-    Optional<BatchLocator.Located> located = locator.firstAbove(replica, offset);
-    if (located.isPresent()) {
-      exhibits.add(
-          new Exhibit(
-              replica.name(),
-              located.get().segment().log().path(),
-              located.get().position(),
-              located.get().header().sizeBytes(),
-              located.get().header().baseOffset(),
-              shows));
-    }
+    locator
+        .firstAbove(replica, offset)
+        .ifPresent(next -> add(replica, next, next.header().baseOffset(), shows));
     return this;
+  }
+
+  private void add(Replica replica, BatchLocator.Located batch, long offset, String shows) {
+    exhibits.add(
+        new Exhibit(
+            replica.name(),
+            batch.segment().log().path(),
+            batch.position(),
+            batch.header().sizeBytes(),
+            offset,
+            shows));
   }
 
   /** A whole small file. */

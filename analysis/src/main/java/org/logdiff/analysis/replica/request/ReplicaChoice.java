@@ -1,6 +1,5 @@
 package org.logdiff.analysis.replica.request;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,16 +132,10 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
       return;
     }
     List<ReplicaSource> found = held.computeIfAbsent(name.partition(), p -> new ArrayList<>());
-    if (found.stream().noneMatch(source -> isSame(logDir.view(), source.directory(), directory))) {
+    if (found.stream()
+        .noneMatch(
+            source -> RequestResolver.isSame(logDir.view(), source.directory(), directory))) {
       found.add(new ReplicaSource(broker.name(), logDir, directory, name.partition()));
-    }
-  }
-
-  private static boolean isSame(EvidenceView view, Path a, Path b) {
-    try {
-      return view.isSame(a, b);
-    } catch (IOException e) {
-      return false; // what cannot be read is reported when it is opened
     }
   }
 

@@ -424,7 +424,7 @@ public final class RequestResolver {
   }
 
   /** A partition directory that was given by itself may lie in a log dir that was given too. */
-  private static boolean isSame(EvidenceView view, Path a, Path b) {
+  static boolean isSame(EvidenceView view, Path a, Path b) {
     try {
       return view.isSame(a, b);
     } catch (IOException e) {

@@ -28,6 +28,16 @@ public record PartitionSelection(List<String> partitions, List<String> topicGlob
             .anyMatch(name -> name.lastIndexOf('-') == topic.length() && name.startsWith(topic));
   }
 
+  /** The names and the patterns that match none of some partitions. */
+  public List<String> unmatchedAmong(List<TopicPartition> existing) {
+    return Stream.concat(
+            partitions.stream().map(name -> new PartitionSelection(List.of(name), List.of())),
+            topicGlobs.stream().map(glob -> new PartitionSelection(List.of(), List.of(glob))))
+        .filter(one -> existing.stream().noneMatch(one::takes))
+        .map(PartitionSelection::toString)
+        .toList();
+  }
+
   private boolean takesWhole(String topic) {
     return takesAll()
         || topicGlobs.stream().anyMatch(glob -> Glob.pattern(glob).matcher(topic).matches());

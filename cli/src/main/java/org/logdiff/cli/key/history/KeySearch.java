@@ -16,7 +16,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.fetched.FetchedReplica;
@@ -78,13 +77,8 @@ public record KeySearch(
 
   private static List<String> failures(HeldReplicas held, PartitionSelection selection) {
     List<String> failures = new ArrayList<>(held.failures());
-    Stream.concat(
-            selection.partitions().stream()
-                .map(name -> new PartitionSelection(List.of(name), List.of())),
-            selection.topicGlobs().stream()
-                .map(glob -> new PartitionSelection(List.of(), List.of(glob))))
-        .filter(
-            one -> held.replicas().stream().noneMatch(replica -> one.takes(replica.partition())))
+    selection
+        .unmatchedAmong(held.replicas().stream().map(replica -> replica.partition()).toList())
         .forEach(one -> failures.add(one + ": not found in any of the directories"));
     return failures;
   }

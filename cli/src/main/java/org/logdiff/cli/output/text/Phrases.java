@@ -64,10 +64,7 @@ public final class Phrases {
 
   /** As in {@code kafka1, kafka2 and kafka3}. */
   public static String joined(List<String> names) {
-    int last = names.size() - 1;
-    return last < 1
-        ? String.join("", names)
-        : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+    return Words.and(names);
   }
 
   /**
