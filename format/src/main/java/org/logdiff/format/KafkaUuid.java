@@ -47,6 +47,17 @@ public record KafkaUuid(long mostSignificantBits, long leastSignificantBits)
     return most != 0 ? most : Long.compare(leastSignificantBits, that.leastSignificantBits);
   }
 
+  // Written out for the reason that TopicPartition gives.
+  @Override
+  public final boolean equals(Object other) {
+    return other instanceof KafkaUuid that && compareTo(that) == 0;
+  }
+
+  @Override
+  public final int hashCode() {
+    return 31 * Long.hashCode(mostSignificantBits) + Long.hashCode(leastSignificantBits);
+  }
+
   /** Kafka's text form. */
   @Override
   public String toString() {

@@ -1,6 +1,6 @@
 package org.logdiff.format;
 
-import java.util.Comparator;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -12,8 +12,6 @@ public record TopicPartition(String topic, int partition) implements Comparable<
   public static final int MAX_TOPIC_LENGTH = 249;
 
   private static final Pattern LEGAL_TOPIC = Pattern.compile("[a-zA-Z0-9._-]+");
-  private static final Comparator<TopicPartition> ORDER =
-      Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
   /**
    * Reads {@code topic-partition}. The last dash is the one that counts, as in {@code
@@ -45,7 +43,21 @@ public record TopicPartition(String topic, int partition) implements Comparable<
 
   @Override
   public int compareTo(TopicPartition that) {
-    return ORDER.compare(this, that);
+    int byTopic = topic.compareTo(that.topic);
+    return byTopic != 0 ? byTopic : Integer.compare(partition, that.partition);
+  }
+
+  // A record's own two methods go through method handles, which are slow until they are compiled.
+  @Override
+  public final boolean equals(Object other) {
+    return other instanceof TopicPartition that
+        && partition == that.partition
+        && Objects.equals(topic, that.topic);
+  }
+
+  @Override
+  public final int hashCode() {
+    return 31 * Objects.hashCode(topic) + partition;
   }
 
   @Override

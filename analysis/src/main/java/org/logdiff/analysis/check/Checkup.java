@@ -54,7 +54,7 @@ public final class Checkup {
   private final List<PartitionResult> ofReplicas = new ArrayList<>();
 
   private Checkup(EvidenceView view, CheckRequest request, BrokerNames names, Progress progress) {
-    this.view = view;
+    this.view = LogDirectory.keepingListings(view);
     this.names = names;
     this.request = request;
     this.progress = progress;

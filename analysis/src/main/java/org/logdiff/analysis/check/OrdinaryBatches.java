@@ -22,7 +22,7 @@ final class OrdinaryBatches {
   static final int LARGEST_BYTES = 1 << 20;
 
   private final WalkedLog producers;
-  private final List<BatchCheck> checks;
+  private final BatchCheck[] checks;
   private final Wanted byIndexes;
   private final Wanted byOthers;
   private final SegmentCursor.Taker following = this::take;
@@ -44,7 +44,7 @@ final class OrdinaryBatches {
    */
   OrdinaryBatches(WalkedLog producers, List<BatchCheck> checks) {
     this.producers = producers;
-    this.checks = checks;
+    this.checks = checks.toArray(BatchCheck[]::new);
     byIndexes = new Wanted(checks.stream().filter(IndexCheck.class::isInstance).toList());
     byOthers = new Wanted(checks.stream().filter(c -> !(c instanceof IndexCheck)).toList());
   }

@@ -73,7 +73,7 @@ final class RepeatedCheckup {
   }
 
   private boolean hasChanged(Optional<PartitionDirectory> before) throws IOException {
-    Optional<PartitionDirectory> now = PartitionDirectory.list(view, directory);
+    Optional<PartitionDirectory> now = PartitionDirectory.listAgain(view, directory);
     return before.isEmpty() != now.isEmpty()
         || before.isPresent() && !before.get().isSameListing(now.get());
   }

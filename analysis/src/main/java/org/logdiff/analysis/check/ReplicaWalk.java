@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.walk.MarkerReader;
 import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
@@ -25,9 +26,10 @@ final class ReplicaWalk {
   private final boolean decodesRecords;
   private final SegmentCursor spans;
   private final RecordCursor records = new RecordCursor();
+  private final MarkerReader markers = new MarkerReader();
   private final WalkedLog producers = new WalkedLog();
   private final List<ReplicaCheck> checks;
-  private final List<BatchCheck> batchChecks = new ArrayList<>();
+  private final BatchCheck[] batchChecks;
   private final List<RecordCheck> recordChecks = new ArrayList<>();
   private boolean areAllRecordsWanted;
   private final OrdinaryBatches ordinary;
@@ -44,16 +46,18 @@ final class ReplicaWalk {
     this.replica = replica;
     this.checks = checks;
     this.decodesRecords = decodesRecords;
+    List<BatchCheck> ofBatches = new ArrayList<>();
     for (ReplicaCheck check : checks) {
       if (check instanceof BatchCheck batchCheck) {
-        batchChecks.add(batchCheck);
+        ofBatches.add(batchCheck);
       }
       if (check instanceof RecordCheck recordCheck) {
         recordChecks.add(recordCheck);
         areAllRecordsWanted |= !recordCheck.wantsOnlyKeyless();
       }
     }
-    ordinary = new OrdinaryBatches(producers, batchChecks);
+    ordinary = new OrdinaryBatches(producers, ofBatches);
+    batchChecks = ofBatches.toArray(BatchCheck[]::new);
     spans = decodesRecords ? SegmentCursor.behind(ahead(spare)) : SegmentCursor.ofHeaders();
   }
 
@@ -152,7 +156,8 @@ final class ReplicaWalk {
     }
     ordinary.end();
     RecordBatchHeader header = spans.header();
-    Optional<ControlRecord> control = spans.isInMemory() ? control(header) : Optional.empty();
+    Optional<ControlRecord> control =
+        spans.isInMemory() && header.isControl() ? markers.of(spans) : Optional.empty();
     WalkedBatch batch =
         new WalkedBatch(
             number,
@@ -197,15 +202,6 @@ final class ReplicaWalk {
     if (records.trouble() != null) {
       checks.forEach(check -> check.undecodable(batch, records.trouble()));
     }
-  }
-
-  private Optional<ControlRecord> control(RecordBatchHeader header) {
-    return header.isControl()
-            && !header.isEmpty()
-            && records.open(spans.array(), spans.at())
-            && records.next()
-        ? ControlRecord.of(records.record())
-        : Optional.empty();
   }
 
   private static ProducerEvent.Kind kind(

@@ -70,10 +70,12 @@ final class WalkedLog {
 
   /** First offset of the oldest open transaction of any other producer; empty without one. */
   Optional<Long> oldestOpenBut(long producerId) {
-    return producers.openByFirstOffset().values().stream()
-        .filter(state -> state.producerId() != producerId)
-        .map(ProducerState::openFirstOffset)
-        .findFirst();
+    for (ProducerState state : producers.openByFirstOffset().values()) {
+      if (state.producerId() != producerId) {
+        return Optional.of(state.openFirstOffset());
+      }
+    }
+    return Optional.empty();
   }
 
   /** At the log's end: where its oldest open transaction holds the last stable offset. */

@@ -147,6 +147,9 @@ public final class GivenConfig implements Serializable {
 
   /** What {@code TOPIC:K=V} sets for a topic, or else {@code K=V} for every topic. */
   Optional<ConfigValue> override(String topic, ConfigKey key) {
+    if (settings.isEmpty()) {
+      return Optional.empty();
+    }
     unusedTopics.remove(topic);
     return value(new ConfigScope(Level.TOPIC_OVERRIDE, topic), key, key.topicNames())
         .or(() -> value(ConfigScope.all(Level.OVERRIDE), key, key.names()));

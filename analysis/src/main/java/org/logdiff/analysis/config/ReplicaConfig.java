@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.logdiff.format.Internal;
 
@@ -18,20 +19,26 @@ public final class ReplicaConfig {
           ConfigKey.LOG_CLEANER_BACKOFF_MS,
           ConfigKey.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND);
 
-  private final Map<ConfigKey, ConfigValue> values;
+  private final Function<ConfigKey, ConfigValue> resolver;
 
-  ReplicaConfig(Map<ConfigKey, ConfigValue> values) {
-    this.values = new EnumMap<>(values);
+  /** Resolved when they are first needed: most callers need a few, for each of many partitions. */
+  private final Map<ConfigKey, ConfigValue> values = new EnumMap<>(ConfigKey.class);
+
+  ReplicaConfig(Function<ConfigKey, ConfigValue> resolver) {
+    this.resolver = resolver;
   }
 
   /** A value and where it is from. */
   public ConfigValue value(ConfigKey key) {
-    return values.get(key);
+    synchronized (values) {
+      return values.computeIfAbsent(key, resolver);
+    }
   }
 
   /** All values, in the order of the keys; some that are rarely set only if they are. */
   public List<ConfigValue> values() {
-    return values.values().stream()
+    return Stream.of(ConfigKey.values())
+        .map(this::value)
         .filter(
             value -> !LISTED_IF_SET.contains(value.key()) || value.origin() != ConfigOrigin.DEFAULT)
         .toList();

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.config;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,11 +143,7 @@ public final class TopicConfiguration {
    * @param nodeId empty if unknown: then what is set for single brokers does not count
    */
   public ReplicaConfig at(Optional<Integer> nodeId, long timeMs) {
-    Map<ConfigKey, ConfigValue> values = new EnumMap<>(ConfigKey.class);
-    for (ConfigKey key : ConfigKey.values()) {
-      values.put(key, valueAt(key, nodeId, Math.max(timeMs, sinceMs)));
-    }
-    return new ReplicaConfig(values);
+    return new ReplicaConfig(key -> valueAt(key, nodeId, Math.max(timeMs, sinceMs)));
   }
 
   /**

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,10 @@ public final class ForeignLogs {
   private static final int SAMPLED_BATCHES = 8;
 
   private final EvidenceView view;
-  private final List<Path> logDirs;
+
+  /** By their absolute paths. Listings are kept under the paths that were given. */
+  private final Map<Path, Path> logDirs = new LinkedHashMap<>();
+
   private final ClusterMetadataLog metadata;
   private final LeadershipClaims leaders;
   private final Map<String, List<Log>> byTopic = new HashMap<>();
@@ -92,7 +96,7 @@ public final class ForeignLogs {
    */
   public ForeignLogs(EvidenceView view, Collection<Path> logDirs, ClusterMetadataLog metadata) {
     this.view = view;
-    this.logDirs = logDirs.stream().map(ForeignLogs::normal).distinct().toList();
+    logDirs.forEach(given -> this.logDirs.putIfAbsent(normal(given), given));
     this.metadata = metadata;
     leaders = new LeadershipClaims(metadata);
   }
@@ -171,32 +175,41 @@ public final class ForeignLogs {
   }
 
   /** A producer that sends every record to all partitions makes more than two logs alike. */
-  private synchronized List<Log> candidates(Log own, Segment segment) {
+  private List<Log> candidates(Log own, Segment segment) {
+    Map<ByteBuffer, List<Log>> headers = firstBatchesBeside(own, segment);
+    if (headers.isEmpty()) {
+      return List.of();
+    }
+    List<Log> others =
+        new ArrayList<>(
+            firstBatchOf(view, own, segment.baseOffset()).map(headers::get).orElse(List.of()));
+    others.removeIf(log -> log.partition().equals(own.partition()));
+    return others.isEmpty() || others.stream().map(Log::partition).distinct().count() > 1
+        ? List.of()
+        : others;
+  }
+
+  /** Empty unless another partition of the topic has a segment with the same base offset. */
+  private synchronized Map<ByteBuffer, List<Log>> firstBatchesBeside(Log own, Segment segment) {
     String topic = own.partition().topic();
     List<Log> sameName =
         byBaseOffset
             .computeIfAbsent(topic, this::segmentsOf)
             .getOrDefault(segment.baseOffset(), List.of());
     if (sameName.stream().allMatch(log -> log.partition().equals(own.partition()))) {
-      return List.of();
+      return Map.of();
     }
-    Map<ByteBuffer, List<Log>> headers =
-        byFirstBatch.computeIfAbsent(
-            topic + " " + segment.baseOffset(),
-            any -> {
-              Map<ByteBuffer, List<Log>> logs = new HashMap<>();
-              for (Log log : sameName) {
-                firstBatchOf(view, log, segment.baseOffset())
-                    .ifPresent(
-                        first -> logs.computeIfAbsent(first, none -> new ArrayList<>()).add(log));
-              }
-              return logs;
-            });
-    List<Log> alike =
-        firstBatchOf(view, own, segment.baseOffset()).map(headers::get).orElse(List.of()).stream()
-            .filter(log -> !log.partition().equals(own.partition()))
-            .toList();
-    return alike.stream().map(Log::partition).distinct().count() == 1 ? alike : List.of();
+    return byFirstBatch.computeIfAbsent(
+        topic + " " + segment.baseOffset(),
+        any -> {
+          Map<ByteBuffer, List<Log>> logs = new HashMap<>();
+          for (Log log : sameName) {
+            firstBatchOf(view, log, segment.baseOffset())
+                .ifPresent(
+                    first -> logs.computeIfAbsent(first, none -> new ArrayList<>()).add(log));
+          }
+          return logs;
+        });
   }
 
   private Map<Long, List<Log>> segmentsOf(String topic) {
@@ -204,7 +217,7 @@ public final class ForeignLogs {
     List<Log> all = logsOf(topic);
     for (Log log : all.stream().map(Log::partition).distinct().count() > 1 ? all : List.<Log>of()) {
       try {
-        PartitionDirectory.list(view, log.directory()).stream()
+        list(log).stream()
             .flatMap(listing -> listing.segments().stream())
             .filter(segment -> segment.log().sizeBytes() > 0)
             .forEach(
@@ -219,9 +232,9 @@ public final class ForeignLogs {
 
   /** Whoever examines a log dir reports why it cannot be read. */
   private synchronized List<Log> logsOf(String topic) {
-    for (Path logDir : isListed ? List.<Path>of() : logDirs) {
+    for (Path logDir : isListed ? List.<Path>of() : logDirs.keySet()) {
       try {
-        LogDirectory.list(view, logDir).stream()
+        LogDirectory.list(view, logDirs.get(logDir)).stream()
             .flatMap(listing -> listing.partitions().stream())
             .filter(name -> name.state() == PartitionDirectoryName.State.CURRENT)
             .forEach(
@@ -368,9 +381,12 @@ public final class ForeignLogs {
   }
 
   private List<PartitionEvent> historyOf(Log log) throws IOException {
-    return LogWitnesses.historyOf(
-        metadata,
-        log.partition(),
-        LogWitnesses.topicIdOf(PartitionDirectory.list(view, log.directory())));
+    return LogWitnesses.historyOf(metadata, log.partition(), LogWitnesses.topicIdOf(list(log)));
+  }
+
+  private Optional<PartitionDirectory> list(Log log) throws IOException {
+    Path logDir = log.directory().getParent();
+    return PartitionDirectory.list(
+        view, logDirs.getOrDefault(logDir, logDir).resolve(log.directory().getFileName()));
   }
 }

@@ -252,8 +252,12 @@ public final class LeadershipClaims {
       throws IOException {
     List<Long> times = new ArrayList<>();
     BatchLocator locator = new BatchLocator();
+    Optional<BatchLocator.Located> batch = Optional.empty();
     for (long offset = from; offset < Math.min(end, from + TIMED_OFFSETS); ) {
-      Optional<BatchLocator.Located> batch = locator.firstEndingAtOrAbove(replica, offset);
+      batch =
+          batch.isEmpty()
+              ? locator.firstEndingAtOrAbove(replica, offset)
+              : locator.after(replica, batch.get());
       if (batch.isEmpty()) {
         break;
       }

@@ -82,8 +82,13 @@ record MetadataAge(LogWitnesses log) {
     Replica replica = log.replica();
     BatchLocator locator = new BatchLocator();
     long offset = replica.logStartOffset();
+    BatchLocator.Located batch = null;
     for (int i = 0; i < TIMED_BATCHES && offset < replica.logEndOffset(); i++) {
-      BatchLocator.Located batch = locator.firstEndingAtOrAbove(replica, offset).orElse(null);
+      batch =
+          (batch == null
+                  ? locator.firstEndingAtOrAbove(replica, offset)
+                  : locator.after(replica, batch))
+              .orElse(null);
       if (batch == null) {
         break;
       }

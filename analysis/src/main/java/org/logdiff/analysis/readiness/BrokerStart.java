@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ import org.logdiff.analysis.invariant.ClusterWitnesses;
 import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.invariant.LinkedFiles;
 import org.logdiff.analysis.replica.PartitionCopy;
+import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -124,14 +126,22 @@ final class BrokerStart {
   }
 
   /** Simulates the loading, which reads only the ends of segments and what recovery reads. */
-  void simulate() throws IOException {
+  void simulate(int threads) throws IOException {
     NodeStart node = NodeStart.of(view, own, newDisks, cluster, request, notes);
     node.hazards().forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
     for (LogDirStart logDir : logDirs) {
       logDir.remark(name).ifPresent(notes::add);
       logDir.hazards(account).forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
-      for (PartitionDirectoryName partition : logDir.partitions()) {
-        LoadedLog log = logDir.load(partition, logDir.wasClean(), request.config(), request.atMs());
+      List<PartitionDirectoryName> partitions = logDir.partitions();
+      boolean wasClean = logDir.wasClean();
+      Iterator<LoadedLog> loaded =
+          WorkThreads.map(
+                  partitions,
+                  threads,
+                  each -> logDir.load(each, wasClean, request.config(), request.atMs()))
+              .iterator();
+      for (PartitionDirectoryName partition : partitions) {
+        LoadedLog log = loaded.next();
         logs.add(log);
         log.hazards().forEach(hazard -> tell(hazard, partition.name()));
         // The broker sees the name that is there, not the one under which it was read.
@@ -155,7 +165,7 @@ final class BrokerStart {
       takeOver(future, served);
     }
     if (!node.hasWrongId()) {
-      asLeader(served, accountForLogs());
+      asLeader(served, accountForLogs(threads));
       againstOtherNodes();
     }
   }
@@ -332,16 +342,23 @@ final class BrokerStart {
    *
    * @return the hazards of logs that have lost their end, which matter only if the broker can lead
    */
-  private Map<TopicPartition, List<Hazard>> accountForLogs() throws IOException {
+  private Map<TopicPartition, List<Hazard>> accountForLogs(int threads) throws IOException {
     Map<TopicPartition, List<Hazard>> missingEnds = new HashMap<>();
     List<BrokerAccount> beside =
         cluster.nodes().stream().filter(node -> node != own).map(cluster.accounts()::get).toList();
     for (LogDirStart logDir : logDirs) {
-      for (LoadedLog log : logs) {
-        if (!log.directory().equals(logDir.path().resolve(log.directory().getFileName()))) {
-          continue;
-        }
-        AccountedLog accounted = logDir.account(log, account, beside, request.atMs());
+      List<LoadedLog> here =
+          logs.stream()
+              .filter(
+                  log ->
+                      log.directory().equals(logDir.path().resolve(log.directory().getFileName())))
+              .toList();
+      Iterator<AccountedLog> results =
+          WorkThreads.map(
+                  here, threads, log -> logDir.account(log, account, beside, request.atMs()))
+              .iterator();
+      for (LoadedLog log : here) {
+        AccountedLog accounted = results.next();
         accounts.put(log.directory(), accounted);
         for (Hazard hazard : accounted.hazards()) {
           if (hazard.cause() == Hazard.Cause.MISSING_END

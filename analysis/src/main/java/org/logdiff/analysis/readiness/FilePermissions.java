@@ -20,6 +20,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
@@ -98,7 +99,8 @@ final class FilePermissions {
   private void addDirectory(Path logDir, Path directory, Source source) throws IOException {
     try {
       add(logDir, directory, READ | WRITE | ENTER, source);
-      for (DirectoryEntry entry : view.listAsItLies(directory)) {
+      for (DirectoryEntry entry :
+          directory.equals(logDir) ? view.listAsItLies(logDir) : filesOf(directory)) {
         if (WRITTEN.matcher(entry.name()).matches()) {
           add(logDir, entry.path(), READ | WRITE, source);
         } else if (ONLY_READ.matcher(entry.name()).matches()) {
@@ -108,6 +110,14 @@ final class FilePermissions {
     } catch (NoSuchFileException e) {
       return; // a running broker has just deleted it
     }
+  }
+
+  /**
+   * Under their names on the disk. Without stand-ins, the listing that the view keeps has those.
+   */
+  private List<DirectoryEntry> filesOf(Path partition) throws IOException {
+    List<DirectoryEntry> shown = PartitionDirectory.listExisting(view, partition).entries();
+    return view.showsOnlyDisk() ? shown : view.listAsItLies(partition);
   }
 
   private void add(Path logDir, Path path, int bits, Source source) throws IOException {

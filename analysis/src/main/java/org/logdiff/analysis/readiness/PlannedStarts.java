@@ -104,7 +104,7 @@ public final class PlannedStarts {
   private final Set<String> known;
 
   private PlannedStarts(EvidenceView view, Plan plan, Set<String> examined, Set<String> known) {
-    this.view = view;
+    this.view = LogDirectory.keepingListings(view);
     this.plan = plan;
     this.examined = examined;
     this.known = known;

@@ -60,7 +60,7 @@ public final class Starts {
   public record Reading(ReplicaExamination examination, StartListener listener) {}
 
   public Starts(EvidenceView view, StartRequest request) {
-    this.view = view;
+    this.view = LogDirectory.keepingListings(view);
     this.request = request;
   }
 
@@ -71,7 +71,7 @@ public final class Starts {
    * @param reading empty to simulate only the loading
    */
   public Result<StartReport> result(Optional<Reading> reading) {
-    StartReport report = replay(reading);
+    StartReport report = replay(reading, Runtime.getRuntime().availableProcessors());
     List<PartitionResult> partitions = partitionsOf(report);
     return Results.of(
         partitions.isEmpty()
@@ -91,10 +91,10 @@ public final class Starts {
 
   /** Only replays the starts: no records are read, and the findings get no remedies. */
   public StartReport replay() {
-    return replay(Optional.empty());
+    return replay(Optional.empty(), 1);
   }
 
-  private StartReport replay(Optional<Reading> reading) {
+  private StartReport replay(Optional<Reading> reading, int threads) {
     List<StartReport.StartedBroker> started = new ArrayList<>();
     List<MetadataCopy> copies = List.of();
     List<StartReport.ReplicaError> otherErrors = List.of();
@@ -124,7 +124,7 @@ public final class Starts {
       }
       boolean isComparable = isComparable(cluster);
       for (BrokerStart start : starts) {
-        start.simulate();
+        start.simulate(threads);
       }
       ComparedReplicas compared =
           new ComparedReplicas(List.of(), cluster.metadata(), request.config());
@@ -209,7 +209,10 @@ public final class Starts {
       List<Path> kept = new ArrayList<>();
       for (Path path : paths) {
         DirectoryEntry entry = view.describe(path);
-        boolean isEmpty = entry != null && entry.isDirectory() && view.list(path).isEmpty();
+        boolean isEmpty =
+            entry != null
+                && entry.isDirectory()
+                && LogDirectory.listExisting(view, path).entries().isEmpty();
         (isEmpty ? empty : kept).add(path);
       }
       if (!kept.isEmpty()) {

@@ -33,6 +33,9 @@ public final class GivenFiles {
   private GivenFiles() {}
 
   public static void note(String replica, PartitionDirectory directory, List<NotExamined> notes) {
+    if (directory.view().showsOnlyDisk() && directory.unrecognised().isEmpty()) {
+      return;
+    }
     List<StandIn> others =
         directory.entries().stream()
             .map(DirectoryEntry::path)

@@ -176,7 +176,7 @@ public final class ReplicaOpener {
 
   /** Whether no segment came, went or was replaced between two listings. */
   public static boolean hasSameSegments(PartitionDirectory a, PartitionDirectory b) {
-    return keys(a).equals(keys(b));
+    return a == b || keys(a).equals(keys(b));
   }
 
   private static List<String> keys(PartitionDirectory directory) {

@@ -94,6 +94,9 @@ public final class SegmentOpener {
    * is about to delete is not missing.
    */
   public static List<Long> orphanedBaseOffsets(PartitionDirectory directory) {
+    if (directory.orphanIndexes().isEmpty()) {
+      return List.of();
+    }
     List<Long> leftovers =
         directory.leftoverSegments().stream().map(SegmentFiles::baseOffset).toList();
     return directory.orphanIndexes().stream()

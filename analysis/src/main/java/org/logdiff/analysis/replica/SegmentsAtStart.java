@@ -130,7 +130,7 @@ public final class SegmentsAtStart {
   /** A segment in use, with those of its indexes that still wait for their names. */
   private static SegmentFiles withRenamed(
       SegmentFiles segment, PartitionDirectory directory, long lowestCleaned) {
-    if (segment.baseOffset() >= lowestCleaned) {
+    if (segment.baseOffset() >= lowestCleaned || directory.leftoverFiles().isEmpty()) {
       return segment;
     }
     List<LogFile> waiting =

@@ -81,7 +81,7 @@ final class StateLogCopy implements RecordVisitor {
       LeaderEpochs epochs = epochs(directory);
       lineage = new LogLineage(epochs, logEndOffset);
       if (stored.isPresent() && highWatermark.isPresent()) {
-        OptionalInt nodeId = LogDirectory.nodeIdOf(logDir.view(), logDir.path());
+        OptionalInt nodeId = logDir.nodeId();
         checkpoint =
             Optional.of(
                 new StateCoverage.Checkpoint(

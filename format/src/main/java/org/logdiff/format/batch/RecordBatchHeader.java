@@ -1,8 +1,8 @@
 package org.logdiff.format.batch;
 
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
+import org.logdiff.format.BigEndian;
 import org.logdiff.format.FieldBytes;
 
 /**
@@ -92,21 +92,20 @@ public record RecordBatchHeader(
 
   /** Reads a header of magic 2; the caller has made sure that 61 bytes are there. */
   public static RecordBatchHeader read(byte[] bytes, int at) {
-    ByteBuffer in = ByteBuffer.wrap(bytes);
     return new RecordBatchHeader(
-        in.getLong(at + BASE_OFFSET_POSITION),
-        in.getInt(at + BATCH_LENGTH_POSITION),
-        in.getInt(at + PARTITION_LEADER_EPOCH_POSITION),
-        in.get(at + MAGIC_POSITION),
-        Integer.toUnsignedLong(in.getInt(at + CRC_POSITION)),
-        in.getShort(at + ATTRIBUTES_POSITION),
-        in.getInt(at + LAST_OFFSET_DELTA_POSITION),
-        in.getLong(at + BASE_TIMESTAMP_POSITION),
-        in.getLong(at + MAX_TIMESTAMP_POSITION),
-        in.getLong(at + PRODUCER_ID_POSITION),
-        in.getShort(at + PRODUCER_EPOCH_POSITION),
-        in.getInt(at + BASE_SEQUENCE_POSITION),
-        in.getInt(at + RECORDS_COUNT_POSITION));
+        BigEndian.getLong(bytes, at + BASE_OFFSET_POSITION),
+        BigEndian.getInt(bytes, at + BATCH_LENGTH_POSITION),
+        BigEndian.getInt(bytes, at + PARTITION_LEADER_EPOCH_POSITION),
+        bytes[at + MAGIC_POSITION],
+        Integer.toUnsignedLong(BigEndian.getInt(bytes, at + CRC_POSITION)),
+        BigEndian.getShort(bytes, at + ATTRIBUTES_POSITION),
+        BigEndian.getInt(bytes, at + LAST_OFFSET_DELTA_POSITION),
+        BigEndian.getLong(bytes, at + BASE_TIMESTAMP_POSITION),
+        BigEndian.getLong(bytes, at + MAX_TIMESTAMP_POSITION),
+        BigEndian.getLong(bytes, at + PRODUCER_ID_POSITION),
+        BigEndian.getShort(bytes, at + PRODUCER_EPOCH_POSITION),
+        BigEndian.getInt(bytes, at + BASE_SEQUENCE_POSITION),
+        BigEndian.getInt(bytes, at + RECORDS_COUNT_POSITION));
   }
 
   /**

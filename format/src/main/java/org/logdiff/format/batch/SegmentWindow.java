@@ -62,6 +62,7 @@ final class SegmentWindow {
   private int length;
   private long bytesRead;
   private int readBytes;
+  private long readableBytes;
 
   /** Where in the file ends what was read last. */
   private long readEnd;
@@ -89,9 +90,7 @@ final class SegmentWindow {
     file = log;
     end = to;
     readAheadTo = aheadTo;
-    if (!isForHeaders) {
-      growBlock(to - from + BatchSearch.PEEK_BYTES);
-    }
+    readableBytes = to - from + BatchSearch.PEEK_BYTES;
     array = ownBlock;
     at = 0;
     position = from;
@@ -100,11 +99,13 @@ final class SegmentWindow {
     readEnd = from - 2 * CLOSE_BYTES; // nothing was read near it
   }
 
-  /** To clear a whole block for each of many small files would take longer than to read them. */
-  private void growBlock(long readable) {
-    int wanted = (int) Math.min(BLOCK_BYTES, readable);
-    if (ownBlock.length < wanted) {
-      ownBlock = new byte[Math.min(BLOCK_BYTES, Math.max(wanted, 2 * ownBlock.length))];
+  /**
+   * To clear a whole block for each of many small files would take longer than to read them, and a
+   * window that only borrows needs none.
+   */
+  private void growBlock() {
+    if (ownBlock.length < blockBytes()) {
+      ownBlock = new byte[Math.min(BLOCK_BYTES, Math.max(blockBytes(), 2 * ownBlock.length))];
     }
   }
 
@@ -129,7 +130,9 @@ final class SegmentWindow {
 
   /** How much is read at once. */
   int blockBytes() {
-    return ownBlock.length;
+    return isForHeaders
+        ? ownBlock.length
+        : (int) Math.max(ownBlock.length, Math.min(BLOCK_BYTES, readableBytes));
   }
 
   ReadOnlyFile file() {
@@ -147,7 +150,7 @@ final class SegmentWindow {
 
   /** Whether so many bytes can be had without a larger array. */
   boolean holds(long wanted) {
-    return wanted <= array.length;
+    return wanted <= array.length || wanted <= blockBytes();
   }
 
   /**
@@ -248,6 +251,8 @@ final class SegmentWindow {
   private void load(long from, int wanted) throws IOException {
     if (isForHeaders) {
       settleHeaderBlock(from);
+    } else {
+      growBlock();
     }
     if (wanted > array.length && array.length > BLOCK_BYTES) {
       // The heap need not hold two very large batches at once; what was read is read again.
@@ -255,10 +260,10 @@ final class SegmentWindow {
       length = 0;
     }
     byte[] target = array;
-    if (wanted > array.length) {
-      target = new byte[wanted];
-    } else if (array != ownBlock && wanted <= ownBlock.length) {
+    if (wanted <= ownBlock.length) {
       target = ownBlock;
+    } else if (wanted > array.length) {
+      target = new byte[wanted];
     }
     int kept = 0;
     if (from >= position && from < position + length) {

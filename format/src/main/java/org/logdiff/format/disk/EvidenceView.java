@@ -33,6 +33,9 @@ public final class EvidenceView implements AutoCloseable {
   /** Absolute paths that listings leave out. */
   private final Set<Path> leftOut;
 
+  /** Null unless this view keeps listings. */
+  private final Listings listings;
+
   /** Null if files are read at full speed. */
   private volatile ReadingPace pace;
 
@@ -50,10 +53,12 @@ public final class EvidenceView implements AutoCloseable {
     standIns = new StandInTable(unpacking);
     mounts = new ConcurrentHashMap<>();
     attachments = new ConcurrentHashMap<>();
+    listings = null;
     this.leftOut = leftOut;
   }
 
-  private EvidenceView(EvidenceView whole, Set<Path> leftOut) {
+  private EvidenceView(EvidenceView whole, Set<Path> leftOut, Listings listings) {
+    this.listings = listings;
     standIns = whole.standIns;
     mounts = whole.mounts;
     attachments = whole.attachments;
@@ -96,7 +101,35 @@ public final class EvidenceView implements AutoCloseable {
   @Internal
   public EvidenceView without(Collection<Path> paths) {
     return new EvidenceView(
-        this, paths.stream().map(StandInTable::absolute).collect(Collectors.toSet()));
+        this, paths.stream().map(StandInTable::absolute).collect(Collectors.toSet()), null);
+  }
+
+  /** The listings that a view keeps. The package {@code layout} decides which those are. */
+  @Internal
+  public interface Listings {}
+
+  /** This view with a place for listings, which no other view shares. */
+  @Internal
+  public EvidenceView keeping(Listings kept) {
+    return new EvidenceView(this, leftOut, kept);
+  }
+
+  /** Null unless this view keeps listings. */
+  @Internal
+  public Listings listings() {
+    return listings;
+  }
+
+  /** Whether nothing is left out, and there are neither stand-ins nor mounts so far. */
+  @Internal
+  public boolean showsOnlyDisk() {
+    return standIns.isEmpty() && mounts.isEmpty() && leftOut.isEmpty();
+  }
+
+  /** The modification time of a path on the local disk; 0 if it cannot be read. */
+  @Internal
+  public long lastModifiedMs(Path path) {
+    return ReadOnlyFile.lastModifiedMsOnDisk(real(path));
   }
 
   /** Removes the files that were unpacked for this view. */
@@ -157,11 +190,14 @@ public final class EvidenceView implements AutoCloseable {
                 .map(entry -> entry.at(directory.resolve(entry.name())))
                 .toList();
     // Each name is made once, and not for every comparison.
-    return entries.stream()
-        .map(entry -> Map.entry(entry.name(), entry))
-        .sorted(Map.Entry.comparingByKey())
-        .map(Map.Entry::getValue)
-        .collect(Collectors.toCollection(ArrayList::new));
+    List<Map.Entry<String, DirectoryEntry>> byName = new ArrayList<>(entries.size());
+    for (DirectoryEntry entry : entries) {
+      byName.add(Map.entry(entry.name(), entry));
+    }
+    byName.sort(Map.Entry.comparingByKey());
+    List<DirectoryEntry> sorted = new ArrayList<>(entries.size());
+    byName.forEach(named -> sorted.add(named.getValue()));
+    return sorted;
   }
 
   /** As {@link ReadOnlyFile#describe}. */
@@ -255,6 +291,9 @@ public final class EvidenceView implements AutoCloseable {
 
   /** Null for a path of the local file system. */
   private Mounts.Store storeOf(Path path) {
+    if (mounts.isEmpty()) {
+      return null;
+    }
     for (Map.Entry<Path, Mounts.Store> mount : mounts.entrySet()) {
       if (path.startsWith(mount.getKey())) {
         return mount.getValue();

@@ -244,6 +244,14 @@ public final class ReadOnlyFile implements Closeable {
     return EvidenceView.shared().describe(path);
   }
 
+  static long lastModifiedMsOnDisk(Path real) {
+    try {
+      return Files.getLastModifiedTime(real).toMillis();
+    } catch (IOException e) {
+      return 0; // whoever reads the path reports why
+    }
+  }
+
   static DirectoryEntry describeOnDisk(Path path, Path real) throws IOException {
     try {
       return entry(path, attributes(real), false);

@@ -26,6 +26,10 @@ final class StandInTable {
     this.unpacking = unpacking;
   }
 
+  boolean isEmpty() {
+    return byShown.isEmpty() && bySource.isEmpty();
+  }
+
   Unpacking unpacking() {
     return unpacking;
   }

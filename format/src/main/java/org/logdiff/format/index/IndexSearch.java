@@ -90,11 +90,20 @@ final class IndexSearch<E> implements Closeable {
     // Kafka maps index files, so they are below 2 GiB; what is larger is none.
     int count =
         file.sizeBytes() > Integer.MAX_VALUE ? 0 : (int) (file.sizeBytes() / format.sizeBytes());
+    int size = format.sizeBytes();
     int low = 0;
     int high = count;
+    int first = 0;
+    byte[] page = null;
     while (low < high) {
+      if (page == null && high - low <= PAGE_ENTRIES) {
+        first = low;
+        page = Arrays.copyOf(read(low, high - low), (high - low) * size);
+      }
       int middle = (low + high) >>> 1;
-      if (EntrySlots.of(read(middle, 1), format.sizeBytes()).used() > 0) {
+      int at = (middle - first) * size;
+      byte[] slot = page == null ? read(middle, 1) : Arrays.copyOfRange(page, at, at + size);
+      if (EntrySlots.of(slot, size).used() > 0) {
         low = middle + 1;
       } else {
         high = middle;

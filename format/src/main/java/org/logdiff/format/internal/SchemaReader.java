@@ -2,7 +2,6 @@ package org.logdiff.format.internal;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.format.Bytes;
@@ -279,11 +278,14 @@ public final class SchemaReader {
           "at most " + remaining() / 2 + " of 2 bytes and more each");
       return List.of();
     }
+    if (count == 0) {
+      return List.of();
+    }
     List<UnknownTaggedField> unknown = new ArrayList<>();
     for (long i = 0; i < count && damage == null; i++) {
       taggedField(known, unknown);
     }
-    return List.copyOf(unknown);
+    return unknown.isEmpty() ? List.of() : List.copyOf(unknown);
   }
 
   private void taggedField(KnownTags known, List<UnknownTaggedField> unknown) {
@@ -378,7 +380,7 @@ public final class SchemaReader {
     for (int i = 0; i < values.length; i++) {
       values[i] = int32(field);
     }
-    return List.copyOf(Arrays.asList(values));
+    return List.of(values);
   }
 
   private List<KafkaUuid> uuids(String field, int count) {
@@ -386,7 +388,7 @@ public final class SchemaReader {
     for (int i = 0; i < values.length; i++) {
       values[i] = uuid(field);
     }
-    return List.copyOf(Arrays.asList(values));
+    return List.of(values);
   }
 
   /** The tags that a message knows in its version. */

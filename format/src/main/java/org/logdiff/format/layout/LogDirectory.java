@@ -48,7 +48,7 @@ public final class LogDirectory {
   private final List<DirectoryEntry> brokerFiles;
   private final List<DirectoryEntry> unrecognised;
 
-  private LogDirectory(EvidenceView view, Path path, List<DirectoryEntry> entries) {
+  LogDirectory(EvidenceView view, Path path, List<DirectoryEntry> entries) {
     List<PartitionDirectoryName> partitionNames = new ArrayList<>();
     List<DirectoryEntry> ofBroker = new ArrayList<>();
     List<DirectoryEntry> others = new ArrayList<>();
@@ -85,10 +85,26 @@ public final class LogDirectory {
   @Internal
   public static Optional<LogDirectory> list(EvidenceView view, Path path) throws IOException {
     try {
-      return Optional.of(new LogDirectory(view, path, view.list(path)));
+      return Optional.of(listExisting(view, path));
     } catch (NoSuchFileException | NotDirectoryException e) {
       return Optional.empty();
     }
+  }
+
+  /** The same, but a directory that is not there causes an exception. */
+  @Internal
+  public static LogDirectory listExisting(EvidenceView view, Path path) throws IOException {
+    KeptListings kept = KeptListings.of(view);
+    return kept == null ? new LogDirectory(view, path, view.list(path)) : kept.logDir(view, path);
+  }
+
+  /**
+   * A view for one examination, in which the directories of a stopped broker are listed once,
+   * unless they change. It shares the given view's files, and must not be closed.
+   */
+  @Internal
+  public static EvidenceView keepingListings(EvidenceView view) {
+    return view.listings() == null ? view.keeping(new KeptListings()) : view;
   }
 
   /**
@@ -107,15 +123,18 @@ public final class LogDirectory {
     for (Path each : parent == null ? List.of(directory) : List.of(directory, parent)) {
       Optional<LogDirectory> listed = list(view, each);
       if (listed.isPresent() && listed.get().hasMetaProperties()) {
-        return listed
-            .get()
-            .metaProperties()
-            .value()
-            .map(MetaProperties::nodeId)
-            .orElse(OptionalInt.empty());
+        return listed.get().nodeId();
       }
     }
     return OptionalInt.empty();
+  }
+
+  /** As {@link #nodeIdOf(Path)}, without listing a log dir again. */
+  @Internal
+  public OptionalInt nodeId() throws IOException {
+    return hasMetaProperties()
+        ? metaProperties().value().map(MetaProperties::nodeId).orElse(OptionalInt.empty())
+        : nodeIdOf(view, path);
   }
 
   /** The view in which the directory was listed, and in which its files are read. */

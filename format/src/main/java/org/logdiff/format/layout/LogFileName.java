@@ -77,7 +77,8 @@ public record LogFileName(
     }
   }
 
-  private static final Pattern OFFSET_NAME = Pattern.compile("([0-9]{20})(\\.[a-z]+)");
+  private static final int OFFSET_DIGITS = 20;
+  private static final Kind[] KINDS = Kind.values();
   private static final Pattern KRAFT_SNAPSHOT_NAME =
       Pattern.compile("([0-9]{20})-([0-9]{10})(-[0-9]+)?\\.checkpoint");
 
@@ -108,7 +109,7 @@ public record LogFileName(
   /** As {@code %020d} gives; a formatter would cost more than to open the file. */
   private static String twentyDigits(long offset) {
     String digits = Long.toString(offset);
-    String zeros = "0".repeat(20 - digits.length());
+    String zeros = "0".repeat(OFFSET_DIGITS - digits.length());
     return offset < 0 ? "-" + zeros + digits.substring(1) : zeros + digits;
   }
 
@@ -129,10 +130,9 @@ public record LogFileName(
 
   private static LogFileName parseStem(
       String name, String stem, Optional<LeftoverSuffix> leftover) {
-    Matcher byOffset = OFFSET_NAME.matcher(stem);
-    if (byOffset.matches()) {
-      OptionalLong offset = parseLong(byOffset.group(1));
-      Kind kind = kindWithEnding(byOffset.group(2));
+    if (beginsWithOffset(stem)) {
+      OptionalLong offset = parseLong(stem.substring(0, OFFSET_DIGITS));
+      Kind kind = kindWithEnding(stem.substring(OFFSET_DIGITS));
       return new LogFileName(name, kind, offset, OptionalInt.empty(), leftover);
     }
     Matcher kraftSnapshot = KRAFT_SNAPSHOT_NAME.matcher(stem);
@@ -152,6 +152,14 @@ public record LogFileName(
     }
     return new LogFileName(
         name, kindNamed(stem), OptionalLong.empty(), OptionalInt.empty(), leftover);
+  }
+
+  private static boolean beginsWithOffset(String stem) {
+    int digits = 0;
+    while (digits < stem.length() && stem.charAt(digits) >= '0' && stem.charAt(digits) <= '9') {
+      digits++;
+    }
+    return digits == OFFSET_DIGITS && stem.startsWith(".", digits);
   }
 
   private static boolean isGivenByBroker(LogFileName parsed) {
@@ -183,7 +191,7 @@ public record LogFileName(
   }
 
   private static Kind kindWithEnding(String ending) {
-    for (Kind kind : Kind.values()) {
+    for (Kind kind : KINDS) {
       if (kind.ending.equals(ending) && kind != Kind.KRAFT_SNAPSHOT) {
         return kind;
       }
@@ -192,7 +200,7 @@ public record LogFileName(
   }
 
   private static Kind kindNamed(String name) {
-    for (Kind kind : Kind.values()) {
+    for (Kind kind : KINDS) {
       if (kind.ending.equals(name)) {
         return kind.ending.startsWith(".") ? Kind.UNRECOGNISED : kind;
       }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.logdiff.format.Internal;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
@@ -44,23 +45,30 @@ public final class PartitionDirectory {
   private final List<LogFile> leftoverFiles;
   private final List<DirectoryEntry> unrecognised;
 
-  private PartitionDirectory(EvidenceView view, Path path, List<DirectoryEntry> entries) {
+  /** Whether {@link KeptListings} has this listing. The next two files are then read only once. */
+  private volatile boolean isKept;
+
+  private volatile SmallFile<PartitionMetadata> partitionMetadata;
+  private volatile SmallFile<LeaderEpochCheckpoint> leaderEpochs;
+
+  PartitionDirectory(EvidenceView view, Path path, List<DirectoryEntry> entries) {
     this.view = view;
     this.path = path;
     this.entries = entries;
     Sorter sorter = new Sorter(entries);
-    this.segments = sorter.segments(false);
-    this.leftoverSegments = sorter.segments(true);
-    this.producerSnapshots = sorter.inUse(LogFileName.Kind.PRODUCER_SNAPSHOT);
-    this.kraftSnapshots = sorter.inUse(LogFileName.Kind.KRAFT_SNAPSHOT);
-    this.stateFiles =
-        sorter.inUse(
-            LogFileName.Kind.LEADER_EPOCH_CHECKPOINT,
-            LogFileName.Kind.PARTITION_METADATA,
-            LogFileName.Kind.QUORUM_STATE);
-    this.orphanIndexes = sorter.orphanIndexes();
-    this.leftoverFiles = sorter.leftoverFiles();
+    this.segments = sorted(sorter.segments, Sorter.BY_SUFFIX_AND_OFFSET);
+    this.leftoverSegments = sorted(sorter.leftoverSegments, Sorter.BY_SUFFIX_AND_OFFSET);
+    this.producerSnapshots = sorted(sorter.producerSnapshots, Sorter.BY_OFFSET);
+    this.kraftSnapshots = sorted(sorter.kraftSnapshots, Sorter.BY_OFFSET);
+    this.stateFiles = sorted(sorter.stateFiles, Sorter.BY_OFFSET);
+    this.orphanIndexes = sorted(sorter.orphanIndexes, Sorter.BY_OFFSET);
+    this.leftoverFiles = List.copyOf(sorter.leftoverFiles);
     this.unrecognised = List.copyOf(sorter.unrecognised);
+  }
+
+  private static <T> List<T> sorted(List<T> list, Comparator<T> order) {
+    list.sort(order);
+    return List.copyOf(list);
   }
 
   /**
@@ -76,10 +84,35 @@ public final class PartitionDirectory {
   @Internal
   public static Optional<PartitionDirectory> list(EvidenceView view, Path path) throws IOException {
     try {
-      return Optional.of(new PartitionDirectory(view, path, view.list(path)));
+      return Optional.of(listExisting(view, path));
     } catch (NoSuchFileException | NotDirectoryException e) {
       return Optional.empty();
     }
+  }
+
+  /** The same, but a directory that is not there causes an exception. */
+  @Internal
+  public static PartitionDirectory listExisting(EvidenceView view, Path path) throws IOException {
+    KeptListings kept = KeptListings.of(view);
+    return kept == null
+        ? new PartitionDirectory(view, path, view.list(path))
+        : kept.partition(view, path);
+  }
+
+  /** Lists a directory even if the view has kept its listing, to see whether a file was written. */
+  @Internal
+  public static Optional<PartitionDirectory> listAgain(EvidenceView view, Path path)
+      throws IOException {
+    KeptListings kept = KeptListings.of(view);
+    if (kept != null) {
+      kept.forgetPartition(path);
+    }
+    return list(view, path);
+  }
+
+  /** A broker replaces these files by renaming, which also ends the use of a kept listing. */
+  void keepStateFiles() {
+    isKept = true;
   }
 
   /** The view in which the directory was listed, and in which its files are read. */
@@ -149,8 +182,14 @@ public final class PartitionDirectory {
    * @throws IOException if it cannot be read
    */
   public SmallFile<PartitionMetadata> partitionMetadata() throws IOException {
-    return read(
-        LogFileName.Kind.PARTITION_METADATA, PartitionMetadata.FILE_NAME, PartitionMetadata::read);
+    if (!isKept || partitionMetadata == null) {
+      partitionMetadata =
+          read(
+              LogFileName.Kind.PARTITION_METADATA,
+              PartitionMetadata.FILE_NAME,
+              PartitionMetadata::read);
+    }
+    return partitionMetadata;
   }
 
   /**
@@ -159,10 +198,14 @@ public final class PartitionDirectory {
    * @throws IOException if it cannot be read
    */
   public SmallFile<LeaderEpochCheckpoint> leaderEpochs() throws IOException {
-    return read(
-        LogFileName.Kind.LEADER_EPOCH_CHECKPOINT,
-        LeaderEpochCheckpoint.FILE_NAME,
-        LeaderEpochCheckpoint::read);
+    if (!isKept || leaderEpochs == null) {
+      leaderEpochs =
+          read(
+              LogFileName.Kind.LEADER_EPOCH_CHECKPOINT,
+              LeaderEpochCheckpoint.FILE_NAME,
+              LeaderEpochCheckpoint::read);
+    }
+    return leaderEpochs;
   }
 
   /**
@@ -233,19 +276,18 @@ public final class PartitionDirectory {
                 segment -> segment.leftover().map(LeftoverSuffix::ordinal).orElse(-1))
             .thenComparingLong(SegmentFiles::baseOffset);
 
-    private final List<LogFile> files = new ArrayList<>();
+    private final List<SegmentFiles> segments = new ArrayList<>();
+    private final List<SegmentFiles> leftoverSegments = new ArrayList<>();
+    private final List<LogFile> producerSnapshots = new ArrayList<>();
+    private final List<LogFile> kraftSnapshots = new ArrayList<>();
+    private final List<LogFile> stateFiles = new ArrayList<>();
+    private final List<LogFile> orphanIndexes = new ArrayList<>();
+    private final List<LogFile> leftoverFiles = new ArrayList<>();
     private final List<DirectoryEntry> unrecognised = new ArrayList<>();
-    private final Map<Slot, LogFile> segmentFiles = new HashMap<>();
-
-    /** Identifies one file of one segment. */
-    private record Slot(
-        long baseOffset, Optional<LeftoverSuffix> leftover, LogFileName.Kind kind) {}
-
-    private static Slot slot(LogFileName name, LogFileName.Kind kind) {
-      return new Slot(name.offset().getAsLong(), name.leftover(), kind);
-    }
+    private final Map<OptionalLong, List<LogFile>> byOffset = new HashMap<>();
 
     Sorter(List<DirectoryEntry> entries) {
+      List<LogFile> files = new ArrayList<>();
       for (DirectoryEntry entry : entries) {
         LogFileName name = LogFileName.parse(entry.name());
         if (entry.isDirectory() || name.kind() == LogFileName.Kind.UNRECOGNISED) {
@@ -253,20 +295,25 @@ public final class PartitionDirectory {
         } else {
           LogFile file = new LogFile(name, entry);
           files.add(file);
-          if (name.kind().isOfSegment()) {
-            segmentFiles.put(slot(name, name.kind()), file);
-          }
+          byOffset.computeIfAbsent(name.offset(), any -> new ArrayList<>()).add(file);
         }
       }
+      files.forEach(this::add);
     }
 
-    List<SegmentFiles> segments(boolean areLeftovers) {
-      return files.stream()
-          .filter(file -> file.name().kind() == LogFileName.Kind.LOG)
-          .filter(file -> file.name().leftover().isPresent() == areLeftovers)
-          .map(this::segment)
-          .sorted(BY_SUFFIX_AND_OFFSET)
-          .toList();
+    private void add(LogFile file) {
+      boolean isInUse = file.name().isInUse();
+      switch (file.name().kind()) {
+        case LOG -> (isInUse ? segments : leftoverSegments).add(segment(file));
+        case OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX -> {
+          if (sibling(file, LogFileName.Kind.LOG).isEmpty()) {
+            (isInUse ? orphanIndexes : leftoverFiles).add(file);
+          }
+        }
+        case PRODUCER_SNAPSHOT -> (isInUse ? producerSnapshots : leftoverFiles).add(file);
+        case KRAFT_SNAPSHOT -> (isInUse ? kraftSnapshots : leftoverFiles).add(file);
+        default -> (isInUse ? stateFiles : leftoverFiles).add(file);
+      }
     }
 
     private SegmentFiles segment(LogFile log) {
@@ -280,33 +327,12 @@ public final class PartitionDirectory {
     }
 
     private Optional<LogFile> sibling(LogFile file, LogFileName.Kind kind) {
-      return Optional.ofNullable(segmentFiles.get(slot(file.name(), kind)));
-    }
-
-    List<LogFile> inUse(LogFileName.Kind... kinds) {
-      List<LogFileName.Kind> wanted = List.of(kinds);
-      return files.stream()
-          .filter(file -> file.name().isInUse() && wanted.contains(file.name().kind()))
-          .sorted(BY_OFFSET)
-          .toList();
-    }
-
-    List<LogFile> orphanIndexes() {
-      return files.stream()
-          .filter(file -> file.name().isInUse() && isIndexWithoutLog(file))
-          .sorted(BY_OFFSET)
-          .toList();
-    }
-
-    List<LogFile> leftoverFiles() {
-      return files.stream()
-          .filter(file -> !file.name().isInUse())
-          .filter(file -> !file.name().kind().isOfSegment() || isIndexWithoutLog(file))
-          .toList();
-    }
-
-    private boolean isIndexWithoutLog(LogFile file) {
-      return file.name().kind().isIndex() && sibling(file, LogFileName.Kind.LOG).isEmpty();
+      for (LogFile other : byOffset.get(file.name().offset())) {
+        if (other.name().kind() == kind && other.name().leftover().equals(file.name().leftover())) {
+          return Optional.of(other);
+        }
+      }
+      return Optional.empty();
     }
   }
 }

@@ -32,6 +32,7 @@ import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
@@ -222,7 +223,7 @@ public final class LogDirStart {
     return start.of(
         listing.view(),
         directory,
-        listing.view().list(directory),
+        PartitionDirectory.listExisting(listing.view(), directory).entries(),
         name,
         wasClean,
         stored(OffsetCheckpoint.Kind.RECOVERY_POINT).getOrDefault(name.partition(), 0L),

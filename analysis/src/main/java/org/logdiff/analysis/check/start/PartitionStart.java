@@ -114,7 +114,8 @@ public record PartitionStart(
                         source.directory(),
                         listing.isPresent() && logDir.stoppedCleanly().orElse(false)
                             ? listing.get().entries()
-                            : source.view().list(source.directory()),
+                            : PartitionDirectory.listExisting(source.view(), source.directory())
+                                .entries(),
                         PartitionDirectoryName.parse(source.partition().toString()).orElseThrow(),
                         logDir.stoppedCleanly().orElse(false),
                         LogDir.entry(logDir.recoveryPoints(), source.partition()).orElse(0),
@@ -162,10 +163,10 @@ public record PartitionStart(
       if (first.hazards().isEmpty()) {
         return Optional.of(first);
       }
-      Optional<PartitionDirectory> before = PartitionDirectory.list(view, directory);
+      Optional<PartitionDirectory> before = PartitionDirectory.listAgain(view, directory);
       LoadedLog log = replay.run();
       return log.hazards().isEmpty()
-              || PartitionDirectory.list(view, directory)
+              || PartitionDirectory.listAgain(view, directory)
                   .flatMap(after -> before.map(after::isSameListing))
                   .orElse(false)
           ? Optional.of(log)

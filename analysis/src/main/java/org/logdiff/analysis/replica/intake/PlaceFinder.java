@@ -15,6 +15,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
 
 /**
@@ -54,7 +55,7 @@ public final class PlaceFinder {
 
   /** All that a broker has in or below a directory; the directory itself if it is a broker's. */
   List<Place> in(Path directory) throws IOException {
-    return in(directory, view.list(directory), 0);
+    return in(directory, LogDirectory.listExisting(view, directory).entries(), 0);
   }
 
   private List<Place> in(Path directory, List<DirectoryEntry> entries, int depth) {

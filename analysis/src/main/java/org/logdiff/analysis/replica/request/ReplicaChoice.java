@@ -12,6 +12,7 @@ import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
@@ -78,7 +79,8 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
    * them is left to {@link #of}.
    */
   public static boolean isAmbiguous(
-      EvidenceView view, List<Path> directories, boolean isPartitionNamed) {
+      EvidenceView ofRun, List<Path> directories, boolean isPartitionNamed) {
+    EvidenceView view = LogDirectory.keepingListings(ofRun);
     List<List<Path>> brokers = Intake.of(view, List.of(directories)).brokers();
     if (brokers.size() != 1 || isPartitionNamed) {
       return brokers.size() > 1;

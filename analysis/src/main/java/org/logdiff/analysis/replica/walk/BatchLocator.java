@@ -113,6 +113,23 @@ public final class BatchLocator {
     return Optional.empty();
   }
 
+  /**
+   * The batch after one that was located. The index is searched only if no plausible batch follows
+   * in the segment.
+   */
+  public Optional<Located> after(Replica replica, Located batch) throws IOException {
+    long offset = batch.header().nextOffset();
+    long position = batch.position() + batch.header().sizeBytes();
+    Segment segment = replica.segments().get(replica.segmentOf(offset));
+    Optional<RecordBatchHeader> next =
+        segment.baseOffset() == batch.segment().baseOffset()
+            ? headerAt(segment, position)
+            : Optional.empty();
+    return next.isPresent() && next.get().lastOffset() >= offset
+        ? Optional.of(new Located(segment, position, next.get()))
+        : firstEndingAtOrAbove(replica, offset);
+  }
+
   /** A batch and where it is. */
   public record Located(Segment segment, long position, RecordBatchHeader header) {}
 

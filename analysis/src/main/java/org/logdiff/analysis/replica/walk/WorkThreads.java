@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -62,6 +64,39 @@ public final class WorkThreads {
           }
         };
     run(Collections.nCopies(Math.max(1, Math.min(threads, pieces)), worker));
+  }
+
+  /**
+   * The result for each job, in the order of the jobs.
+   *
+   * @throws IOException that of the earliest job that failed, whatever the number of threads
+   */
+  public static <T, R> List<R> map(List<T> jobs, int threads, Mapping<T, R> work)
+      throws IOException {
+    List<R> results = new ArrayList<>(Collections.nCopies(jobs.size(), null));
+    NavigableMap<Integer, IOException> failures = new ConcurrentSkipListMap<>();
+    share(
+        threads,
+        jobs.size(),
+        i -> {
+          try {
+            if (failures.lowerKey(i) == null) {
+              results.set(i, work.of(jobs.get(i)));
+            }
+          } catch (IOException e) {
+            failures.put(i, e);
+          }
+        });
+    if (!failures.isEmpty()) {
+      throw failures.firstEntry().getValue();
+    }
+    return results;
+  }
+
+  /** Works out the result of one job. */
+  @FunctionalInterface
+  public interface Mapping<T, R> {
+    R of(T job) throws IOException;
   }
 
   /** Does one of several pieces of work, by number. */

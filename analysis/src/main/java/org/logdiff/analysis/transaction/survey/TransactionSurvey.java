@@ -33,6 +33,7 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.layout.LogDirectory;
 
 /**
  * Reads each selected replica once, and then the coordinators' logs. In that order, the
@@ -95,7 +96,7 @@ public final class TransactionSurvey {
 
   /** Bad input is in the report's failures, never an exception. */
   public static SurveyReport run(EvidenceView view, SurveyRequest request, Progress progress) {
-    TransactionSurvey survey = new TransactionSurvey(view, request);
+    TransactionSurvey survey = new TransactionSurvey(LogDirectory.keepingListings(view), request);
     survey.read(request.directories(), progress);
     return survey.report(OtherBrokers.NONE);
   }
