@@ -332,6 +332,15 @@ public record ComparisonRequest(
       return this;
     }
 
+    /**
+     * Whether the report says "broker 2", as the command line does, in place of the name of the
+     * broker's directory.
+     */
+    public Builder brokersByNodeId(boolean value) {
+      brokerNames = value ? BrokerNames.byNodeId(false) : BrokerNames.STORED;
+      return this;
+    }
+
     public Builder ignoresIds(boolean value) {
       ignoresIds = value;
       return this;

@@ -35,7 +35,6 @@ import org.logdiff.cli.watch.WatchCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IExecutionStrategy;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -54,12 +53,6 @@ final class CommandTree {
   private static final Map<String, Entry> COMMANDS = new LinkedHashMap<>();
 
   private static final Set<String> HELP_WORDS = Set.of("help", "--help", "-h");
-
-  /**
-   * These commands call a broker after its directory. In the shell that name is a path to type, in
-   * a fleet it is a folder, and verify-evidence holds it against a stored report.
-   */
-  private static final Set<String> KEEP_STORED_NAMES = Set.of("shell", "fleet", "verify-evidence");
 
   static {
     add(
@@ -183,17 +176,9 @@ final class CommandTree {
       }
       ParseResult command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
       FormOptions.recogniseStandardOutput(command);
-      console.use(brokerNames(command));
+      console.use(BrokerNames.byNodeId(command.hasMatchedOption("--redact")));
       return ReadingOptions.atPace(command, console, new Last(parsed));
     }
-  }
-
-  private static BrokerNames brokerNames(ParseResult command) {
-    CommandSpec spec = command.commandSpec();
-    boolean isInShell = spec.root().name().isEmpty();
-    return isInShell || KEEP_STORED_NAMES.contains(spec.name())
-        ? BrokerNames.BY_DIRECTORY
-        : BrokerNames.byNodeId(command.hasMatchedOption("--redact"));
   }
 
   /** No lambda either. */

@@ -134,7 +134,7 @@ class FleetCommandTest {
     assertTrue(
         run("fleet", fleet, "--out", out)
             .out()
-            .contains("lost-tombstone/kafka2: 1 error in 1 partition, since"));
+            .contains("Broker 2 (lost-tombstone/kafka2): 1 error in 1 partition, since"));
     assertEquals(
         0,
         run(

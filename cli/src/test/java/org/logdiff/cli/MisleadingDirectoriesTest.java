@@ -17,6 +17,7 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;
 
@@ -50,7 +51,11 @@ class MisleadingDirectoriesTest {
     for (String command : List.of("compare -p foo-0", "cd 'broker 3/foo-0'; findings")) {
       Path report = folder.resolve(command.length() + ".json");
       assertSays(
-          "Directory \"broker 3\" missed", "shell", brokers, "-c", command + "; export " + report);
+          "broker 2 (directory \"broker 3\")",
+          "shell",
+          brokers,
+          "-c",
+          command + "; export " + report);
       JsonNode document = new ObjectMapper().readTree(report.toFile());
       assertEquals("broker 3", document.at("/partitions/0/wrong/0").asText());
       SlimRuns.Run verified = SlimRuns.run("verify-evidence", report, brokers);
@@ -59,10 +64,18 @@ class MisleadingDirectoriesTest {
   }
 
   @Test
+  void theShellTakesTwoWordsAsANodeIdAndOneAsADirectory() throws IOException {
+    List<Path> brokers = copies("lost-tombstone", "broker 2", "broker 3", "broker 4");
+    assertSays("broker 3> exit", "shell", brokers, "--echo", "-c", "cd broker 2", "-c", "exit");
+    assertSays("broker 2> exit", "shell", brokers, "--echo", "-c", "cd 'broker 2'", "-c", "exit");
+    assertEquals(2, SlimRuns.run("shell", brokers, "-c", "cd broker 4").status());
+  }
+
+  @Test
   void theRowsOfAFleetKeepTheName() throws IOException {
     copies("lost-tombstone", "broker 2", "broker 3", "broker 4");
     Path results = folder.resolve("results");
-    assertSays("directory \"broker 3\"", "fleet", folder.resolve("fleet"), "--out", results);
+    assertSays("Broker 2 (cluster/broker 3)", "fleet", folder.resolve("fleet"), "--out", results);
     String rows = Files.readString(results.resolve("clusters/cluster.jsonl"));
     assertTrue(
         rows.contains("\"wrong\":[\"broker 3\"]") && rows.contains("\"replica\":\"broker 3\""),
@@ -81,6 +94,17 @@ class MisleadingDirectoriesTest {
             .findings()
             .get(0)
             .replica());
+  }
+
+  @Test
+  void theLibraryGivesTheNodeIdOnRequest() throws IOException {
+    ComparisonRequest.Builder request =
+        ComparisonRequest.builder().partition("foo-0").brokersByNodeId(true);
+    copies("lost-tombstone", "broker 2", "broker 3", "broker 4").forEach(request::broker);
+    Finding finding =
+        Comparison.run(request.build(), Progress.NONE).partitions().get(0).findings().get(0);
+    assertEquals("broker 2", finding.replica());
+    assertTrue(finding.summary().startsWith("broker 2 missed"), finding::summary);
   }
 
   @Test

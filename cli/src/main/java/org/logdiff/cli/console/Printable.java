@@ -29,7 +29,7 @@ public final class Printable {
    * @param lineColumns after which text is wrapped
    */
   Printable(boolean unicode, int screenColumns, int lineColumns) {
-    this(unicode, screenColumns, lineColumns, BrokerNames.BY_DIRECTORY);
+    this(unicode, screenColumns, lineColumns, BrokerNames.STORED);
   }
 
   private Printable(boolean unicode, int screenColumns, int lineColumns, BrokerNames brokerNames) {
@@ -43,7 +43,8 @@ public final class Printable {
     return new Printable(unicode, 0, UNWRAPPED, brokerNames);
   }
 
-  Printable with(BrokerNames names) {
+  /** The same for a text about the brokers of these names. */
+  public Printable with(BrokerNames names) {
     return new Printable(unicode, screenColumns, lineColumns, names);
   }
 

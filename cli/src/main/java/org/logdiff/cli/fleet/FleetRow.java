@@ -45,21 +45,25 @@ public record FleetRow(
       String replica,
       Long offset,
       Long sinceMs,
-      String summary) {
-    static RowFinding of(Finding finding) {
+      String summary,
+      String broker) {
+    static RowFinding of(Finding finding, BrokerNames names) {
       return new RowFinding(
           finding.kind().id(),
           finding.fingerprint(),
           word(finding.severity()),
           word(finding.confidence()),
-          BrokerNames.BY_DIRECTORY.stored(finding.replica()),
+          names.stored(finding.replica()),
           finding.offset(),
           finding.timeline().stream().findFirst().map(TimelineEntry::fromMs).orElse(null),
-          finding.summary());
+          finding.summary(),
+          finding.replica() != null && names.isByNodeId(finding.replica())
+              ? finding.replica()
+              : null);
     }
   }
 
-  static FleetRow of(String cluster, ClusterComparison.Outcome outcome) {
+  static FleetRow of(String cluster, BrokerNames names, ClusterComparison.Outcome outcome) {
     if (outcome.report().isEmpty()) {
       return without(cluster, outcome.partition().toString(), outcome.notes(), outcome.failures());
     }
@@ -76,10 +80,10 @@ public record FleetRow(
         summary.bytes(),
         brief.isEmpty() ? null : summary.gravity(),
         summary.consequence().orElse(null),
-        brief.map(Brief::wrong).map(FleetRow::storedNames).orElse(List.of()),
-        brief.map(Brief::right).map(FleetRow::storedNames).orElse(List.of()),
+        brief.map(Brief::wrong).orElse(List.of()).stream().map(names::stored).toList(),
+        brief.map(Brief::right).orElse(List.of()).stream().map(names::stored).toList(),
         brief.map(Brief::now).orElse(null),
-        report.findings().stream().map(RowFinding::of).toList(),
+        report.findings().stream().map(finding -> RowFinding.of(finding, names)).toList(),
         report.findingsNotListed(),
         report.findingsKnown(),
         lines(report.notExamined()),
@@ -120,10 +124,6 @@ public record FleetRow(
 
   String name() {
     return partition == null ? cluster : cluster + "/" + partition;
-  }
-
-  private static List<String> storedNames(List<String> ids) {
-    return ids.stream().map(BrokerNames.BY_DIRECTORY::stored).toList();
   }
 
   private static List<String> lines(List<NotExamined> notes) {

@@ -110,7 +110,7 @@ public final class FleetSummary {
       }
       errors.stream()
           .filter(error -> error.replica() != null)
-          .collect(Collectors.groupingBy(error -> row.cluster() + "/" + error.replica()))
+          .collect(Collectors.groupingBy(error -> brokerOf(row, error)))
           .forEach(
               (name, own) ->
                   brokers.merge(
@@ -125,6 +125,12 @@ public final class FleetSummary {
                               .reduce(Long.MAX_VALUE, Math::min)),
                       Broker::plus));
     }
+  }
+
+  /** As in "broker 2 (orders/kafka2)". The folder distinguishes the brokers of several clusters. */
+  private static String brokerOf(FleetRow row, FleetRow.RowFinding error) {
+    String folder = row.cluster() + "/" + error.replica();
+    return error.broker() == null ? folder : error.broker() + " (" + folder + ")";
   }
 
   private void remarks(FleetRow row) {

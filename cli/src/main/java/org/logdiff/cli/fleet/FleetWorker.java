@@ -30,6 +30,9 @@ public final class FleetWorker {
   private final long memoryBytes;
   private ClusterComparison cluster;
 
+  /** Of that cluster alone, because other clusters have the same node ids. */
+  private BrokerNames names;
+
   /** Takes each result as soon as it is whole. */
   public interface Sink {
     void take(Bundle bundle, BundleResult result) throws IOException;
@@ -52,13 +55,14 @@ public final class FleetWorker {
     for (List<Bundle> ofCluster : FleetPlan.byCluster(bundles)) {
       Path folder = evidence.resolve(ofCluster.get(0).cluster());
       try (EvidenceView ofRun = view.newRun()) {
+        names = BrokerNames.byNodeId(false);
         ComparisonRequest request =
             settings
                 .request(folder)
                 .threads(threads)
                 .memoryBytes(memoryBytes)
                 .build()
-                .withBrokerNames(BrokerNames.BY_DIRECTORY);
+                .withBrokerNames(names);
         cluster =
             cluster == null ? new ClusterComparison(ofRun, request) : cluster.then(ofRun, request);
         for (Bundle bundle : ofCluster) {
@@ -126,7 +130,7 @@ public final class FleetWorker {
       into.rows()
           .addAll(
               outcomes.partitions().stream()
-                  .map(outcome -> FleetRow.of(name, withoutKnown(ofRun, outcome)))
+                  .map(outcome -> FleetRow.of(name, names, withoutKnown(ofRun, outcome)))
                   .toList());
       into.notes().addAll(outcomes.notes());
       into.failures().addAll(outcomes.failures());

@@ -119,7 +119,9 @@ final class CandidateWords {
     }
     if (position.partition().isEmpty()) {
       session.holdings().held().replicas().stream()
-          .filter(replica -> position.broker().map(replica.broker()::equals).orElse(true))
+          .filter(
+              replica ->
+                  position.broker().map(session.holdings().placeOf(replica)::equals).orElse(true))
           .forEach(replica -> names.add(replica.partition().toString()));
     } else if (position.broker().isPresent() && position.file().isEmpty()) {
       names.addAll(session.places().files(position));

@@ -7,7 +7,6 @@ import java.util.Set;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.plan.Result;
-import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -137,7 +136,7 @@ final class Comparisons {
                 false,
                 false,
                 false)
-            .withBrokerNames(BrokerNames.BY_DIRECTORY);
+            .withBrokerNames(session.holdings().names());
     List<String> options = new ArrayList<>();
     partitions.forEach(partition -> options.add("--partition=" + partition));
     if (request.exhibitBytes()) {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.plan.Result;
-import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.compare.Excerpt;
 import org.logdiff.cli.compare.ReportRecipe;
@@ -89,7 +88,7 @@ final class ExportCommand extends SessionCommand {
           out -> {
             if (isPage) {
               new HtmlReport(
-                      runner.tool(), run, session().settings().keys(), BrokerNames.BY_DIRECTORY)
+                      runner.tool(), run, session().settings().keys(), session().comparedNames())
                   .provingAll(!chosen.isEmpty())
                   .render(result, notes, out);
             } else if (isSummary) {
@@ -101,7 +100,7 @@ final class ExportCommand extends SessionCommand {
                       recipe(whole.getKey(), fingerprints)
                           .json(session().view(), whole.getValue().report(), Redaction.NONE),
                       KeyDisclosure.of(session().settings().showsKeys()),
-                      BrokerNames.BY_DIRECTORY)
+                      session().comparedNames())
                   .render(result, seen(notes, hasValues), out);
             }
           });
@@ -134,11 +133,11 @@ final class ExportCommand extends SessionCommand {
         notes);
   }
 
-  private static void summary(
+  private void summary(
       Result<ComparisonReport> result, List<SessionJson.Note> notes, Appendable out)
       throws IOException {
     MarkdownSummary.write(
-        new ComparisonSummary(result).screen(null), result.plan(), BrokerNames.BY_DIRECTORY, out);
+        new ComparisonSummary(result).screen(null), result.plan(), session().comparedNames(), out);
     out.append(notes.isEmpty() ? "" : "\n**Notes of the author**\n\n");
     for (SessionJson.Note note : notes) {
       out.append("- " + code(note.origin()) + ": " + code(note.text()) + "\n");

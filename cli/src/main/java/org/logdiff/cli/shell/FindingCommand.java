@@ -52,7 +52,7 @@ final class FindingCommand extends ShowingCommand {
     new FindingText(
             session().console().out(),
             session().paint(),
-            session().console().printable(),
+            session().printableForFindings(),
             session().settings().keys())
         .render(numbered.finding());
   }

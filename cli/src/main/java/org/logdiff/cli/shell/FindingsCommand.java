@@ -55,7 +55,7 @@ final class FindingsCommand extends ShowingCommand {
   int run() throws NotHere, IOException {
     Summary summary = new ComparisonSummary(new Comparisons(session()).result()).screen(null);
     Page page =
-        new Page(session().console().out(), session().paint(), session().console().printable());
+        new Page(session().console().out(), session().paint(), session().printableForFindings());
     page.heading(0, summary.style(), summary.verdict());
     if (!summary.coverage().isEmpty()) {
       page.paragraph(0, String.join(" ", summary.coverage()));
@@ -103,8 +103,7 @@ final class FindingsCommand extends ShowingCommand {
       if (!lines.add(List.of(each.partition(), kind, subject))) {
         subject += ", fingerprint " + finding.fingerprint();
       }
-      String text = each.partition() + " " + FindingText.title(finding) + " " + subject;
-      if (words.stream().allMatch(text::contains)) {
+      if (hasAllWords(each, subject)) {
         rows.add(
             new FindingRows.Row(
                 each.number(), hasSeveralPartitions ? each.partition() : "", kind, subject));
@@ -124,6 +123,24 @@ final class FindingsCommand extends ShowingCommand {
               .formatted(rest, findings.get(findings.size() - 1).number()));
     }
     return rows.size();
+  }
+
+  /** A broker is given by its directory, or by two words such as "broker 2". */
+  private boolean hasAllWords(Comparisons.Numbered numbered, String subject) {
+    Finding finding = numbered.finding();
+    String directory = Objects.toString(session().comparedNames().stored(finding.replica()), "");
+    String text =
+        String.join(" ", numbered.partition(), FindingText.title(finding), directory, subject);
+    int next = 0;
+    while (next < words.size()) {
+      String pair = String.join(" ", words.subList(next, Math.min(next + 2, words.size())));
+      boolean isNodeId = session().comparedNames().isByNodeId(pair);
+      if (isNodeId ? !pair.equals(finding.replica()) : !text.contains(words.get(next))) {
+        return false;
+      }
+      next += isNodeId ? 2 : 1;
+    }
+    return true;
   }
 
   /** A line that counts one further finding would take as much room as that finding. */

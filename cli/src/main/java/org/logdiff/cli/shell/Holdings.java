@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -16,22 +17,31 @@ import org.logdiff.format.disk.EvidenceView;
  *
  * @param arguments as the user gave them
  * @param paths the same, one element for each argument
+ * @param names of the brokers in {@code held}. Text calls a broker by its id, and a {@link
+ *     Position} by its stored name, which the methods here take and return.
  */
-record Holdings(List<String> arguments, List<List<Path>> paths, HeldReplicas held) {
+record Holdings(
+    List<String> arguments, List<List<Path>> paths, HeldReplicas held, BrokerNames names) {
   Holdings {
     arguments = List.copyOf(arguments);
     paths = List.copyOf(paths);
   }
 
   static Holdings of(EvidenceView view, List<String> arguments, List<List<Path>> paths) {
-    return new Holdings(arguments, paths, HeldReplicas.of(view, paths));
+    BrokerNames names = BrokerNames.byNodeId(false);
+    return new Holdings(arguments, paths, HeldReplicas.of(view, paths, names), names);
+  }
+
+  /** The replica's broker as a part of a path, such as {@code kafka2}. */
+  String placeOf(HeldReplica replica) {
+    return names.stored(replica.broker());
   }
 
   /** In the order of nodes. */
   List<String> brokers() {
     return List.copyOf(
         held.replicas().stream()
-            .map(HeldReplica::broker)
+            .map(this::placeOf)
             .collect(Collectors.toCollection(LinkedHashSet::new)));
   }
 
@@ -43,7 +53,7 @@ record Holdings(List<String> arguments, List<List<Path>> paths, HeldReplicas hel
   }
 
   List<HeldReplica> ofBroker(String broker) {
-    return held.replicas().stream().filter(replica -> replica.broker().equals(broker)).toList();
+    return held.replicas().stream().filter(replica -> placeOf(replica).equals(broker)).toList();
   }
 
   List<HeldReplica> ofPartition(TopicPartition partition) {
@@ -55,7 +65,7 @@ record Holdings(List<String> arguments, List<List<Path>> paths, HeldReplicas hel
   /** Those that a position means: one, or all of a partition, or none. */
   List<HeldReplica> at(Position position) {
     return position.partition().map(this::ofPartition).orElse(List.of()).stream()
-        .filter(replica -> position.broker().map(replica.broker()::equals).orElse(true))
+        .filter(replica -> position.broker().map(placeOf(replica)::equals).orElse(true))
         .toList();
   }
 

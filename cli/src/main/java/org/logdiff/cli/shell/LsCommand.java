@@ -57,11 +57,7 @@ final class LsCommand extends SessionCommand {
       List<List<String>> rows = new ArrayList<>();
       for (String broker : holdings.brokers()) {
         List<HeldReplica> held = holdings.ofBroker(broker);
-        rows.add(
-            List.of(
-                broker,
-                held.get(0).nodeId().isPresent() ? "node " + held.get(0).nodeId().getAsInt() : "",
-                holdings.argument(broker)));
+        rows.add(List.of(broker, node(held.get(0)), holdings.argument(broker)));
       }
       listing.table(rows);
       listing.blank();
@@ -70,7 +66,7 @@ final class LsCommand extends SessionCommand {
     for (TopicPartition partition : holdings.partitions()) {
       List<String> brokers =
           holdings.ofPartition(partition).stream()
-              .map(HeldReplica::broker)
+              .map(holdings::placeOf)
               .filter(broker -> position.broker().map(broker::equals).orElse(true))
               .toList();
       if (!brokers.isEmpty()) {
@@ -87,7 +83,8 @@ final class LsCommand extends SessionCommand {
           LogExtent.of(session().view(), replica.directory(), replica.storedLogStart());
       rows.add(
           List.of(
-              replica.broker(),
+              session().holdings().placeOf(replica),
+              node(replica),
               extent
                   .map(
                       e ->
@@ -99,6 +96,14 @@ final class LsCommand extends SessionCommand {
               Figures.count(segments(session().view(), replica), "segment", "segments")));
     }
     listing.table(rows);
+  }
+
+  /** Two copies of one broker have a node id too, although it identifies neither. */
+  private String node(HeldReplica replica) {
+    if (session().holdings().names().isByNodeId(replica.broker())) {
+      return replica.broker();
+    }
+    return replica.nodeId().isPresent() ? "node " + replica.nodeId().getAsInt() : "";
   }
 
   private static int segments(EvidenceView view, HeldReplica replica) throws IOException {

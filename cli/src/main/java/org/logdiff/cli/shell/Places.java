@@ -49,7 +49,7 @@ final class Places {
       Path directory = replica.directory().toAbsolutePath().normalize();
       Position position =
           new Position(
-              Optional.of(replica.broker()),
+              Optional.of(holdings.placeOf(replica)),
               Optional.of(replica.partition()),
               Optional.empty(),
               OptionalLong.empty());

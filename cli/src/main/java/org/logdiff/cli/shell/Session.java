@@ -17,11 +17,13 @@ import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -34,7 +36,7 @@ final class Session {
   private final Holdings holdings;
   private Settings settings;
   private final Places places;
-  private final SessionRecord record = new SessionRecord();
+  private final SessionRecord record;
   private final Instant startTime = Instant.now();
   private final List<String> lines = new ArrayList<>();
   private final Set<String> unread = new HashSet<>();
@@ -60,6 +62,7 @@ final class Session {
     this.holdings = holdings;
     this.settings = settings;
     this.places = new Places(view, holdings);
+    this.record = new SessionRecord(holdings);
     this.position = start;
   }
 
@@ -143,6 +146,21 @@ final class Session {
   /** A line of results. */
   void say(String text) {
     console.out().println(console.printable().text(text));
+  }
+
+  /** For text about the session's own replicas. */
+  Printable printableForReplicas() {
+    return console.printable().with(holdings.names());
+  }
+
+  /** For text about the last comparison, which 'diff' may have made of other directories. */
+  Printable printableForFindings() {
+    return console.printable().with(comparedNames());
+  }
+
+  /** The names of the brokers in the last comparison, which must exist. */
+  BrokerNames comparedNames() {
+    return recipe.orElseThrow().request().brokerNames();
   }
 
   Paint paint() {
@@ -290,7 +308,7 @@ final class Session {
     if (meant.size() > 1) {
       throw new NotHere(
           "this is %s on all brokers; cd to one of them, for example: cd %s"
-              .formatted(meant.get(0).partition(), meant.get(0).broker()));
+              .formatted(meant.get(0).partition(), holdings.placeOf(meant.get(0))));
     }
     return meant.get(0);
   }
@@ -299,7 +317,7 @@ final class Session {
     return holdings.held().replicas().stream()
         .filter(replica -> !replica.partition().topic().startsWith("__"))
         .findFirst()
-        .map(replica -> replica.broker() + "/" + replica.partition())
+        .map(replica -> holdings.placeOf(replica) + "/" + replica.partition())
         .orElse("BROKER/PARTITION");
   }
 

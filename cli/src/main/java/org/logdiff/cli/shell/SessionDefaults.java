@@ -172,7 +172,9 @@ final class SessionDefaults {
                   ? session.holdings().arguments()
                   : List.of(session.holdings().argument(broker()));
       case "clean" ->
-          given == 0 ? List.of(session.holdings().argument(session.replica().broker())) : List.of();
+          given == 0
+              ? List.of(session.holdings().argument(session.holdings().placeOf(session.replica())))
+              : List.of();
       case "start", "usage" ->
           given == 0 ? List.of(session.holdings().argument(broker())) : List.of();
       default -> List.of();

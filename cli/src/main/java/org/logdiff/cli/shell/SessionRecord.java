@@ -18,8 +18,13 @@ public final class SessionRecord {
   private final Map<String, Exhibit> seen = new LinkedHashMap<>();
   private final Map<String, Position> marks = new LinkedHashMap<>();
   private final List<Note> notes = new ArrayList<>();
+  private final Holdings holdings;
   private long notKept;
   private int savedNotes;
+
+  SessionRecord(Holdings holdings) {
+    this.holdings = holdings;
+  }
 
   /**
    * What the user wrote.
@@ -41,7 +46,8 @@ public final class SessionRecord {
     seen.put(
         key,
         new Exhibit(
-            replica.broker(),
+            // The exported comparison may not know this broker's node id.
+            holdings.names().ofDirectory(holdings.placeOf(replica)),
             entry.file(),
             entry.position(),
             entry.header().sizeBytes(),

@@ -47,7 +47,7 @@ final class TransactionText {
       TransactionBatches transaction,
       List<Comparisons.Numbered> findings) {
     this.session = session;
-    this.page = new Page(session.console().out(), session.paint(), session.console().printable());
+    this.page = new Page(session.console().out(), session.paint(), session.printableForReplicas());
     this.partition = partition;
     this.transaction = transaction;
     this.findings = findings;

@@ -15,7 +15,6 @@ import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.browse.TransactionBatches;
-import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.TopicPartition;
@@ -126,7 +125,7 @@ final class TxnCommand extends ShowingCommand {
             cited ->
                 transactionalAt(
                     cited,
-                    Optional.ofNullable(finding.replica()).map(BrokerNames.BY_DIRECTORY::stored))
+                    Optional.ofNullable(finding.replica()).map(session().comparedNames()::stored))
                     .stream())
         .filter(batch -> !isLoss || !batch.isControl())
         .filter(
@@ -193,7 +192,11 @@ final class TxnCommand extends ShowingCommand {
 
   /** The preferred replica is asked first, because diverged logs differ at one offset. */
   private Optional<RecordBatchHeader> transactionalAt(long at, Optional<String> preferred) {
-    return Stream.concat(preferred.map(logs::get).stream(), logs.values().stream())
+    Stream<LogSteps> ofPreferred =
+        session().holdings().ofPartition(partition).stream()
+            .filter(replica -> preferred.equals(Optional.of(session().holdings().placeOf(replica))))
+            .map(replica -> logs.get(replica.broker()));
+    return Stream.concat(ofPreferred, logs.values().stream())
         .flatMap(log -> log.at(at).stream())
         .findFirst()
         .map(LogEntry::header)

@@ -40,7 +40,7 @@ final class WhyCommand extends SessionCommand {
     long asked = session().offset(offset);
     session().move(session().position().at(asked));
     WhyText text =
-        new WhyText(session().console().out(), session().paint(), session().console().printable());
+        new WhyText(session().console().out(), session().paint(), session().printableForReplicas());
     int status = DONE;
     for (HeldReplica replica : replicas) {
       CleaningReport report = replay(replica, asked);
@@ -67,7 +67,8 @@ final class WhyCommand extends SessionCommand {
     try {
       request =
           new CleaningRequest(
-              BrokerArgument.paths(session().holdings().argument(replica.broker())),
+              BrokerArgument.paths(
+                  session().holdings().argument(session().holdings().placeOf(replica))),
               Optional.of(replica.partition().toString()),
               session().settings().atMs(),
               1,
@@ -80,7 +81,8 @@ final class WhyCommand extends SessionCommand {
     }
     try (CleanedDirectories nowhere = new CleanedDirectories(Optional.empty());
         ProgressLine progress = session().console().progress()) {
-      return CleaningReplay.run(session().view(), request, nowhere, progress);
+      return CleaningReplay.run(
+          session().view(), request, nowhere, session().console().brokerNames(), progress);
     }
   }
 }

@@ -56,11 +56,7 @@ final class NewComparison implements Verifier.Comparer {
 
   @Override
   public JsonNode compare(JsonNode document, RecordedRequest request, List<List<Path>> brokers) {
-    // The shell calls brokers by their directories.
-    BrokerNames names =
-        document.has("session")
-            ? BrokerNames.BY_DIRECTORY
-            : BrokerNames.byNodeId(document.path("isRedacted").booleanValue());
+    BrokerNames names = BrokerNames.byNodeId(document.path("isRedacted").booleanValue());
     Optional<Salt> secret = salt.filter(any -> document.path("isRedacted").booleanValue());
     ReportRecipe recipe = request.recipe(brokers, config, logs, names);
     Redaction redaction = request.redaction(brokers, secret, names);

@@ -25,7 +25,7 @@ final class StatusPage {
 
   static String of(WatchStatus status, long nowMs) throws IOException {
     StringBuilder text = new StringBuilder();
-    new StatusPage(status, nowMs, new HtmlWriter(text, BrokerNames.BY_DIRECTORY)).write();
+    new StatusPage(status, nowMs, new HtmlWriter(text, BrokerNames.STORED)).write();
     return text.toString();
   }
 

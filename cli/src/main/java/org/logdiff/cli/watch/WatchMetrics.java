@@ -65,7 +65,7 @@ final class WatchMetrics {
     Metrics.write(
         measured.summary(),
         measured.more(),
-        BrokerNames.BY_DIRECTORY,
+        BrokerNames.STORED,
         run,
         last.status().code(),
         ended,

@@ -162,6 +162,14 @@ class BrowsingTest {
   }
 
   @Test
+  void findingsAreChosenByTheDirectoryOrTheNodeIdOfTheirBroker() {
+    String all = out(STUCK, "findings");
+    assertEquals(all, out(STUCK, "findings kafka2"));
+    assertEquals(all, out(STUCK, "findings broker 2 foo"));
+    assertTrue(out(STUCK, "findings broker 1").contains("No finding has these words"));
+  }
+
+  @Test
   void findingsBeginWithTheVerdictAndNoTwoLinesAreAlike() {
     List<String> lines = out("lost-in-streams-changelog", "findings --all").lines().toList();
     assertTrue(lines.get(0).startsWith("Verdict: INCONSISTENT"), lines.get(0));
@@ -203,7 +211,7 @@ class BrowsingTest {
                 "Transaction of producer %s, .*: offsets %s to %s\\."
                     .formatted(finding.group(4), finding.group(2), finding.group(3))),
         shown);
-    assertEquals(3, shown.lines().filter(line -> line.matches("kafka\\d: .*")).count(), shown);
+    assertEquals(3, shown.lines().filter(line -> line.matches("broker \\d: .*")).count(), shown);
     // In these samples the coordinator's log has only entries of later transactions left.
     boolean isCompactedAway = sample.matches("lost-abort-marker-(tv0|client).*");
     assertTrue(

@@ -70,8 +70,8 @@ class ShellInTerminalIT {
       assertTrue(listed.find(), findings);
       String finding = shown(tmux, "finding 1");
       Matcher cited =
-          Pattern.compile("kafka2, offset (\\d+), \\d+ bytes at position").matcher(finding);
-      assertTrue(finding.startsWith("error: " + id + " on kafka2") && cited.find(), finding);
+          Pattern.compile("[Bb]roker 2, offset (\\d+), \\d+ bytes at position").matcher(finding);
+      assertTrue(finding.startsWith("error: " + id + " on broker 2") && cited.find(), finding);
       String offset = cited.group(1);
       String txn = shown(tmux, "txn");
       assertTrue(txn.contains(transaction), txn);
@@ -158,7 +158,7 @@ class ShellInTerminalIT {
   void theSideBySideViewUsesTheWidthOfTheTerminal() throws IOException {
     try (Tmux tmux = shell(SAMPLE, 40, 30, "LC_ALL=C.UTF-8")) {
       List<String> lines = tmux.run("cd foo-0; around 6", "foo-0@6>").lines().toList();
-      assertTrue(lines.get(0).matches(" +kafka1 +kafka2 +kafka3.*"), lines::toString);
+      assertTrue(lines.get(0).matches(" +broker 1 +broker 2 +broker 3.*"), lines::toString);
       assertEquals(
           1, lines.stream().filter(line -> line.matches("> +6 +data +data +data.*")).count());
       lines.stream()

@@ -71,11 +71,11 @@ class ShellTest {
   @ParameterizedTest
   @CsvSource({
     "diff, 'foo-0: INCONSISTENT'",
-    "check, 'foo-0 on kafka2'",
-    "'check --quick', 'foo-0 on kafka2'",
+    "check, 'foo-0 on broker 2'",
+    "'check --quick', 'foo-0 on broker 2'",
     "'inspect --tail 1', 'kafka3/foo-0'",
-    "'cd kafka2; txns', 'foo-0 on kafka2'",
-    "'cd kafka2; clean', 'foo-0 on kafka2'",
+    "'cd kafka2; txns', 'foo-0 on broker 2'",
+    "'cd kafka2; clean', 'foo-0 on broker 2'",
     "risk, 'foo-0'",
     "'finding 1; explain', 'Confirm by hand'",
     "'explain --list', 'torn-tail'",
@@ -188,7 +188,7 @@ class ShellTest {
     assertTrue(
         result.out().lines().anyMatch(line -> line.matches("> +6 +\\? +data +data .* p2000 .*")),
         result.out());
-    assertTrue(result.out().contains("! kafka1: 79 bytes at position 166"), result.out());
+    assertTrue(result.out().contains("! Broker 1: 79 bytes at position 166"), result.out());
   }
 
   @Test

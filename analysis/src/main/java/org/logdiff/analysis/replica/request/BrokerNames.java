@@ -24,11 +24,11 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * a report holds them.
  */
 public final class BrokerNames {
-  /** For the library, whose reports were released with stored names. It remembers nothing. */
+  /**
+   * Knows no node id, and remembers nothing. It is the default of the library, whose reports were
+   * released with stored names.
+   */
   public static final BrokerNames STORED = new BrokerNames(false);
-
-  /** Identifies every broker by its directory, for commands that use brokers as paths. */
-  public static final BrokerNames BY_DIRECTORY = new BrokerNames(false);
 
   private final boolean hidesDirectories;
   private final Map<BrokerId, Named> nodes = new ConcurrentHashMap<>();
@@ -153,7 +153,7 @@ public final class BrokerNames {
   List<String> of(EvidenceView view, List<List<Path>> brokers, List<String> stored) {
     List<String> result = new ArrayList<>(stored);
     result.replaceAll(this::ofDirectory);
-    if (this == STORED || this == BY_DIRECTORY) {
+    if (this == STORED) {
       return result;
     }
     List<OptionalInt> ids =

@@ -17,7 +17,7 @@ final class GivenReplicas {
 
   /** What is wrong with the directories is reported by the command that reads them. */
   GivenReplicas(EvidenceView view, List<List<Path>> directories) {
-    new RequestResolver(view, directories, BrokerNames.BY_DIRECTORY)
+    new RequestResolver(view, directories, BrokerNames.STORED)
         .held()
         .forEach(
             (partition, sources) -> {

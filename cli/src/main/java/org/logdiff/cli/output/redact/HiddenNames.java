@@ -349,7 +349,7 @@ public final class HiddenNames {
   /** Puts the topics of some directories back into a text. */
   public static UnaryOperator<String> revealing(
       EvidenceView view, List<Path> directories, Salt salt) {
-    HiddenNames names = new HiddenNames(view, salt, true, BrokerNames.BY_DIRECTORY);
+    HiddenNames names = new HiddenNames(view, salt, true, BrokerNames.STORED);
     directories.forEach(
         path -> names.hideTopicsIn(logDir(view, path.toAbsolutePath().normalize())));
     Map<String, String> plain = new HashMap<>();
