@@ -254,12 +254,12 @@ record RebuildWords(Subject subject) {
                 + subject.broker()
                 + " (logdiff export), in case your statement is false")
         .say(
-            "Read them from its log dir, or from the backup. Each file gets the latest value of every key, as this replica serves it.",
+            "Read them from its log dir, or from the backup. Each file gets the latest committed value of every key in this replica, also from behind an open transaction.",
             subject.targets().stream()
                 .map(
                     target ->
                         ClusterWords.export(target)
-                            .and("--latest")
+                            .and("--latest --skip-open")
                             .and(
                                 "--out "
                                     + Shell.path(
@@ -270,7 +270,7 @@ record RebuildWords(Subject subject) {
         .say(
             subject.targets().stream().allMatch(target -> target.assessment().isInternal())
                 ? "Keep the files. Never produce records to Kafka's internal topics."
-                : "Keep the files. If the statement turns out to be false, the application's owner can produce these values again, as docs/reference/export.md shows.")
+                : "Keep the files. If the statement turns out to be false, the application's owner can produce these values again, as docs/reference/export.md shows. Leave out the keys that were written or deleted since, because the saved value would undo that change.")
         .build();
   }
 

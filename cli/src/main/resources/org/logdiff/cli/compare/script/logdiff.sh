@@ -24,13 +24,14 @@ select_partitions() {
 }
 
 # back_up FILE: fetches whole copies of all replicas of the partitions. Fails unless it got all.
-# Sets backup to the directory.
+# $work/backup names the last whole backup, because the variables of a step end with that step.
 back_up() {
-  local selection
+  local selection backup
   select_partitions "$1"
   backup=$(mktemp -d "${BACKUP_DIR:-$(dirname "$0")}/backup.XXXXXX") || return
   say "Fetching all replicas into $backup."
-  run_logdiff collect --whole "${selection[@]}" --to "$backup"
+  run_logdiff collect --whole "${selection[@]}" --to "$backup" || return
+  say "$backup" >"$work/backup"
 }
 
 # compare_replicas FILE [OPTION...]: compares the partitions, and has logdiff's exit status.

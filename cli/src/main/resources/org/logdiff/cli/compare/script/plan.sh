@@ -72,25 +72,33 @@ save_copies() {
 
 # save_values BROKER: exports the latest values of that broker's replicas from the backup.
 save_values() {
-  local topic partition file
+  local topic partition
   if ! has_logdiff; then
     by_hand_while_paused
   elif ! "$acts"; then
     say "It would export the values of $(names "$work/rows") on broker $1 into the backup."
   else
     while read -r topic partition; do
-      if [ ! -d "${backup:-}/broker-$1/$topic-$partition" ]; then
-        back_up "$work/rows" || true
-      fi
-      file=$backup/$topic-$partition.broker-$1.values.jsonl
-      say "Exporting the values of $topic-$partition on broker $1 to $file."
-      # Status 3 says that some records cannot be accounted for, which is the fault under repair.
-      "$LOGDIFF" export "$backup/broker-$1" -p "$topic-$partition" --latest --out "$file" </dev/null || [ -s "$file" ] || {
+      if ! export_values "$1" "$topic-$partition"; then
+        say "The script could not export all values of $topic-$partition. Save them by hand:"
         by_hand_while_paused
         return
-      }
+      fi
     done <<<"$(<"$work/rows")"
   fi
+}
+
+# export_values BROKER PARTITION: makes a backup first, unless this run has one with that replica.
+export_values() {
+  local backup file
+  if [ ! -s "$work/backup" ] || [ ! -d "$(<"$work/backup")/broker-$1/$2" ]; then
+    back_up "$work/rows" || return
+  fi
+  backup=$(<"$work/backup")
+  file=$backup/$2.broker-$1.values.jsonl
+  say "Exporting the values of $2 on broker $1 to $file."
+  # With status 3 the file has all that the replica holds, but some offsets cannot be accounted for.
+  "$LOGDIFF" export "$backup/broker-$1" -p "$2" --latest --skip-open --out "$file" </dev/null || (($? == 3))
 }
 
 check_copies_saved() {

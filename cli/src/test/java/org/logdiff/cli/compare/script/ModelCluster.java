@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,6 +59,9 @@ final class ModelCluster {
 
   /** By a regular expression that is found in the call. */
   final Map<String, UnaryOperator<Answer>> edits = new HashMap<>();
+
+  /** Answers the calls of logdiff, by their arguments. */
+  Function<List<String>, Answer> logdiff = arguments -> Answer.of("");
 
   final Map<String, Answer> refusals = new HashMap<>();
   final Map<String, Answer> refusedOnce = new HashMap<>();
@@ -323,10 +327,10 @@ final class ModelCluster {
     return change("annotate " + words.get(words.size() - 2).replaceAll(".*/", ""));
   }
 
-  private static Answer logdiff(List<String> words) throws IOException {
+  private Answer logdiff(List<String> words) throws IOException {
     if (words.contains("--plan-script")) {
       Files.writeString(Path.of(after(words, "--plan-script")), "the next round");
     }
-    return Answer.of("");
+    return logdiff.apply(words.subList(1, words.size()));
   }
 }

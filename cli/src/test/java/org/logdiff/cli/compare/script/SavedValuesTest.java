@@ -1,0 +1,209 @@
+package org.logdiff.cli.compare.script;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.logdiff.cli.compare.script.StandIns.SERVER;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Premises;
+import org.logdiff.brokers.capture.ProtocolMock;
+import org.logdiff.cli.Program;
+import org.logdiff.cli.Reports;
+import org.logdiff.cli.TestConsole;
+import org.logdiff.cli.compare.script.ModelCluster.Answer;
+import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.samples.Effort;
+
+/**
+ * Before a rebuild that rests on the operator's statement, the script saves the replica's values.
+ * Its calls of collect and export run the real program, against a mock that has the records.
+ */
+@Tag(Effort.SLOW)
+class SavedValuesTest {
+  private static final String REBUILD = "reassign 1,3";
+  private static final String BY_HAND = "Have you done it?";
+  private static final String AWKWARD = "two\nlines, \"quotes\", \0 and größe";
+
+  /** Stands in for the Python client, and prints what it is asked to produce. */
+  private static final String CLIENT =
+      """
+      class Producer:
+          def __init__(self, settings): pass
+          def flush(self): pass
+          def produce(self, topic, partition, key, value, **rest):
+              print(f"{topic}-{partition} {key.hex()} {value.hex()}")
+      """;
+
+  @TempDir Path directory;
+
+  private final ModelCluster cluster = new ModelCluster();
+  private ProtocolMock brokers;
+  private ProtocolMock.Partition log;
+  private StandIns tools;
+
+  @BeforeEach
+  void writeScript() throws Exception {
+    brokers = new ProtocolMock(ModelCluster.ID, 3);
+    log = brokers.createTopic("foo", 1).partitions().get(0);
+    log.append("changed", "old");
+    log.append("only-here", AWKWARD, 2);
+    log.skipOffset();
+    log.append("deleted", "old");
+    log.append("deleted", null);
+    cluster.topic("foo");
+    cluster.logdiff = this::runLogdiff;
+    tools = new StandIns(directory, cluster);
+    tools.environment.put(
+        "BACKUP_DIR", Files.createDirectory(directory.resolve("the backups")).toString());
+
+    PartitionReport report =
+        Compared.of("foo", 9, 0, List.of(Reports.lostTombstone().with(List.of())));
+    Premises stated = new Premises(List.of("only broker 2 was away"), List.of(), null);
+    report = report.withBackground(report.background().withPremises(stated));
+    StringWriter script = new StringWriter();
+    new PlanScript(Compared.TOOL, Compared.RUN)
+        .render(Comparison.resultOf(Reports.of(report)).plan(), script);
+    Files.writeString(tools.file("script"), script.toString());
+  }
+
+  @AfterEach
+  void stopBrokers() throws IOException {
+    brokers.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theProgramInTheManualProducesTheLatestCommittedValues(boolean hasOpenTransaction)
+      throws Exception {
+    log.appendInTransaction(5, "aborted", "never");
+    log.appendMarker(5, false);
+    if (hasOpenTransaction) {
+      log.appendInTransaction(6, "open", "not yet");
+    }
+    log.append("changed", "new");
+    execute("").ends(0, "is carried out").never(BY_HAND);
+    assertTrue(cluster.changes.contains(REBUILD));
+    assertEquals(1, calls("collect"));
+    assertEquals(
+        List.of(record("only-here", AWKWARD), record("changed", "new")), produced(savedFile()));
+  }
+
+  @Test
+  void aReplicaWithoutValuesGivesAnEmptyFile() throws Exception {
+    log.append("changed", null);
+    log.append("only-here", null);
+    execute("").ends(0, "is carried out");
+    assertEquals("", Files.readString(savedFile()));
+  }
+
+  @Test
+  void aDryRunSavesNothing() throws Exception {
+    tools.run("script", "", SERVER).ends(0, "It would export the values of foo-0 on broker 2");
+    assertEquals(0, calls("collect") + calls("export"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 137})
+  void theRebuildWaitsForAnExportThatIsComplete(int status) throws Exception {
+    cluster.edits.put("logdiff export", written -> new Answer(status, "", ""));
+    execute("").ends(1, BY_HAND);
+    assertFalse(cluster.changes.contains(REBUILD));
+    cluster.edits.clear();
+    execute("").ends(0, "Exporting the values", "is carried out");
+  }
+
+  @Test
+  void offsetsThatTheReplicaCannotAccountForDoNotStopTheScript() throws Exception {
+    cluster.edits.put("logdiff export", written -> new Answer(3, "", ""));
+    execute("").ends(0, "is carried out").never(BY_HAND);
+  }
+
+  @Test
+  void nothingIsExportedFromABackupThatFailed() throws Exception {
+    cluster.edits.put("logdiff collect", written -> new Answer(2, "", ""));
+    execute("yes\n").ends(1, BY_HAND);
+    assertEquals(0, calls("export"));
+    assertFalse(cluster.changes.contains(REBUILD));
+  }
+
+  @Test
+  void withoutAFolderForTheBackupTheOperatorIsAsked() throws Exception {
+    tools.environment.put("BACKUP_DIR", directory.resolve("absent").toString());
+    cluster.refusals.put("logdiff export", Answer.failed("there is no backup"));
+    execute("yes\n").ends(1, BY_HAND);
+    assertEquals(0, calls("export"));
+  }
+
+  private Answer runLogdiff(List<String> arguments) {
+    if (!List.of("collect", "export").contains(arguments.get(0))) {
+      return Answer.of("");
+    }
+    TestConsole test = TestConsole.pipe();
+    String[] forMock =
+        arguments.stream()
+            .map(word -> word.replace(SERVER, brokers.address()))
+            .toArray(String[]::new);
+    return new Answer(Program.run(test.console, forMock), test.out(), test.err());
+  }
+
+  private Run execute(String typed) throws Exception {
+    return tools.run("script", typed, "--execute", SERVER);
+  }
+
+  private long calls(String command) {
+    return cluster.calls.stream().filter(call -> call.startsWith("logdiff " + command)).count();
+  }
+
+  private Path savedFile() throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files
+          .filter(file -> file.endsWith("foo-0.broker-2.values.jsonl"))
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  private List<String> produced(Path values) throws Exception {
+    assumeTrue(new ProcessBuilder("sh", "-c", "command -v python3").start().waitFor() == 0);
+    String page = Files.readString(Path.of("docs/reference/export.md"));
+    Path program =
+        Files.writeString(
+            directory.resolve("produce.py"),
+            page.replaceFirst("(?s).*```python\n(.*?)```.*", "$1"));
+    Files.writeString(directory.resolve("confluent_kafka.py"), CLIENT);
+    Process python =
+        new ProcessBuilder("python3", program.toString(), brokers.address())
+            .redirectInput(values.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String printed = new String(python.getInputStream().readAllBytes(), UTF_8);
+    assertEquals(0, python.waitFor(), printed);
+    return printed.lines().toList();
+  }
+
+  private static String record(String key, String value) {
+    HexFormat hex = HexFormat.of();
+    return "foo-0 "
+        + hex.formatHex(key.getBytes(UTF_8))
+        + " "
+        + hex.formatHex(value.getBytes(UTF_8));
+  }
+}
