@@ -223,6 +223,7 @@ final class CheckTargets {
 
     private void logDir(LogDirectory listing) throws IOException {
       whole.add(listing);
+      logDirs.add(listing.path());
       LogDir files = LogDir.read(listing, smallFiles());
       for (PartitionDirectoryName partition : listing.partitions()) {
         if (partition.state() == PartitionDirectoryName.State.CURRENT

@@ -51,18 +51,23 @@ final class Answers {
   private final Map<Command, Answer> answers = new EnumMap<>(Command.class);
 
   /**
+   * @param directory of the partition, in the broker's log dir or in a second one
    * @param scratch an empty directory
    */
-  Answers(Sample sample, String broker, String partition, Path scratch) throws IOException {
+  Answers(Sample sample, String broker, Path directory, Path scratch) throws IOException {
     this.scratch = scratch;
-    Path own = sample.broker(broker);
-    List<Path> others = sample.brokers().stream().filter(each -> !each.equals(own)).toList();
+    String partition = directory.getFileName().toString();
+    Path first = sample.broker(broker);
+    String own =
+        directory.startsWith(first) ? first.toString() : first + "," + directory.getParent();
+    List<String> all =
+        sample.brokers().stream().map(each -> each.equals(first) ? own : each.toString()).toList();
+    List<String> others = all.stream().filter(each -> !each.equals(own)).toList();
     List<String> one = List.of("-p", partition);
     String topic = partition.substring(0, partition.lastIndexOf('-'));
     String number = partition.substring(topic.length() + 1);
     run(Command.CHECK, null, "check", own, one);
-    run(Command.COMPARE, null, "compare", sample.brokers(), one);
-    Path directory = own.resolve(partition);
+    run(Command.COMPARE, null, "compare", all, one);
     run(Command.START, directory, "start", own, "--at", START_TIME);
     run(Command.START_BESIDE, directory, "start", own, "--at", START_TIME, "--beside", others);
     Path out = scratch.resolve("alone").resolve(partition);
@@ -76,7 +81,7 @@ final class Answers {
         Command.EXPORT_TOPIC,
         out,
         "export",
-        sample.brokers(),
+        all,
         "--topic",
         topic,
         "--partition",

@@ -131,6 +131,20 @@ record Mishap(String sample, String broker, String partition, String file, Kind 
     return !Arrays.equals(bytes, changed);
   }
 
+  /** Gives a broker that has shut down cleanly a second log dir, which has no partition. */
+  static Path addLogDir(Path first, Path second) throws IOException {
+    Files.createDirectory(second);
+    Files.writeString(
+        second.resolve("meta.properties"),
+        Files.readString(first.resolve("meta.properties"))
+            .replaceFirst("directory.id=.*", "directory.id=c0qhth5BTCiYb1kfZt6KVw"));
+    for (String name : List.of("replication", "recovery-point", "log-start")) {
+      Files.writeString(second.resolve(name + "-offset-checkpoint"), "0\n0\n");
+    }
+    Files.copy(first.resolve(".kafka_cleanshutdown"), second.resolve(".kafka_cleanshutdown"));
+    return second;
+  }
+
   private static byte[] corrupted(byte[] bytes, Random random) {
     byte[] changed = bytes.clone();
     if (bytes.length > 0) {

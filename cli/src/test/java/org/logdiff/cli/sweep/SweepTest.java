@@ -110,22 +110,17 @@ class SweepTest {
   private static boolean examine(Mishap mishap, Subject subject) throws IOException {
     Path logDir = subject.copy().broker(mishap.broker());
     boolean hasHappened = mishap.happenTo(subject.copy());
+    Path directory = logDir.resolve(mishap.partition());
     if (hasHappened) {
-      Path scratch = Files.createDirectory(folder.resolve("scratch"));
-      Answers answers = new Answers(subject.copy(), mishap.broker(), mishap.partition(), scratch);
-      for (Command command : Command.values()) {
-        judge(mishap, subject, command, answers.of(command));
-      }
-      holdTogether(mishap, answers);
-      STATUSES.add(
-          mishap
-              + " "
-              + Stream.of(Command.values()).map(each -> answers.of(each).status()).toList());
-      try (Stream<Path> files = Files.walk(scratch)) {
-        for (Path path : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(path);
-        }
-      }
+      ask(mishap, subject, directory);
+    }
+    if (hasHappened && isOfRecords(mishap)) {
+      // As after a restore to the broker's other disk, which leaves the checkpoints behind.
+      Path second = Mishap.addLogDir(logDir, folder.resolve(mishap.broker() + "b"));
+      Path moved = Files.move(directory, second.resolve(mishap.partition()));
+      ask(mishap, subject, moved);
+      Files.move(moved, directory);
+      delete(second);
     }
     Path intact = subject.intact().broker(mishap.broker());
     Mishap.replaceFiles(logDir, intact);
@@ -133,8 +128,29 @@ class SweepTest {
     return hasHappened;
   }
 
-  private static void judge(Mishap mishap, Subject subject, Command command, Answer answer) {
-    String name = mishap + ": " + command;
+  private static void ask(Mishap mishap, Subject subject, Path directory) throws IOException {
+    String name = mishap + " in " + directory.getParent().getFileName();
+    Path scratch = Files.createDirectory(folder.resolve("scratch"));
+    Answers answers = new Answers(subject.copy(), mishap.broker(), directory, scratch);
+    for (Command command : Command.values()) {
+      judge(name + ": " + command, mishap, subject, command, answers.of(command));
+    }
+    holdTogether(name, mishap, answers);
+    STATUSES.add(
+        name + " " + Stream.of(Command.values()).map(each -> answers.of(each).status()).toList());
+    delete(scratch);
+  }
+
+  private static void delete(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path path : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(path);
+      }
+    }
+  }
+
+  private static void judge(
+      String name, Mishap mishap, Subject subject, Command command, Answer answer) {
     if (answer.text().contains("922337203685477580") || answer.text().contains("Exception")) {
       BADLY_PRINTED.add(
           name
@@ -149,8 +165,9 @@ class SweepTest {
     for (JsonNode finding : errors(answer)) {
       String blamed = finding.path("replica").textValue();
       // A meta.properties of another broker gives the damaged broker that broker's name.
+      // A broker with two log dirs is named after its node id.
       if (blamed != null
-          && !blamed.contains(mishap.broker())
+          && !blamed.replace("node-", "kafka").contains(mishap.broker())
           && !mishap.file().equals("meta.properties")) {
         WRONGLY_BLAMED.add(name + ": " + finding.path("id").asText() + " on " + blamed);
       }
@@ -233,7 +250,7 @@ class SweepTest {
         .toList();
   }
 
-  private static void holdTogether(Mishap mishap, Answers answers) {
+  private static void holdTogether(String name, Mishap mishap, Answers answers) {
     for (Command witness :
         List.of(Command.CHECK, Command.COMPARE, Command.START, Command.START_BESIDE)) {
       for (JsonNode error : errors(answers.of(witness))) {
@@ -243,7 +260,7 @@ class SweepTest {
           if (answers.of(command).isGreen()
               && (command.hasOtherReplicas() || !witness.hasOtherReplicas())
               && bearsOn(id, command, answers.of(command), mishap)) {
-            GREENER.add(mishap + ": " + command + " is green, and " + witness + " reports " + id);
+            GREENER.add(name + ": " + command + " is green, and " + witness + " reports " + id);
           }
         }
       }
