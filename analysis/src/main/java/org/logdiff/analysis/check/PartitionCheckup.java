@@ -114,8 +114,17 @@ final class PartitionCheckup {
       if (target.isWhole()) {
         UnknownEvidence.note(replica, "not checked", checked(replica)).ifPresent(notes::add);
       }
+      for (MissingSegment missing : walk.missingSegments()) {
+        // The account can take such a gap for compaction, so this note must not give way to it.
+        add(missing, NotExamined.Cause.OTHER, findings);
+      }
       if (target.isWhole() && bytes.total == 0 && account.isPresent()) {
-        addMissingSegments(findings);
+        for (MissingSegment missing : MissingSegment.of(replica)) {
+          if (walk.missingSegments().stream()
+              .noneMatch(told -> told.offsets().contains(missing.offsets().last()))) {
+            add(missing, NotExamined.Cause.ABSENT_OFFSETS, findings);
+          }
+        }
         addAbsentOffsets(replica, findings);
         coordinator
             .contradictionIn(source)
@@ -163,20 +172,19 @@ final class PartitionCheckup {
         .toArray(EvidenceKind[]::new);
   }
 
-  private void addMissingSegments(ReplicaFindings findings) throws IOException {
+  private void add(MissingSegment missing, NotExamined.Cause cause, ReplicaFindings findings)
+      throws IOException {
     CheckContext context = findings.context();
-    for (MissingSegment missing : MissingSegment.of(context.replica())) {
-      findings.add(
-          MissingSegmentFinding.of(
-              context.partition(), context.topicId(), context.replica(), missing));
-      notes.add(
-          new NotExamined(
-                  context.name(),
-                  "offsets " + missing.offsets().first() + " to " + missing.offsets().last(),
-                  "their segment seems to be missing",
-                  true)
-              .withCause(NotExamined.Cause.ABSENT_OFFSETS));
-    }
+    findings.add(
+        MissingSegmentFinding.of(
+            context.partition(), context.topicId(), context.replica(), missing));
+    notes.add(
+        new NotExamined(
+                context.name(),
+                "offsets " + missing.offsets().first() + " to " + missing.offsets().last(),
+                "their segment seems to be missing",
+                true)
+            .withCause(cause));
   }
 
   /**

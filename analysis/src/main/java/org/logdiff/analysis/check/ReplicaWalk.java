@@ -8,6 +8,7 @@ import java.util.function.LongConsumer;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.walk.MarkerReader;
+import org.logdiff.analysis.replica.walk.MissingSegment;
 import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
@@ -23,6 +24,7 @@ import org.logdiff.format.batch.VerifiedAhead;
  */
 final class ReplicaWalk {
   private final Replica replica;
+  private final List<MissingSegment> missing = new ArrayList<>();
   private final boolean decodesRecords;
   private final SegmentCursor spans;
   private final RecordCursor records = new RecordCursor();
@@ -88,12 +90,30 @@ final class ReplicaWalk {
       for (ReplicaCheck check : checks) {
         check.endOfSegment(producers);
       }
+      hideMissingSegmentAfter(s);
       progress.accept(replica.segments().get(s).sizeBytes());
     }
     producers.ended();
     for (ReplicaCheck check : checks) {
       check.end(producers);
     }
+  }
+
+  /** Otherwise the replica would seem to have missed a marker, and its snapshots to be wrong. */
+  private void hideMissingSegmentAfter(int number) throws IOException {
+    if (number + 1 < replica.segments().size()
+        && producers.isOpenAtGapBefore(replica.segments().get(number + 1).baseOffset())) {
+      Optional<MissingSegment> found = MissingSegment.withMarkerAfter(replica, number);
+      if (found.isPresent()) {
+        missing.add(found.get());
+        producers.missing(expectedOffset);
+      }
+    }
+  }
+
+  /** The segments that are gone with the marker of a transaction, once the log was walked. */
+  List<MissingSegment> missingSegments() {
+    return missing;
   }
 
   /** What the log has shown, once it was walked. */

@@ -36,6 +36,9 @@ final class WalkedLog {
   private long nextOffset = NONE;
   private boolean isAfterHidden;
 
+  /** Where the last segment began that is missing with a marker. */
+  private long missingFromOffset = NONE;
+
   /** The state of a producer; null if the log has shown nothing of it so far. */
   ProducerState producer(long producerId) {
     return producers.of(producerId);
@@ -65,7 +68,10 @@ final class WalkedLog {
 
   /** At the log's end: the producers with an open transaction, by the log or by the snapshot. */
   List<ProducerState> openAtEnd(Replica replica) {
-    return Stream.concat(producers.open(), openBySnapshot(replica).stream()).toList();
+    return Stream.concat(
+            producers.open().filter(open -> open.openLastOffset() >= missingFromOffset),
+            openBySnapshot(replica).stream())
+        .toList();
   }
 
   /** First offset of the oldest open transaction of any other producer; empty without one. */
@@ -91,6 +97,11 @@ final class WalkedLog {
     return Optional.ofNullable(producers.openByFirstOffset().ceilingKey(offset));
   }
 
+  /** Whether a transaction is open, and a gap that no damage explains lies before an offset. */
+  boolean isOpenAtGapBefore(long offset) {
+    return nextOffset < offset && !isAfterHidden && producers.open().findAny().isPresent();
+  }
+
   /** Offsets so far that have no batch here. */
   OffsetRanges gaps() {
     return gaps;
@@ -112,6 +123,12 @@ final class WalkedLog {
       nextOffset = expectedOffset;
     }
     isAfterHidden = true;
+  }
+
+  /** A segment is missing here, in which any of the open transactions may have ended. */
+  void missing(long expectedOffset) {
+    damaged(expectedOffset);
+    missingFromOffset = expectedOffset;
   }
 
   /** The log ends; what damage hides at its end is hidden for good. */

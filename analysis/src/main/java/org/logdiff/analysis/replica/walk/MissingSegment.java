@@ -40,7 +40,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
  *   <li>The stretch lies above the checkpoint, and the replica never left the ISR or all others
  *       have batches there. Seen by: the same.
  *   <li>The next snapshot shows that a transaction whose records are left has ended in it. A
- *       cleaner keeps such a marker. Seen by: the same.
+ *       cleaner keeps such a marker. Seen by: the same, and {@code check}.
  * </ul>
  *
  * @param offsets from the base that the missing segment seems to have had, to below the next one's
@@ -139,6 +139,15 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
       }
     }
     return missing;
+  }
+
+  /** The one after a segment, if it had the marker of a transaction in that segment. */
+  public static Optional<MissingSegment> withMarkerAfter(Replica replica, int segment)
+      throws IOException {
+    Optional<OffsetRange> gap = gapAfter(replica, segment);
+    return gap.isPresent() && hadMarker(replica, segment, gap.get())
+        ? Optional.of(new MissingSegment(gap.get(), Trace.MARKER_GONE))
+        : Optional.empty();
   }
 
   private static Optional<MissingSegment> byOwnFiles(Replica replica, OffsetRange gap) {
