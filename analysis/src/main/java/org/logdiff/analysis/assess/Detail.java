@@ -37,6 +37,8 @@ public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations) {
     MAY_BE_COMMITTED,
     /** No coordinator will ever end the open transaction. No abort is planned without this. */
     ABANDONED,
+    /** The coordinators look for its transactional id in another partition. */
+    HAS_NO_COORDINATOR,
     /** All replicas were read, and have the transaction open. */
     OPEN_ON_ALL_REPLICAS,
     /** The producer runs a later transaction, whose marker will end the open one too. */

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
@@ -69,6 +70,10 @@ public enum Provision {
 
   LEAVE_COMPACTION_PAUSED(DECIDE),
   ACCEPT_MARKER_FINDINGS(CHOOSE_VALUES),
+  /**
+   * Only the metadata log proves that a transaction has no coordinator, and no broker serves it.
+   */
+  ABORT_WITHOUT_SECOND_PLAN(ClusterAction.ABORT_TRANSACTION),
   PRODUCE_AGAIN(
       EXPORT_RECORDS,
       CHOOSE_REPLICA,
@@ -151,6 +156,8 @@ public enum Provision {
       case LEAVE_COMPACTION_PAUSED ->
           finding(each -> KindMeaning.of(each).isWorsenedByCompaction());
       case ACCEPT_MARKER_FINDINGS -> finding(each -> each.key() == null);
+      case ABORT_WITHOUT_SECOND_PLAN ->
+          target -> target.details().allMatch(each -> each.has(Detail.Fact.HAS_NO_COORDINATOR));
       case PRODUCE_AGAIN -> partition(each -> !each.isInternal());
       case NEVER_PRODUCE -> partition(Assessment::isInternal);
       case RESET_GROUP_OFFSETS -> partition(each -> each.topic().equals("__consumer_offsets"));

@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
@@ -66,6 +68,15 @@ public record Target(
             findings.stream().map(Finding::offset).filter(Objects::nonNull),
             openTransactions.stream())
         .toList();
+  }
+
+  /** Those of its findings and of its open transactions. */
+  Stream<Detail> details() {
+    return Stream.concat(
+        findings.stream().map(Finding::detail),
+        assessment.facts().command().open().stream()
+            .filter(each -> openTransactions.contains(each.firstOffset()))
+            .map(PartitionFacts.OpenTransaction::detail));
   }
 
   /** The impacts in its partition that applications can have been served. */

@@ -335,7 +335,7 @@ public final class TxnsCommand extends ConsoleCommand {
     }
     report.failures().forEach(console::complain);
     if (report.failures().isEmpty() && report.isIncomplete()) {
-      console.complain("part of the log was unreadable; what is listed may be wrong");
+      console.complain("not everything could be examined; what is listed may be wrong");
     }
     Redaction redaction = privacy.redaction(console.view(), request, report);
     return ExitStatus.of(report)

@@ -7,6 +7,7 @@ import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
@@ -16,27 +17,44 @@ record TransactionWords(Subject subject) {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
 
   Advice abort() {
-    List<Command> abort = new ArrayList<>();
-    for (Target target : subject.targets()) {
+    List<Target> orphaned = subject.targets(Provision.ABORT_WITHOUT_SECOND_PLAN);
+    List<Target> others =
+        subject.targets().stream().filter(each -> !orphaned.contains(each)).toList();
+    AdviceBuilder advice =
+        new AdviceBuilder(
+                "Abort the open transaction in "
+                    + subject.partitions()
+                    + ", only if it is open on all replicas; that discards its records")
+            .say(
+                subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
+                    + " If another replica has its marker, or none of its data, abort nothing.");
+    if (!others.isEmpty()) {
+      advice.say(
+          "If the producer has begun another transaction here in the meantime, the abort would hide its records too. "
+              + subject.checks(LISTED_AS_HANGING),
+          askCluster());
+      advice.say("Only if that plan has the same abort, run it at once.", aborts(others));
+    }
+    if (!orphaned.isEmpty()) {
+      advice.say(
+          "In "
+              + subject.partitions(Provision.ABORT_WITHOUT_SECOND_PLAN)
+              + ", the producer can no longer reach a coordinator. Only the metadata log shows that, so logdiff txns --bootstrap-server does not confirm it. The command aborts nothing unless the transaction is still open from that offset.",
+          aborts(orphaned));
+    }
+    return advice.risk(
+        "Its records stay hidden from read_committed consumers for good. To keep them, use logdiff export --isolation read_uncommitted first. Without the abort, the producer's next COMMIT in this partition would expose them.");
+  }
+
+  private static List<Command> aborts(List<Target> targets) {
+    List<Command> aborts = new ArrayList<>();
+    for (Target target : targets) {
       TopicPartition partition = target.assessment().topicPartition().orElseThrow();
       target.offsets().stream()
           .map(offset -> TOOLS.abort(partition.topic(), partition.partition(), offset))
-          .forEach(abort::add);
+          .forEach(aborts::add);
     }
-    return new AdviceBuilder(
-            "Abort the open transaction in "
-                + subject.partitions()
-                + ", only if it is open on all replicas; that discards its records")
-        .say(
-            subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
-                + " If another replica has its marker, or none of its data, abort nothing.")
-        .say(
-            "If the producer has begun another transaction here in the meantime, the abort would hide its records too. "
-                + subject.checks(LISTED_AS_HANGING),
-            askCluster())
-        .say("Only if that plan has the same abort, run it at once.", abort)
-        .risk(
-            "Its records stay hidden from read_committed consumers for good. To keep them, use logdiff export --isolation read_uncommitted first. Without the abort, the producer's next COMMIT in this partition would expose them.");
+    return aborts;
   }
 
   Advice commit() {

@@ -147,6 +147,7 @@ public record Outlook(
           stuck
               .with(Fact.OPEN_ON_ALL_REPLICAS, isOnAllReplicas)
               .with(Fact.JOINS_LATER_TRANSACTION, abortsAtMs != null)
+              .with(Fact.HAS_NO_COORDINATOR, reason == Reason.NO_COORDINATOR)
               .with(Fact.DATA_CAME_LATE, reason == Reason.LATE_DATA)
               .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
       case MARKER_MISSED, CLEANER_PASSED, FINISHED ->
