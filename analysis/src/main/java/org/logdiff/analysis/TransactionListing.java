@@ -31,6 +31,7 @@ import org.logdiff.analysis.transaction.listing.SiblingStatement;
 import org.logdiff.analysis.transaction.listing.Totals;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.sibling.Siblings;
+import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.transaction.survey.OtherBrokers;
 import org.logdiff.analysis.transaction.survey.Outlooks;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -190,6 +191,8 @@ public final class TransactionListing {
       if (open.isEmpty() || isListed(data.producerId())) {
         statement(judged, outlooks.coordinator()).ifPresent(coordinator::add);
       }
+      CompletedTransactions.of(choice.source(), facts.logEndOffset(), metadata, judged)
+          .ifPresent(each -> notes.add(each.openNote(replica.name())));
       open.add(judged.outlook());
     }
     coordinator.sort(Comparator.comparingLong(CoordinatorStatement::producerId));

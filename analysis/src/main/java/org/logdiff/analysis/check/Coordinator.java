@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.invariant.CompletedTransactions;
 import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -23,6 +22,7 @@ import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.TransactionPass;
+import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.transaction.survey.Outlooks;
 import org.logdiff.analysis.transaction.survey.RunningBrokers;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -58,7 +58,7 @@ final class Coordinator {
       throws IOException {
     List<Outlooks.Judged> judged = judgeSuspects(source, replica, metadata, open, replay);
     for (Outlooks.Judged each : judged) {
-      CompletedTransactions.of(source.partition(), replica, metadata, each)
+      CompletedTransactions.of(source, replica.logEndOffset(), metadata, each)
           .ifPresent(found -> contradictions.putIfAbsent(source.directory(), found));
     }
     for (ProducerState producer : open) {

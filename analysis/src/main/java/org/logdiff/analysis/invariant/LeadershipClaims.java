@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
@@ -122,7 +122,7 @@ public final class LeadershipClaims {
                     Contradiction.brief(led.at().sighting().file().getParent()),
                     node,
                     led.leaderEpoch(),
-                    Figures.time(led.timestampMs()),
+                    UtcTime.of(led.timestampMs()),
                     Contradiction.brief(replica.directory()),
                     known,
                     replica.logEndOffset()));

@@ -3,6 +3,7 @@ package org.logdiff.analysis.invariant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Invariant;
@@ -20,8 +21,10 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.message.InternalTopic;
 
 /**
  * A replica, and the other files that say something about it.
@@ -30,7 +33,6 @@ import org.logdiff.format.layout.PartitionDirectory;
  * @param history its leaders and ISRs; empty if the metadata has no such topic, or not any more
  * @param isMetadataCurrent whether other nodes have given their metadata logs
  * @param others the replicas on other brokers
- * @param inSync those of the others that have every committed record, by the metadata
  */
 public record LogWitnesses(
     TopicPartition partition,
@@ -39,8 +41,45 @@ public record LogWitnesses(
     ClusterMetadataLog metadata,
     List<PartitionEvent> history,
     boolean isMetadataCurrent,
-    List<Replica> others,
-    List<Replica> inSync) {
+    List<Replica> others) {
+  private static final String METADATA_LOG = InternalTopic.CLUSTER_METADATA.topic() + "-0";
+
+  /**
+   * Whether other nodes have given their metadata logs. A stopped broker's own copy does not know
+   * who has left the ISR since.
+   *
+   * @param own the log dirs of that broker
+   * @param all those of all given nodes
+   */
+  public static boolean isCurrent(
+      EvidenceView view, ClusterMetadataLog metadata, List<LogDir> own, Collection<Path> all)
+      throws IOException {
+    List<Path> ownPaths =
+        own.stream().map(each -> each.path().toAbsolutePath().normalize()).toList();
+    for (Path logDir : all) {
+      if (!ownPaths.contains(logDir.toAbsolutePath().normalize())
+          && view.describe(logDir.resolve(METADATA_LOG)) != null) {
+        return metadata.isReadToTheEnd();
+      }
+    }
+    return false;
+  }
+
+  /** Whether a node is in the ISR or the ELR at the end of a partition's history. */
+  public static boolean isEligible(List<PartitionEvent> history, Optional<Integer> node) {
+    if (history.isEmpty() || node.isEmpty()) {
+      return false;
+    }
+    PartitionEvent last = history.get(history.size() - 1);
+    return last.isr().contains(node.get()) || last.eligibleLeaderReplicas().contains(node.get());
+  }
+
+  /** Those of the other replicas that have every committed record, by the metadata. */
+  List<Replica> inSync() {
+    return others.stream()
+        .filter(other -> isMetadataCurrent && isEligible(history, other.nodeId()))
+        .toList();
+  }
 
   /**
    * @param topicId of the directory; if empty, the latest topic of that name counts
@@ -70,8 +109,7 @@ public record LogWitnesses(
 
   /** Checks every invariant that concerns one log. */
   public List<Contradiction> contradictions(LogBounds bounds) throws IOException {
-    List<Contradiction> found = new ArrayList<>();
-    bounds.contradiction().ifPresent(found::add);
+    List<Contradiction> found = besideSegments(bounds);
     for (SegmentOverlap overlap : SegmentOverlap.allIn(replica)) {
       found.add(
           overlap(
@@ -80,15 +118,27 @@ public record LogWitnesses(
               overlap.offsets(),
               overlap.isLaterEmpty()));
     }
+    if (isAtRest()) {
+      new MetadataAge(this).olderThanTopic().ifPresent(found::add);
+    }
+    return found;
+  }
+
+  /** The invariants of the files that lie beside the segments in use. */
+  List<Contradiction> besideSegments(LogBounds bounds) throws IOException {
+    List<Contradiction> found = new ArrayList<>();
+    bounds.contradiction().ifPresent(found::add);
     addCoveredSegments(found);
-    // A running broker changes its files while they are read, and a slim copy has other times.
-    if (ownLogDir().filter(own -> !own.isInUse() && own.slim().isEmpty()).isPresent()) {
-      MetadataAge age = new MetadataAge(this);
-      age.laterEpoch(bounds.epochs()).ifPresent(found::add);
-      age.olderThanTopic().ifPresent(found::add);
+    if (isAtRest()) {
+      new MetadataAge(this).laterEpoch(bounds.epochs()).ifPresent(found::add);
       new LogDirCheckpoints(this, bounds.epochs()).contradiction().ifPresent(found::add);
     }
     return found;
+  }
+
+  /** A running broker changes its files while they are read, and a slim copy has other times. */
+  private boolean isAtRest() {
+    return ownLogDir().filter(own -> !own.isInUse() && own.slim().isEmpty()).isPresent();
   }
 
   /**

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Invariant;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.Replica;
@@ -107,8 +107,8 @@ record MetadataAge(LogWitnesses log) {
                 "a broker had written offset %d by %s, but the topic was created at %s"
                     .formatted(
                         header.baseOffset(),
-                        Figures.time(writtenMs),
-                        Figures.time(created.timestampMs())),
+                        UtcTime.of(writtenMs),
+                        UtcTime.of(created.timestampMs())),
                 true));
       }
       offset = Math.max(offset + 1, header.nextOffset());
@@ -148,7 +148,7 @@ record MetadataAge(LogWitnesses log) {
   }
 
   /** The metadata log of an abandoned migration says nothing about a broker on ZooKeeper. */
-  private boolean isDescribed() {
+  boolean isDescribed() {
     return !log.history().isEmpty()
         && log.metadata().isReadToTheEnd()
         && !log.metadata().isOnZooKeeper(log.ownLogDir().flatMap(LogDir::meta));

@@ -3,6 +3,7 @@ package org.logdiff.analysis.plan;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.report.Premises;
 
@@ -54,6 +55,6 @@ public enum PastFact {
   public static String period(Premises.Inquiry inquiry) {
     return inquiry.sinceMs() == null
         ? "since the topic was created"
-        : "since " + Figures.time(inquiry.sinceMs());
+        : "since " + UtcTime.of(inquiry.sinceMs());
   }
 }

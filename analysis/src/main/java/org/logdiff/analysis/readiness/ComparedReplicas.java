@@ -134,6 +134,11 @@ record ComparedReplicas(
                     partition.findings().stream().noneMatch(f -> f.severity() == Severity.ERROR))
             .filter(partition -> !lacksOnlyExpired(partition, isSettled))
             .filter(partition -> !lacksOnlyEmptyMetadataLogs(partition))
+            // The start checks the same invariants for its own broker, and makes findings of them.
+            .filter(
+                partition ->
+                    partition.notExamined().stream()
+                        .noneMatch(note -> note.has(NotExamined.Cause.FILES_DISAGREE)))
             .map(PartitionReport::partition)
             .toList();
     return open.isEmpty()

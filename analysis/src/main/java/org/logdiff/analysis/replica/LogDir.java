@@ -1,6 +1,7 @@
 package org.logdiff.analysis.replica;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.fetched.FetchManifest;
@@ -60,6 +61,11 @@ public record LogDir(
                 .orElse(directory.isInUse(System.currentTimeMillis())),
         fetched,
         slim);
+  }
+
+  /** For a caller that leaves it to others to report damaged files. */
+  public static LogDir readQuietly(LogDirectory directory) {
+    return read(directory, new SmallFiles("", new ArrayList<>(), new ArrayList<>()));
   }
 
   /** A log dir of which nothing is known, as of a partition directory that stands alone. */

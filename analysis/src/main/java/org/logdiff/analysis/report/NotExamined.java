@@ -38,7 +38,9 @@ public record NotExamined(
     KNOWN_FINDINGS,
     /** The verdict also covers partitions of the state file that this run has not read. */
     OTHER_PARTITIONS,
-    OTHER
+    OTHER,
+    /** The replicas agree, but two files violate an invariant. */
+    FILES_DISAGREE
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */

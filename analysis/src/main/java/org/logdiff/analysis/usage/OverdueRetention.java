@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
@@ -76,7 +77,7 @@ final class OverdueRetention {
             .formatted(
                 Figures.count(due, "segment is", "segments are"),
                 Words.or(limits.limits().stream().map(Figures::setting).toList()),
-                Figures.time(dueMs.getAsLong()),
+                UtcTime.of(dueMs.getAsLong()),
                 Figures.duration((ranMs.getAsLong() - dueMs.getAsLong()) / LONG_MS * LONG_MS));
     account.add(
         new Obstacle(

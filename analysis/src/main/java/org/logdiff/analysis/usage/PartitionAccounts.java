@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.CleanerConfig;
 import org.logdiff.analysis.cleaner.LogStateReader;
 import org.logdiff.analysis.cleaner.ProducerStates;
 import org.logdiff.analysis.cleaner.obstacle.CleanerObstacles;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
@@ -114,7 +114,7 @@ final class PartitionAccounts {
     }
     String doubt = null;
     if (!metadata.isReadToTheEnd() && metadata.lastRecordMs() < survey.lastRunMs() - TORN_END_MS) {
-      doubt = "the metadata log can be read only up to " + Figures.time(metadata.lastRecordMs());
+      doubt = "the metadata log can be read only up to " + UtcTime.of(metadata.lastRecordMs());
     } else if (places.stream().anyMatch(place -> hasOtherId(view, place, known.get().topicId()))) {
       doubt = "a directory has another topic id than the topic in the metadata log";
     }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
@@ -244,7 +245,7 @@ final class RetentionAccount {
                     how,
                     Figures.setting(limits.time())),
             untilMs.isPresent()
-                ? "They stay until " + Figures.time(untilMs.getAsLong()) + "."
+                ? "They stay until " + UtcTime.of(untilMs.getAsLong()) + "."
                 : "They stay for ever.",
             limits.time())
         .at(log.baseOffset(newest))
@@ -306,7 +307,7 @@ final class RetentionAccount {
   private void withinSegment(long held) throws IOException {
     boolean isActive = head == log.active();
     OptionalLong untilMs = rule.oldFromMs(log.largestTimestampMs(head));
-    String goes = untilMs.isPresent() ? "at " + Figures.time(untilMs.getAsLong()) : "never";
+    String goes = untilMs.isPresent() ? "at " + UtcTime.of(untilMs.getAsLong()) : "never";
     long firstMs = log.firstTimestampMs(head);
     String why =
         "Records that are past %s share %s with newer ones."

@@ -3,6 +3,7 @@ package org.logdiff.analysis.usage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle.Kind;
@@ -64,9 +65,7 @@ final class TieringSettings {
       throws IOException {
     List<InForce> history = topic.history(ConfigKey.REMOTE_LOG_COPY_DISABLE, nodeId);
     String since =
-        history.size() < 2
-            ? ""
-            : " since " + Figures.time(history.get(history.size() - 1).fromMs());
+        history.size() < 2 ? "" : " since " + UtcTime.of(history.get(history.size() - 1).fromMs());
     account.add(
         new Obstacle(
             Kind.UPLOADS_DISABLED,

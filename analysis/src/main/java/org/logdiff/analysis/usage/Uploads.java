@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.check.account.UploadHistory;
 import org.logdiff.analysis.check.account.UploadHistory.Attempt;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
@@ -60,7 +61,7 @@ final class Uploads {
                         first.brokerId(),
                         first.startOffset(),
                         first.endOffset() - 1,
-                        Figures.time(first.timeMs()),
+                        UtcTime.of(first.timeMs()),
                         attempts.size() == 1 ? "" : " (" + attempts.size() + " attempts)",
                         Figures.duration((atMs - first.timeMs()) / 1000 * 1000)),
                 Figures.count(log.active() - from, "closed segment stays", "closed segments stay")

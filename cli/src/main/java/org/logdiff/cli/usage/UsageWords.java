@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.report.NamedText;
@@ -52,7 +53,7 @@ public final class UsageWords {
 
   /** As of when all is said. */
   public String time() {
-    String at = Figures.time(report.atMs());
+    String at = UtcTime.of(report.atMs());
     long due = report.sum(directory -> directory.expiry().map(Expiry::dueByNowBytes).orElse(0L));
     return switch (report.clock()) {
       case RUNNING -> "As of " + at + "; the broker is running.";
@@ -114,7 +115,7 @@ public final class UsageWords {
                 parts.add(
                     Figures.bytes(expiry.nextBytes())
                         + " goes at "
-                        + Figures.time(expiry.nextMs().getAsLong())
+                        + UtcTime.of(expiry.nextMs().getAsLong())
                         + "."));
     directory
         .compaction()
@@ -122,7 +123,7 @@ public final class UsageWords {
         .ifPresent(
             state ->
                 parts.add(
-                    "Compaction is due at " + Figures.time(state.nextPassMs().getAsLong()) + "."));
+                    "Compaction is due at " + UtcTime.of(state.nextPassMs().getAsLong()) + "."));
     return String.join(" ", parts);
   }
 

@@ -4,6 +4,7 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -78,11 +79,18 @@ class InvariantTest {
         .toList();
   }
 
-  /** The other brokers do not make the violation go away. */
+  /** The other brokers do not make the violation go away, and the comparison finds it too. */
   private void startNames(int status, Invariant invariant, String file) {
     for (List<Object> others : List.of(List.of(), beside())) {
       says(status, own.getFileName() + "/" + file, "start", own, AT, "--verbose", others);
       assertTrue(out.contains("(invariant " + invariant.id() + ")"), out);
+    }
+    // Links change only what a broker writes next, and deduplicated copies have them too.
+    if (invariant != Invariant.DISTINCT_FILES) {
+      for (String command : List.of("compare", "risk")) {
+        assertNotEquals(0, run(command, sample.brokers(), "--verbose"), () -> out);
+        assertTrue(out.contains(Path.of(file).getFileName().toString()), out);
+      }
     }
   }
 
@@ -195,18 +203,11 @@ class InvariantTest {
   @Test
   void theCheckpointsOfEveryLogDirCountForEveryCommand() throws IOException {
     take("not-compacted");
-    Path second = Files.createDirectory(folder.resolve("second"));
-    Files.writeString(
-        second.resolve("meta.properties"),
-        Files.readString(own.resolve("meta.properties"))
-            .replaceFirst("directory.id=.*", "directory.id=c0qhth5BTCiYb1kfZt6KVw"));
-    for (String name : List.of(HIGH_WATERMARKS, RECOVERY_POINTS, "log-start-offset-checkpoint")) {
-      Files.writeString(second.resolve(name), "0\n0\n");
-    }
-    Files.copy(own.resolve(CLEAN_SHUTDOWN), second.resolve(CLEAN_SHUTDOWN));
+    Path second = Mishap.addLogDir(own, folder.resolve("second"));
     Files.move(own.resolve(FOO), second.resolve(FOO));
     String both = own + "," + second;
     assertEquals(0, run("start", both, AT), () -> out);
+    assertEquals(0, run("check", both, "-p", FOO), () -> out);
     assertEquals(0, run("export", both, "-p", FOO, into()), () -> out);
 
     for (Path file : Mishap.files(second.resolve(FOO))) {
@@ -234,6 +235,26 @@ class InvariantTest {
   }
 
   @Test
+  void aContradictionOnOneBrokerKeepsNoOtherFromStarting() throws IOException {
+    take("not-compacted");
+    edit(own.resolve("log-start-offset-checkpoint"), entries -> Stream.empty());
+    says(3, "was raised to 23", sample.brokers());
+    own = sample.brokers().get((sample.brokers().indexOf(own) + 1) % sample.brokers().size());
+    assertEquals(0, run("start", own, AT, beside()), () -> out);
+  }
+
+  @Test
+  void theComparisonAllowsForTheCopyOfARunningBroker() throws IOException {
+    take("not-compacted");
+    for (String name : List.of(HIGH_WATERMARKS, RECOVERY_POINTS, "log-start-offset-checkpoint")) {
+      edit(own.resolve(name), entries -> entries.filter(line -> !line.startsWith("foo 1 ")));
+    }
+    says(3, "was raised to 23", sample.brokers());
+    Files.delete(own.resolve(CLEAN_SHUTDOWN));
+    assertEquals(0, run(sample.brokers()), () -> out);
+  }
+
+  @Test
   void aLogThatNoCheckpointListsNeedsAnotherWitness() throws IOException {
     take("not-compacted");
     for (String name : List.of(HIGH_WATERMARKS, RECOVERY_POINTS)) {
@@ -256,6 +277,7 @@ class InvariantTest {
       if (run("start", own, AT, "--verbose", beside()) != 0) {
         answers.add(out);
         says(3, "without its marker", "salvage", own, "-p", FOO, into(), beside());
+        says(2, "without its marker", "txns", sample.brokers(), "--open");
       }
     }
 
@@ -436,6 +458,35 @@ class InvariantTest {
 
     says(1, "lack the segment with offsets 16 to 25", sample.brokers(), "-p", FOO, "--plan");
     assertTrue(out.contains("from a backup") && !out.contains("Rebuild"), out);
+  }
+
+  @Test
+  void checkBlamesNoOutageForAMarkerThatWasInALostSegment() throws IOException {
+    take("healthy-transactions-tv2");
+    own = sample.broker("kafka3"); // its cleaner has left the producer snapshots
+    Path directory = own.resolve(FOO);
+    List<Path> segments =
+        Mishap.files(directory).stream().filter(file -> file.toString().endsWith(".log")).toList();
+    int named = 0;
+    for (Path segment : segments.subList(1, segments.size() - 1)) {
+      String base = segment.getFileName().toString().replace(".log", "");
+      Path aside = Files.createDirectory(folder.resolve(base));
+      for (Path file : Mishap.files(directory)) {
+        if (file.getFileName().toString().startsWith(base)) {
+          Files.move(file, aside.resolve(file.getFileName()));
+        }
+      }
+      int status = run("check", own, "-p", FOO, "--verbose");
+      if (out.contains("a transaction has ended there")) {
+        named++;
+        assertEquals(3, status, out);
+        assertNotEquals(0, run("start", own, AT), () -> out);
+      }
+      for (Path file : Mishap.files(aside)) {
+        Files.move(file, directory.resolve(file.getFileName()));
+      }
+    }
+    assertTrue(named > 0);
   }
 
   @Test

@@ -22,7 +22,6 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.SegmentsAtStart;
-import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TopicHistory;
@@ -35,15 +34,12 @@ import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
-import org.logdiff.format.message.InternalTopic;
 
 /**
  * The account of one broker's records. It keeps only the listings of the log dirs; the account of a
  * partition is drawn up when it is asked for, from the ends of its segments. Threads may share it.
  */
 public final class BrokerAccount {
-  private static final String METADATA_LOG = InternalTopic.CLUSTER_METADATA.topic() + "-0";
-
   private final EvidenceView view;
   private final ClusterMetadataLog metadata;
   private final GivenConfig given;
@@ -99,7 +95,7 @@ public final class BrokerAccount {
 
   /** Each command reports damaged checkpoints in its own way, so their notes are dropped here. */
   private void add(LogDirectory listing) {
-    LogDir logDir = LogDir.read(listing, new SmallFiles("", new ArrayList<>(), new ArrayList<>()));
+    LogDir logDir = LogDir.readQuietly(listing);
     logDirs.add(logDir);
     listings.add(listing);
     lastWriteMs = Math.max(lastWriteMs, lastWriteMs(listing.brokerFiles()));
@@ -124,12 +120,7 @@ public final class BrokerAccount {
   public BrokerAccount among(Collection<Path> all, ForeignLogs ofAll) throws IOException {
     foreign = ofAll;
     allLogDirs = List.copyOf(all);
-    for (Path logDir : all) {
-      isMetadataCurrent |=
-          logDirs.stream().noneMatch(own -> isSame(own.path(), logDir))
-              && view.describe(logDir.resolve(METADATA_LOG)) != null;
-    }
-    isMetadataCurrent &= metadata.isReadToTheEnd();
+    isMetadataCurrent = LogWitnesses.isCurrent(view, metadata, logDirs, all);
     return this;
   }
 
@@ -275,8 +266,7 @@ public final class BrokerAccount {
         metadata,
         evidence.history(),
         isMetadataCurrent,
-        others,
-        others.stream().filter(other -> evidence.hasAllCommitted(other.nodeId())).toList());
+        others);
   }
 
   /**

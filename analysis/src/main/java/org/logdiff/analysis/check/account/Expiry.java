@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
@@ -93,11 +93,10 @@ final class Expiry implements RetentionRule.Segments {
             expired >= count ? Reason.RETENTION_LOWERED : Reason.RETENTION_RAISED_AGAIN,
             expired >= count
                 ? "they expire only because %s was changed to %s at %s"
-                    .formatted(
-                        differing(before, now), differing(now, before), Figures.time(changeMs))
+                    .formatted(differing(before, now), differing(now, before), UtcTime.of(changeMs))
                 : "they expired under %s, which was changed to %s at %s"
                     .formatted(
-                        differing(before, now), differing(now, before), Figures.time(changeMs)));
+                        differing(before, now), differing(now, before), UtcTime.of(changeMs)));
       }
     }
     if (expired >= count) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.invariant.LogWitnesses;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.KafkaUuid;
@@ -16,8 +17,7 @@ import org.logdiff.format.TopicPartition;
  * @param directoryIds of the log dirs that were given
  * @param uploadedEndOffset after the last finished upload to tiered storage; empty if unknown
  * @param history its leaders and ISRs; empty if the metadata has no such topic, or not any more
- * @param isMetadataCurrent whether other nodes have given their metadata logs. A stopped broker's
- *     own copy does not know who has left the ISR since.
+ * @param isMetadataCurrent see {@link LogWitnesses#isCurrent}
  * @param lastWriteMs when the broker last wrote one of the given files
  */
 record PartitionEvidence(
@@ -33,10 +33,6 @@ record PartitionEvidence(
 
   /** Whether the metadata says that a node has every committed record: it is in the ISR or ELR. */
   boolean hasAllCommitted(Optional<Integer> node) {
-    if (!isMetadataCurrent || history.isEmpty() || node.isEmpty()) {
-      return false;
-    }
-    PartitionEvent last = history.get(history.size() - 1);
-    return last.isr().contains(node.get()) || last.eligibleLeaderReplicas().contains(node.get());
+    return isMetadataCurrent && LogWitnesses.isEligible(history, node);
   }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -111,7 +111,7 @@ final class SetAsideDirectory {
     if (topic.isPresent() && topic.get().removed().isPresent()) {
       return entry(
           Reason.TOPIC_DELETED,
-          "the topic was deleted at " + Figures.time(topic.get().removed().get().timestampMs()));
+          "the topic was deleted at " + UtcTime.of(topic.get().removed().get().timestampMs()));
     }
     Optional<PartitionEvent> state =
         topic

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.CleanerConfig;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.cleaner.CleanerReplay;
@@ -161,7 +162,7 @@ public final class CleanerObstacles {
             "The open transaction of producer id %d at offset %d blocks %s."
                 .formatted(open.producerId(), open.firstOffset(), blocked),
             "Its last record has the timestamp "
-                + Figures.time(open.lastTimestampMs())
+                + UtcTime.of(open.lastTimestampMs())
                 + ". Only its marker lifts the block, but abort it only if the plan of logdiff txns --open says so.")
         .at(open.firstOffset());
   }
@@ -226,7 +227,7 @@ public final class CleanerObstacles {
                         range.dirtyBytes(),
                         "Compaction has been due since %s, and has not happened: the log takes %s up to offset %d, which %s has compacted to %s."
                             .formatted(
-                                Figures.time(due.sinceMs()),
+                                UtcTime.of(due.sinceMs()),
                                 Figures.bytes(DuePass.bytesBelow(replica, ahead.get().offset())),
                                 ahead.get().offset(),
                                 ahead.get().broker(),
@@ -264,7 +265,7 @@ public final class CleanerObstacles {
     }
     String missed =
         "Compaction has been due since %s by %s, and has not happened"
-            .formatted(Figures.time(due.get().sinceMs()), Figures.setting(due.get().setting()));
+            .formatted(UtcTime.of(due.get().sinceMs()), Figures.setting(due.get().setting()));
     Optional<UncleanableBatch> batch =
         UncleanableBatch.of(replica, config, SegmentCursor.ofHeaders());
     Obstacle found;
@@ -324,7 +325,7 @@ public final class CleanerObstacles {
                         young.largestTimestampMs() > atMs ? ", in the future" : "",
                         Figures.setting(lag)),
             untilMs.isPresent()
-                ? "The segment can be compacted from " + Figures.time(untilMs.getAsLong()) + " on."
+                ? "The segment can be compacted from " + UtcTime.of(untilMs.getAsLong()) + " on."
                 : "Nothing is compacted until that setting is lowered.",
             lag)
         .at(range.firstUncleanableOffset())
@@ -337,7 +338,7 @@ public final class CleanerObstacles {
     OptionalLong passMs = nextPassMs();
     String outlook = "No dirty ratio is above 1, so nothing is compacted.";
     if (passMs.isPresent()) {
-      outlook = "The next pass comes at " + Figures.time(passMs.getAsLong()) + " at the latest.";
+      outlook = "The next pass comes at " + UtcTime.of(passMs.getAsLong()) + " at the latest.";
     } else if (ratio < 1) {
       long missingBytes =
           (long) (range.cleanBytes() * ratio / (1 - ratio)) + 1 - range.dirtyBytes();

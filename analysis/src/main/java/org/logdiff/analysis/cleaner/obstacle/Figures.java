@@ -1,12 +1,10 @@
 package org.logdiff.analysis.cleaner.obstacle;
 
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.config.ConfigValue;
 
 /** Sizes, times and settings as they stand in a sentence. */
@@ -14,9 +12,6 @@ public final class Figures {
   private static final List<String> BYTE_UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
   private static final long[] UNIT_MS = {86_400_000, 3_600_000, 60_000, 1_000, 1};
   private static final String[] TIME_UNITS = {"d", "h", "min", "s", "ms"};
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
 
   private Figures() {}
 
@@ -37,13 +32,10 @@ public final class Figures {
     return String.format(Locale.ROOT, "%,d %s", number, number == 1 ? one : many);
   }
 
-  public static String time(long epochMs) {
-    return TIME.format(Instant.ofEpochMilli(epochMs));
-  }
-
   /** What a segment's age goes by, after "it has". */
   public static String age(long epochMs, boolean isTimestamp) {
-    return (isTimestamp ? "a timestamp of " : "no timestamp, and a file time of ") + time(epochMs);
+    return (isTimestamp ? "a timestamp of " : "no timestamp, and a file time of ")
+        + UtcTime.of(epochMs);
   }
 
   /** As in {@code 23 h 59 min}: the two largest units that count, rounded down. */

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.cleaner.obstacle;
 
 import java.util.OptionalLong;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
@@ -35,7 +36,7 @@ public record SegmentRoll(ConfigValue age, ConfigValue size) {
             : ", or by "
                 + Figures.setting(age)
                 + " with the first record stamped after "
-                + Figures.time(rollMs.getAsLong()))
+                + UtcTime.of(rollMs.getAsLong()))
         + ".";
   }
 }

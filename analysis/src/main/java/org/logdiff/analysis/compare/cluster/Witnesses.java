@@ -25,6 +25,7 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
+import org.logdiff.analysis.invariant.AgreeingReplicas;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
@@ -69,6 +70,7 @@ public final class Witnesses {
   private final int threads;
   private TransactionCoordinatorLog coordinator;
   private ClusterMetadataLog metadata;
+  private AgreeingReplicas agreeing;
 
   /** The topic that was asked for last. A topic's partitions are compared one after another. */
   private String configuredTopic;
@@ -106,6 +108,14 @@ public final class Witnesses {
     this.coordinators = new Coordinators(view, this.logDirs, OptionalInt.empty());
     this.metadataEnds = new MetadataEnds(logDirs);
     this.topics = List.copyOf(topics);
+  }
+
+  /** The invariants that consistent replicas still have to meet. */
+  public synchronized AgreeingReplicas agreeing() {
+    if (agreeing == null) {
+      agreeing = new AgreeingReplicas(brokersByLogDir, metadata());
+    }
+    return agreeing;
   }
 
   /** The cluster metadata's word on a partition. */

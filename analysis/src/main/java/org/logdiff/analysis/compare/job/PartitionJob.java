@@ -30,6 +30,7 @@ import org.logdiff.analysis.compare.risk.UncleanedDifferences;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.invariant.ForeignLogs;
+import org.logdiff.analysis.invariant.LogWitnesses;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -42,7 +43,10 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionOutline;
 import org.logdiff.analysis.report.ReplicaEvidence;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.transaction.sibling.SplitTransactions;
+import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
@@ -241,6 +245,18 @@ public final class PartitionJob {
       if (ofTwoLogs.isPresent()) {
         notes.add(0, ofTwoLogs.get());
         return empty(topicId);
+      }
+      if (VerdictRule.of(compared.findings(), compared.notExamined()) == Verdict.CONSISTENT) {
+        compared.addNotes(
+            witnesses
+                .agreeing()
+                .notesOn(
+                    sources,
+                    replicas,
+                    LogWitnesses.historyOf(
+                        witnesses.metadata(),
+                        partition,
+                        Optional.ofNullable(topicId).flatMap(KafkaUuid::parse))));
       }
       ExaminedPartition examined = comparison.examined();
       compared.setCoverage(coverage);

@@ -25,7 +25,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Nodes;
@@ -309,7 +309,7 @@ record ClusterWords(Subject subject) {
             (untilMs.isEmpty()
                     ? ""
                     : "Unless compaction is paused, the others may remove what it needs from "
-                        + Figures.time(untilMs.getAsLong())
+                        + UtcTime.of(untilMs.getAsLong())
                         + " on. ")
                 + "Start it if it is stopped, and wait until it is in the ISR. If it is there already, its copy was only older than the others: leave it running, and take new copies.",
             TOOLS.describe(subject.topicNames()))

@@ -34,6 +34,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
@@ -125,7 +126,7 @@ record RebuildWords(Subject subject) {
             .map(target -> placement(target).asOfMs())
             .filter(Objects::nonNull)
             .min(Long::compare)
-            .map(ms -> "As of " + Figures.time(ms) + ", ")
+            .map(ms -> "As of " + UtcTime.of(ms) + ", ")
             .orElse("By the description that was given, ");
     String unknown = subject.partitions(target -> !isPlaced(target));
     return (sentences.isEmpty() ? "" : asOf + String.join("; ", sentences) + ".")

@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
 
 /**
  * The given replicas of one partition, read.
@@ -19,12 +21,17 @@ import org.logdiff.analysis.transaction.health.ReplicaFacts;
  */
 record ReadPartition(Placement placement, List<ReadReplica> replicas) {
 
-  /** One entry for each transaction that is the oldest open one on some replica. */
-  List<BlockedPartition> blocked(Outlooks outlooks) {
+  /**
+   * One entry for each transaction that is the oldest open one on some replica.
+   *
+   * @param notes takes the logs that end inside a completed transaction
+   */
+  List<BlockedPartition> blocked(
+      Outlooks outlooks, ClusterMetadataLog metadata, List<NotExamined> notes) {
     Map<List<Long>, List<ReadReplica>> byOldest = new LinkedHashMap<>();
     Map<List<Long>, List<Outlook>> openOfFirst = new HashMap<>();
     for (ReadReplica replica : replicas) {
-      List<Outlook> open = openOn(replica, outlooks);
+      List<Outlook> open = openOn(replica, outlooks, metadata, notes);
       if (!open.isEmpty()) {
         OpenData oldest = open.get(0).data();
         List<Long> key = List.of(oldest.producerId(), oldest.firstOffset());
@@ -54,13 +61,18 @@ record ReadPartition(Placement placement, List<ReadReplica> replicas) {
     return blocked;
   }
 
-  private List<Outlook> openOn(ReadReplica replica, Outlooks outlooks) {
+  private List<Outlook> openOn(
+      ReadReplica replica,
+      Outlooks outlooks,
+      ClusterMetadataLog metadata,
+      List<NotExamined> notes) {
     List<Outlook> open = new ArrayList<>();
     for (OpenData data : replica.facts().open()) {
 
-      withOtherReplicas(
-              replica, outlooks.of(replica.source(), replica.facts(), data, false).outlook())
-          .ifPresent(open::add);
+      Outlooks.Judged judged = outlooks.of(replica.source(), replica.facts(), data, false);
+      CompletedTransactions.of(replica.source(), replica.facts().logEndOffset(), metadata, judged)
+          .ifPresent(each -> notes.add(each.openNote(replica.broker().name())));
+      withOtherReplicas(replica, judged.outlook()).ifPresent(open::add);
     }
     return open;
   }

@@ -255,7 +255,7 @@ public final class TransactionSurvey {
         WaitingGroups.addedTo(
             view,
             jobs.stream()
-                .flatMap(job -> job.read.blocked(outlooks).stream())
+                .flatMap(job -> job.read.blocked(outlooks, metadata, notes).stream())
                 .filter(
                     each ->
                         each.open().stream().anyMatch(open -> isAskedFor(open.data().producerId())))

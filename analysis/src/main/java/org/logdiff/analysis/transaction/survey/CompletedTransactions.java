@@ -1,15 +1,15 @@
-package org.logdiff.analysis.invariant;
+package org.logdiff.analysis.transaction.survey;
 
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Invariant;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
-import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.assess.UtcTime;
+import org.logdiff.analysis.invariant.Contradiction;
+import org.logdiff.analysis.invariant.LogWitnesses;
+import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.transaction.health.Outlook;
-import org.logdiff.analysis.transaction.survey.Outlooks;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
-import org.logdiff.format.TopicPartition;
 
 /**
  * {@link Invariant#COMPLETED_TRANSACTIONS}. A replica that lacks the marker of a completed
@@ -24,23 +24,21 @@ public final class CompletedTransactions {
    * @param open a transaction that is open at the end of the replica
    */
   public static Optional<Contradiction> of(
-      TopicPartition partition,
-      Replica replica,
-      ClusterMetadataLog metadata,
-      Outlooks.Judged open) {
+      ReplicaSource source, long logEndOffset, ClusterMetadataLog metadata, Outlooks.Judged open) {
     Outlook outlook = open.outlook();
-    List<PartitionEvent> history = LogWitnesses.historyOf(metadata, partition, Optional.empty());
+    List<PartitionEvent> history =
+        LogWitnesses.historyOf(metadata, source.partition(), Optional.empty());
+    Optional<Integer> nodeId =
+        source.logDir().meta().flatMap(meta -> meta.nodeId().stream().boxed().findFirst());
     boolean isLastLeader =
-        replica.nodeId().isPresent()
-            && LogWitnesses.lastLeadership(history)
-                .map(PartitionEvent::leader)
-                .equals(replica.nodeId());
+        nodeId.isPresent()
+            && LogWitnesses.lastLeadership(history).map(PartitionEvent::leader).equals(nodeId);
     if (outlook.reason() != Outlook.Reason.ENDED_AFTER_COPY
         || outlook.isCommitted() == null
         || outlook.eventMs() == null
         || outlook.eventMs() > metadata.lastRecordMs()
         || !isLastLeader
-        || !replica.lastStop().wasClean().orElse(false)) {
+        || !source.logDir().stoppedCleanly().orElse(false)) {
       return Optional.empty();
     }
     return open.exhibits().stream()
@@ -49,15 +47,15 @@ public final class CompletedTransactions {
             end ->
                 new Contradiction(
                     Invariant.COMPLETED_TRANSACTIONS,
-                    replica.directory(),
+                    source.directory(),
                     end.file(),
                     "the transaction of producer %d from offset %d was %s at %s, but the log ends at offset %d without its marker"
                         .formatted(
                             outlook.data().producerId(),
                             outlook.data().firstOffset(),
                             outlook.isCommitted() ? "committed" : "aborted",
-                            Figures.time(outlook.eventMs()),
-                            replica.logEndOffset()),
+                            UtcTime.of(outlook.eventMs()),
+                            logEndOffset),
                     true));
   }
 }
