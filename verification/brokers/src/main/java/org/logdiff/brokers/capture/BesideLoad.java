@@ -14,8 +14,8 @@ import org.logdiff.brokers.server.Server;
 
 /**
  * Runs logdiff again and again on the directories of a healthy cluster that is under load, cleans,
- * deletes by retention, and has a broker killed every few minutes. No outage is long enough to lose
- * anything, so every error is a false alarm.
+ * deletes by retention, and has a broker killed or stopped every few minutes. No outage is long
+ * enough to lose anything, so every error is a false alarm.
  *
  * <pre>BesideLoad EMPTY_DIRECTORY MINUTES</pre>
  *
@@ -67,12 +67,16 @@ public final class BesideLoad {
         }
         if (round % ROUNDS_BETWEEN_KILLS == 0) {
           broker.kill();
+        } else if (round % ROUNDS_BETWEEN_KILLS == 1) {
+          broker.stop();
         }
         run("check", broker.name());
         run("txns", broker.name(), "--partition", "transactional-0");
         run("clean", broker.name(), "--partition", "plain-0");
         run("inspect", broker.name() + "/plain-1", "--batches");
         if (!broker.isRunning()) {
+          run("start", broker.name());
+          run("kafka1", "kafka2", "kafka3");
           broker.start();
         }
         run("kafka1", "kafka2", "kafka3");

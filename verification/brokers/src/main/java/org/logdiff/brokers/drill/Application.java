@@ -86,6 +86,13 @@ final class Application implements AutoCloseable {
     }
   }
 
+  /** The producer must have a transactional id. */
+  void leaveTransactionOpen(TopicPartition partition) throws Exception {
+    producer.initTransactions();
+    producer.beginTransaction();
+    write(partition, BATCH_RECORDS, Duration.ZERO, Fate.HIDDEN);
+  }
+
   /** Writes a tombstone for the key of a record. */
   void delete(Ledger.Entry entry) throws Exception {
     Future<RecordMetadata> sent = send(entry.topicPartition(), Duration.ZERO, entry.key(), null);

@@ -47,6 +47,14 @@ enum Mishaps {
   DISK_DROPPED(() -> new DiskGone(false), Need.JBOD),
   DISK_REPLACED(() -> new DiskGone(true), Need.JBOD),
   OLD_SNAPSHOT(OldSnapshot::new, Need.PEER, Need.ALONE),
+  SEGMENT_TOUCHED(SegmentTouched::new, Need.ALONE),
+  SEGMENTS_LINKED(SegmentsLinked::new, Need.ALONE),
+  LOG_START_FORGOTTEN(LogStartForgotten::new, Need.ALONE),
+  FOREIGN_LEADER_EPOCHS(ForeignLeaderEpochs::new, Need.PEER, Need.ALONE),
+  MOVED_TO_OTHER_BROKER(MovedToOtherBroker::new, Need.KRAFT, Need.PEER, Need.ALONE),
+  DISK_MOUNTED_TWICE(DiskMountedTwice::new, Need.JBOD, Need.ALONE),
+  COORDINATOR_PARTITIONS_ADDED(
+      CoordinatorPartitionsAdded::new, Need.KRAFT, Need.FROM_3_9, Need.RUNNING, Need.ALONE),
   MIGRATION_SKIPPED(() -> new MigrationSkipped(false), Need.ZOOKEEPER, Need.ONE_BROKER),
   STARTED_WITHOUT_MIGRATION(() -> new MigrationSkipped(true), Need.ZOOKEEPER, Need.ALONE);
 
