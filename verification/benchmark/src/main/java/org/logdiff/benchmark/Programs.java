@@ -30,6 +30,10 @@ final class Programs {
   static final String CHECK_FLOOR = "floor, the same replica, one core";
   static final String CHECK_DUMP = "Kafka's dump of one";
 
+  static final String START = "start of one broker";
+  static final String TXNS = "txns of one broker";
+  static final String MD5SUM_OF_ONE = "md5sum of one broker";
+
   /** Of one segment. */
   static final String INSPECT = "inspect --json";
 
@@ -77,8 +81,11 @@ final class Programs {
     programs.add(floor(CHECK_FLOOR, replicas.logs(2)).onOneCore(CHECK_FLOOR));
     programs.add(dump(CHECK_DUMP, replicas.logs(2), "--deep-iteration"));
     programs.add(logdiff("quick check", "check", "--quick", replicas.broker(2).toString()));
+    programs.add(logdiff(START, "start", replicas.broker(2).toString()));
+    programs.add(logdiff(TXNS, "txns", replicas.broker(2).toString()));
+    programs.add(md5sum(MD5SUM_OF_ONE, replicas.broker(2).toString()));
     programs.add(cmp(replicas));
-    programs.add(md5sum(brokers));
+    programs.add(md5sum(MD5SUM, brokers));
     programs.add(dump(DUMP, replicas.logs(), "--deep-iteration"));
     return programs;
   }
@@ -95,11 +102,15 @@ final class Programs {
   /** How long it takes before anything is done. */
   List<Program> starting(Path sample) {
     return List.of(
+        new Program("java -version", List.of(java, "-version"), Map.of(), Integer.MAX_VALUE),
         logdiff("logdiff --version", "--version"),
         logdiff(
-            "logdiff, sample lost-tombstone",
+            "logdiff, the README's comparison",
             sample.resolve("kafka1").toString(),
-            sample.resolve("kafka2").toString()));
+            sample.resolve("kafka2").toString(),
+            sample.resolve("kafka3").toString(),
+            "--partition",
+            "foo-0"));
   }
 
   private Program logdiff(String name, String... arguments) {
@@ -135,11 +146,11 @@ final class Programs {
   }
 
   /** Of all logs. A cluster has too many of them to name them in one command. */
-  private static Program md5sum(String[] brokers) {
+  private static Program md5sum(String name, String... brokers) {
     List<String> words = new ArrayList<>(List.of("find"));
     words.addAll(List.of(brokers));
     words.addAll(List.of("-name", "*.log", "-exec", "md5sum", "--", "{}", "+"));
-    return new Program(MD5SUM, words, Map.of(), Integer.MAX_VALUE);
+    return new Program(name, words, Map.of(), Integer.MAX_VALUE);
   }
 
   /** Of files of the same name, as if the replicas were equal; it stops where they differ. */

@@ -38,7 +38,10 @@ final class Summary {
         "to floor",
         "cores' gain",
         "dump to check",
-        "peak MiB");
+        "peak MiB",
+        "check to md5sum",
+        "start to md5sum",
+        "txns to md5sum");
     header(
         shown,
         "shape",
@@ -82,6 +85,7 @@ final class Summary {
       addBeside(workload, bytes, results);
     }
     double check = wall(results, Programs.CHECK);
+    double md5sum = wall(results, Programs.MD5SUM_OF_ONE);
     double checkOneCore = cpu(results, Programs.CHECK_ONE_CORE);
     line(
         checked,
@@ -92,7 +96,10 @@ final class Summary {
         checkOneCore / cpu(results, Programs.CHECK_FLOOR),
         wall(results, Programs.CHECK_ONE_CORE) / check,
         wall(results, Programs.CHECK_DUMP) / check,
-        peakMib(results, Programs.CHECK));
+        peakMib(results, Programs.CHECK),
+        check / md5sum,
+        wall(results, Programs.START) / md5sum,
+        wall(results, Programs.TXNS) / md5sum);
   }
 
   private void addBeside(Workload workload, long bytes, Map<String, List<Measurement>> results) {
