@@ -360,6 +360,52 @@ class LauncherIT {
     assertEquals(isUsed, !outcome.out().contains("-XX:TieredStopAtLevel=1"), outcome.out());
   }
 
+  /** A compressed file counts 16 times, so 65 MiB stand for more than 1 GiB. */
+  @ParameterizedTest
+  @CsvSource({"check,0,false", "start,0,false", "txns,0,false", "check,65,true"})
+  void manySmallPartitionsOfOneBrokerNeedNoSecondCompiler(
+      String command, int packedMib, boolean isUsed) throws Exception {
+    for (int p = 0; p < 600; p++) {
+      Files.createDirectories(folder.resolve("logs/foo-" + p));
+    }
+    Files.write(
+        folder.resolve("logs/foo-0/" + "0".repeat(20) + ".log.gz"), new byte[packedMib << 20]);
+    assertEquals(isUsed, usesSecondCompiler(command, folder.resolve("logs").toString()));
+  }
+
+  @Test
+  void largeTextLogsGetTheSecondCompiler() throws Exception {
+    Path log = Files.write(folder.resolve("server.log.gz"), new byte[100]);
+    assertFalse(usesSecondCompiler("--broker-logs", log.toString()));
+    Files.write(log, new byte[3 << 20]);
+    assertTrue(usesSecondCompiler("--broker-logs", log.toString()));
+    assertTrue(usesSecondCompiler("--broker-logs=" + log));
+  }
+
+  private boolean usesSecondCompiler(String... arguments) throws Exception {
+    Path home = fakeJava("17");
+    Files.writeString(home.resolve("bin/java"), "#!/usr/bin/env bash\necho \"$@\"\n");
+    environment.put("JAVA_HOME", home.toString());
+    Outcome outcome = launch(arguments);
+    assertEquals("", outcome.err());
+    return !outcome.out().contains("-XX:TieredStopAtLevel=1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"21,false", "25,true"})
+  void aRecentJavaArchivesItsClassesLinked(String version, boolean isLinked) throws Exception {
+    Path home = fakeJava(version);
+    Files.writeString(
+        home.resolve("bin/java"),
+        "#!/usr/bin/env bash\n[ \"$1\" != -Xshare:dump ] || echo \"$@\" >\"$HOME/dump\"\n");
+    environment.put("JAVA_HOME", home.toString());
+    environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+    environment.put("LOGDIFF_ARCHIVE", "now");
+    launch("--version");
+    assertEquals(
+        isLinked, Files.readString(folder.resolve("dump")).contains("-XX:+AOTClassLinking"));
+  }
+
   /** A search in the shell decodes every record, which a comparison does not. */
   @ParameterizedTest
   @CsvSource({"diff,false", "shell,true"})

@@ -134,8 +134,11 @@ public final class LogMessage {
 
   /** Empty if the topic does not set it. */
   public OptionalLong deleteRetentionMs() {
+    // Most lists of settings lack it, and a plain search shows that much faster.
+    String settings =
+        text("settings").filter(all -> all.contains("delete.retention.ms")).orElse("");
     return RETENTION
-        .matcher(text("settings").orElse(""))
+        .matcher(settings)
         .results()
         .mapToLong(value -> Long.parseLong(value.group(1)))
         .min();

@@ -72,9 +72,10 @@ public record LogTime(long ms, boolean hasZone) {
     try {
       String zone = Objects.requireNonNullElse(time.group("zone"), "Z");
       long ms =
-          LocalDate.parse(time.group("date").replaceAll("[ /.]", "-"), dates)
+          LocalDate.parse(
+                  time.group("date").replace(' ', '-').replace('/', '-').replace('.', '-'), dates)
               .atTime(LocalTime.parse(time.group("time")))
-              .toInstant(zone.matches("[A-Z]+") ? ZoneOffset.UTC : ZoneOffset.of(zone))
+              .toInstant(Character.isLetter(zone.charAt(0)) ? ZoneOffset.UTC : ZoneOffset.of(zone))
               .toEpochMilli();
       String fraction = Objects.requireNonNullElse(time.group("fraction"), "") + "000";
       return Optional.of(

@@ -70,7 +70,7 @@ public final class SchemaOptions {
     }
     boolean mayDecode =
         Stream.of("--show-keys", "--show-values", "--reveal", "--decode", "--key", "--grep")
-                .anyMatch(run.getParseResult()::hasMatchedOption)
+                .anyMatch(option -> run.getParseResult().hasMatchedOption(option))
             || run.getCommandName().equals("key");
     return mayDecode
         ? "no key or value that was shown or searched needed one of the given schemas"

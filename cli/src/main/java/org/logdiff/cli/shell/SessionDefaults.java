@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.ColorMode;
@@ -125,14 +124,23 @@ final class SessionDefaults {
     boolean readsRecords =
         settings.showsKeys()
             || settings.showsValues()
-            || Stream.of("--show-keys", "--show-values", "--grep", "--key")
-                .anyMatch(option -> parsed.hasMatchedOption(option));
+            || hasAny(parsed, "--show-keys", "--show-values", "--grep", "--key");
     if (command.equals("inspect") && readsRecords) {
       for (Path replica : settings.decoder().schemaReplicas()) {
         words.addAll(List.of(SchemaOptions.SCHEMAS_IN_EVIDENCE, replica.toString()));
       }
     }
     return words;
+  }
+
+  /** A lambda would keep picocli's class out of the archive of classes: see Program. */
+  private static boolean hasAny(ParseResult parsed, String... options) {
+    for (String option : options) {
+      if (parsed.hasMatchedOption(option)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether the command knows the option and was not given it. */
