@@ -174,7 +174,8 @@ public final class TransactionListing {
             facts.open().stream().map(OpenData::producerId).collect(Collectors.toSet())::contains,
             others.statePartitions(),
             others.running(),
-            names);
+            names,
+            1);
     List<Outlook> open = new ArrayList<>();
     for (OpenData data : facts.open()) {
       Outlooks.Judged judged = outlooks.of(choice.source(), facts, data, open.isEmpty());

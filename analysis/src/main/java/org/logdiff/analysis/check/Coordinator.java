@@ -127,7 +127,13 @@ final class Coordinator {
     if (outlooks == null) {
       outlooks =
           new Outlooks(
-              view, logDirs, producerId -> true, OptionalInt.empty(), RunningBrokers.NONE, names);
+              view,
+              logDirs,
+              producerId -> true,
+              OptionalInt.empty(),
+              RunningBrokers.NONE,
+              names,
+              1);
     }
     return outlooks;
   }

@@ -86,7 +86,7 @@ final class ReplicaJob {
         return;
       }
       checked =
-          new RepeatedCheckup(view, target.source().directory())
+          new RepeatedCheckup(target.source().view(), target.source().directory())
               .run(complaints -> look(name, complaints, spare), failures);
       if (checked.replica() == null && view.describe(target.source().directory()) == null) {
         checked = null;

@@ -103,6 +103,11 @@ public final class ProducerEvents {
     return kind(batch, marker(batch));
   }
 
+  /** The same for a caller that reads many markers. */
+  public static ProducerEvent.Kind kindOf(SegmentCursor batch, MarkerReader markers) {
+    return batch.isControl() ? kind(batch, markers.of(batch)) : ProducerEvent.Kind.DATA;
+  }
+
   /** Epoch of the coordinator that wrote a marker; empty for other batches. */
   public static Optional<Integer> coordinatorEpochOf(SegmentCursor batch) {
     return marker(batch).flatMap(ControlRecord::coordinatorEpoch);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.walk.WorkThreads;
@@ -58,14 +59,15 @@ final class StateTopic {
   /**
    * Reads the topic, and keeps the entries of some producer ids.
    *
-   * @param observer gets every state, from the thread that reads it
+   * @param observers by the number of a partition, who gets its states, from the thread that reads
+   *     them
    * @param threads how many partitions are read at once
    */
   StateTopic(
       EvidenceView view,
       List<Path> logDirs,
       LongPredicate isAskedFor,
-      Consumer<TransactionLogRecord.State> observer,
+      IntFunction<Consumer<TransactionLogRecord.State>> observers,
       int threads) {
     this.view = view;
     Map<TopicPartition, List<LogDirectory>> holders = holders(logDirs);
@@ -79,7 +81,12 @@ final class StateTopic {
           i -> {
             TopicPartition partition = partitions.get(i);
             reads[i] =
-                read(partition, holders.get(partition), highWatermarks, isAskedFor, observer);
+                read(
+                    partition,
+                    holders.get(partition),
+                    highWatermarks,
+                    isAskedFor,
+                    observers.apply(partition.partition()));
           });
     } catch (IOException interrupted) {
       throw new UncheckedIOException(interrupted);

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.report.NotExamined;
@@ -73,7 +74,23 @@ public final class TransactionCoordinatorLog {
       List<Path> logDirs,
       LongPredicate isAskedFor,
       Consumer<TransactionLogRecord.State> observer) {
-    return new TransactionCoordinatorLog(new StateTopic(view, logDirs, isAskedFor, observer, 1));
+    return read(view, logDirs, isAskedFor, partition -> observer, 1);
+  }
+
+  /**
+   * The same, several partitions of the topic at once.
+   *
+   * @param observers by the number of a partition, who gets its states
+   */
+  @Internal
+  public static TransactionCoordinatorLog read(
+      EvidenceView view,
+      List<Path> logDirs,
+      LongPredicate isAskedFor,
+      IntFunction<Consumer<TransactionLogRecord.State>> observers,
+      int threads) {
+    return new TransactionCoordinatorLog(
+        new StateTopic(view, logDirs, isAskedFor, observers, threads));
   }
 
   /** Reads what log dirs say of all producer ids, several partitions of the topic at once. */
@@ -85,8 +102,7 @@ public final class TransactionCoordinatorLog {
   @Internal
   public static TransactionCoordinatorLog readAll(
       EvidenceView view, List<Path> logDirs, int threads) {
-    return new TransactionCoordinatorLog(
-        new StateTopic(view, logDirs, producerId -> true, state -> {}, threads));
+    return read(view, logDirs, producerId -> true, partition -> state -> {}, threads);
   }
 
   /**

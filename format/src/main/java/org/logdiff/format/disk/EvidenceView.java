@@ -106,7 +106,16 @@ public final class EvidenceView implements AutoCloseable {
 
   /** The listings that a view keeps. The package {@code layout} decides which those are. */
   @Internal
-  public interface Listings {}
+  public interface Listings {
+    /**
+     * A file of up to one page is kept with its listing, since opening it costs more than reading
+     * it.
+     */
+    int SMALL_FILE_BYTES = 4 << 10;
+
+    /** By path, the small files that were read in a directory; null unless its listing is kept. */
+    Map<Path, byte[]> smallFilesIn(Path directory);
+  }
 
   /** This view with a place for listings, which no other view shares. */
   @Internal
@@ -140,7 +149,19 @@ public final class EvidenceView implements AutoCloseable {
 
   /** As {@link ReadOnlyFile#open}. */
   public ReadOnlyFile open(Path path) throws IOException {
-    return open(path, pace());
+    Path directory = listings != null && showsOnlyDisk() ? path.getParent() : null;
+    Map<Path, byte[]> smallFiles = directory == null ? null : listings.smallFilesIn(directory);
+    byte[] content = smallFiles == null ? null : smallFiles.get(path);
+    if (content == null) {
+      ReadOnlyFile file = open(path, pace());
+      content = smallFiles == null ? null : file.contentUpTo(Listings.SMALL_FILE_BYTES);
+      if (content == null) {
+        return file;
+      }
+      file.close();
+      smallFiles.put(path, content);
+    }
+    return ReadOnlyFile.inMemory(path, content);
   }
 
   /**

@@ -54,7 +54,7 @@ public final class ReadOnlyFile implements Closeable {
   /** What tells the file from a later one of its name; null if it is kept open. */
   private final Object fileKey;
 
-  /** Null unless it lies in one of the {@link Mounts}. */
+  /** Null unless it lies in one of the {@link Mounts}, or in memory. */
   private final Mounts.Content mounted;
 
   private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -85,15 +85,11 @@ public final class ReadOnlyFile implements Closeable {
     }
   }
 
-  private ReadOnlyFile(Path path, Path real, Mounts.Store store) throws IOException {
-    DirectoryEntry entry = store.describe(real);
-    if (entry == null) {
-      throw new NoSuchFileException(path.toString());
-    }
+  private ReadOnlyFile(Path path, Path real, long sizeBytes, Mounts.Content content) {
     this.path = path;
     this.real = real;
-    sizeBytes = entry.sizeBytes();
-    mounted = store.open(real);
+    this.sizeBytes = sizeBytes;
+    mounted = content;
     channel = null;
     fileKey = null;
     pace = null;
@@ -113,7 +109,42 @@ public final class ReadOnlyFile implements Closeable {
   }
 
   static ReadOnlyFile inStore(Path path, Path real, Mounts.Store store) throws IOException {
-    return new ReadOnlyFile(path, real, store);
+    DirectoryEntry entry = store.describe(real);
+    if (entry == null) {
+      throw new NoSuchFileException(path.toString());
+    }
+    return new ReadOnlyFile(path, real, entry.sizeBytes(), store.open(real));
+  }
+
+  static ReadOnlyFile inMemory(Path path, byte[] content) {
+    return new ReadOnlyFile(
+        path,
+        path,
+        content.length,
+        new Mounts.Content() {
+          @Override
+          public int read(long position, byte[] into, int at, int length) {
+            System.arraycopy(content, (int) position, into, at, length);
+            return length;
+          }
+
+          @Override
+          public void close() {}
+        });
+  }
+
+  /** All bytes of the file; null if there are more than so many, or if they cannot be read. */
+  byte[] contentUpTo(int mostBytes) {
+    if (sizeBytes > mostBytes) {
+      return null;
+    }
+    byte[] content = new byte[(int) sizeBytes];
+    try {
+      readFully(content, 0, content.length, 0);
+      return content;
+    } catch (IOException e) {
+      return null; // whoever reads the file meets the same error, and reports it
+    }
   }
 
   /**

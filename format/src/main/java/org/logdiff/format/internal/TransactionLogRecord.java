@@ -177,6 +177,9 @@ public sealed interface TransactionLogRecord {
     int least = isFlexible ? 3 : Short.BYTES + Integer.BYTES;
     int topics =
         isFlexible ? in.compactArrayLength(field, least, true) : in.arrayLength(field, least, true);
+    if (topics <= 0) {
+      return List.of();
+    }
     List<TopicPartition> partitions = new ArrayList<>();
     for (int i = 0; i < topics && in.isIntact(); i++) {
       String topic = isFlexible ? in.compactString("topic") : in.string("topic");
@@ -184,7 +187,9 @@ public sealed interface TransactionLogRecord {
       if (isFlexible) {
         in.taggedFields(SchemaReader.KnownTags.NONE);
       }
-      ids.forEach(id -> partitions.add(new TopicPartition(topic, id)));
+      for (int j = 0; j < ids.size(); j++) {
+        partitions.add(new TopicPartition(topic, ids.get(j)));
+      }
     }
     return partitions;
   }

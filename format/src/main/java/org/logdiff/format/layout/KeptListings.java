@@ -9,9 +9,9 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 
 /**
- * The listings of log dirs that no broker uses, and of their partition directories. Many
- * independent rules look at each directory, and listing it for each rule takes longer than reading
- * a small log. Threads may share it.
+ * The listings of log dirs that no broker uses, and of their partition directories with the small
+ * files in them. Many independent rules look at each directory, and listing it for each rule takes
+ * longer than reading a small log. Threads may share it.
  *
  * <p>A listing is used again only while its directory and its log dir have the same modification
  * times. Those change when a file is created, renamed or deleted, and so whenever a broker writes a
@@ -21,17 +21,19 @@ final class KeptListings implements EvidenceView.Listings {
   /** Some file systems round times to 2 s, so a change may not show in a more recent time. */
   private static final long SETTLED_MS = 3_000;
 
-  /** An entry takes less than 1 KiB, so these take at most a sixteenth of the heap, or 128 MiB. */
-  private static final long MOST_ENTRIES =
-      Math.min(Runtime.getRuntime().maxMemory() / 16, 128 << 20) >> 10;
+  private static final long MOST_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 16, 128 << 20);
+
+  /** An upper estimate of the heap that an entry takes, with its path and its parsed name. */
+  private static final int ENTRY_BYTES = 1 << 10;
 
   private final Map<Path, KeptLogDir> logDirs = new ConcurrentHashMap<>();
-  private final AtomicLong entryCount = new AtomicLong();
+  private final AtomicLong keptBytes = new AtomicLong();
 
   private record KeptLogDir(
       LogDirectory listing, long modifiedMs, Map<Path, KeptPartition> partitions) {}
 
-  private record KeptPartition(PartitionDirectory listing, long modifiedMs) {}
+  private record KeptPartition(
+      PartitionDirectory listing, long modifiedMs, Map<Path, byte[]> smallFiles) {}
 
   /** Null if the view keeps none. Stand-ins and mounts change a listing without changing a time. */
   static KeptListings of(EvidenceView view) {
@@ -56,6 +58,7 @@ final class KeptListings implements EvidenceView.Listings {
   PartitionDirectory partition(EvidenceView view, Path path) throws IOException {
     KeptLogDir logDir = logDirOf(path);
     if (logDir == null || logDir.modifiedMs() != view.lastModifiedMs(logDir.listing().path())) {
+      forgetPartition(path);
       return new PartitionDirectory(view, path, view.list(path));
     }
     long nowMs = System.currentTimeMillis();
@@ -64,17 +67,27 @@ final class KeptListings implements EvidenceView.Listings {
     if (kept != null && kept.modifiedMs() == modifiedMs) {
       return kept.listing();
     }
+    forgetPartition(path);
     PartitionDirectory listing = new PartitionDirectory(view, path, view.list(path));
     boolean isSettled = isSettled(modifiedMs, nowMs);
     for (DirectoryEntry entry : listing.entries()) {
       isSettled &= isSettled(entry.lastModifiedMs(), nowMs);
     }
     if (isSettled) {
-      makeRoom(listing.entries().size());
+      makeRoom(listing);
       listing.keepStateFiles();
-      logDir.partitions().put(path, new KeptPartition(listing, modifiedMs));
+      logDir
+          .partitions()
+          .put(path, new KeptPartition(listing, modifiedMs, new ConcurrentHashMap<>()));
     }
     return listing;
+  }
+
+  @Override
+  public Map<Path, byte[]> smallFilesIn(Path directory) {
+    KeptLogDir logDir = logDirOf(directory);
+    KeptPartition kept = logDir == null ? null : logDir.partitions().get(directory);
+    return kept == null ? null : kept.smallFiles();
   }
 
   void forgetPartition(Path path) {
@@ -90,10 +103,14 @@ final class KeptListings implements EvidenceView.Listings {
   }
 
   /** Most questions about a partition follow each other closely, so old listings matter least. */
-  private void makeRoom(int entries) {
-    if (entryCount.addAndGet(entries) > MOST_ENTRIES) {
+  private void makeRoom(PartitionDirectory listing) {
+    long bytes = 0;
+    for (DirectoryEntry entry : listing.entries()) {
+      bytes += ENTRY_BYTES + (entry.sizeBytes() <= SMALL_FILE_BYTES ? entry.sizeBytes() : 0);
+    }
+    if (keptBytes.addAndGet(bytes) > MOST_BYTES) {
       logDirs.values().forEach(logDir -> logDir.partitions().clear());
-      entryCount.set(entries);
+      keptBytes.set(bytes);
     }
   }
 

@@ -45,7 +45,9 @@ public final class PartitionDirectory {
   private final List<LogFile> leftoverFiles;
   private final List<DirectoryEntry> unrecognised;
 
-  /** Whether {@link KeptListings} has this listing. The next two files are then read only once. */
+  /**
+   * Whether {@link KeptListings} has this listing. The next two files are then decoded only once.
+   */
   private volatile boolean isKept;
 
   private volatile SmallFile<PartitionMetadata> partitionMetadata;

@@ -1,5 +1,6 @@
 package org.logdiff.format.layout;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -12,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,8 +52,11 @@ class KeptListingsTest {
     return listing.partition(listing.partitions().get(0)).orElseThrow();
   }
 
-  private static long logBytes(PartitionDirectory listing) {
-    return listing.segments().get(0).log().sizeBytes();
+  /** By the listing, which must agree with what is read. */
+  private static long logBytes(PartitionDirectory listing) throws IOException {
+    LogFile file = listing.segments().get(0).log();
+    assertEquals(file.sizeBytes(), listing.view().readAll(file.path(), 100).length);
+    return file.sizeBytes();
   }
 
   @Test
@@ -59,6 +64,18 @@ class KeptListingsTest {
     assertSame(LogDirectory.listExisting(view, logDir), LogDirectory.listExisting(view, logDir));
     assertSame(listed(view), listed(view));
     assertSame(listed(view).leaderEpochs(), listed(view).leaderEpochs());
+  }
+
+  @Test
+  void onlySmallFilesStayInMemory() throws IOException {
+    int largeBytes = KeptListings.SMALL_FILE_BYTES + 1;
+    setTime(Files.write(log, new byte[largeBytes]), -3600);
+    listed(view);
+    for (int round = 0; round < 2; round++) {
+      assertArrayEquals(Files.readAllBytes(epochs), view.readAll(epochs, 100));
+      assertEquals(largeBytes, view.readAll(log, largeBytes).length);
+    }
+    assertEquals(Set.of(epochs), view.listings().smallFilesIn(partition).keySet());
   }
 
   @Test

@@ -39,12 +39,22 @@ public final class CoordinatorDigest implements Consumer<TransactionLogRecord.St
     Producer(String transactionalId) {
       this.transactionalId = transactionalId;
     }
+
+    Producer with(Producer other) {
+      other.aborts.forEach(
+          (startMs, abort) -> aborts.merge(startMs, abort, CoordinatorDigest::earlier));
+      protocol2From = Math.min(protocol2From, other.protocol2From);
+      return this;
+    }
   }
 
   @Override
   public void accept(TransactionLogRecord.State state) {
-    Producer producer =
-        producers.computeIfAbsent(state.producerId(), id -> new Producer(state.transactionalId()));
+    Producer producer = producers.get(state.producerId());
+    if (producer == null) {
+      producer = new Producer(state.transactionalId());
+      producers.put(state.producerId(), producer);
+    }
     Decision previous = producer.previous;
     producer.previous = null;
     switch (state.status()) {
@@ -52,9 +62,7 @@ public final class CoordinatorDigest implements Consumer<TransactionLogRecord.St
           // CompleteAbort can be written much later, by the next coordinator.
           producer.previous =
               producer.aborts.merge(
-                  state.startTimestampMs(),
-                  decision(state),
-                  (a, b) -> a.cause().decidedMs() <= b.cause().decidedMs() ? a : b);
+                  state.startTimestampMs(), decision(state), CoordinatorDigest::earlier);
       case EMPTY -> {
         if (previous != null
             && previous.isProtocol2()
@@ -73,6 +81,18 @@ public final class CoordinatorDigest implements Consumer<TransactionLogRecord.St
       }
       default -> {}
     }
+  }
+
+  /**
+   * Takes over the digest of a further partition. A producer has entries in two partitions if the
+   * topic's number of partitions was changed.
+   */
+  public void add(CoordinatorDigest other) {
+    other.producers.forEach((id, producer) -> producers.merge(id, producer, Producer::with));
+  }
+
+  private static Decision earlier(Decision one, Decision other) {
+    return one.cause().decidedMs() <= other.cause().decidedMs() ? one : other;
   }
 
   private static Decision decision(TransactionLogRecord.State state) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.walk.MarkerReader;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.ProducerEvent;
@@ -70,11 +71,12 @@ public final class TransactionPass {
   public static TransactionPass over(Replica replica, LongConsumer bytesRead) throws IOException {
     TransactionPass pass = new TransactionPass(replica);
     SegmentCursor batch = new SegmentCursor();
+    MarkerReader markers = new MarkerReader();
     for (Segment segment : replica.segments()) {
       batch.open(segment.log(), segment.baseOffset());
       for (SpanKind kind = batch.next(); kind != null; kind = batch.next()) {
         if (kind == SpanKind.BATCH) {
-          pass.batch(batch, ProducerEvents.kindOf(batch));
+          pass.batch(batch, ProducerEvents.kindOf(batch, markers));
         } else if (kind != SpanKind.PREALLOCATED) {
           pass.unreadable();
         }

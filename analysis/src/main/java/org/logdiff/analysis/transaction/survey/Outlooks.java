@@ -3,10 +3,12 @@ package org.logdiff.analysis.transaction.survey;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.LongPredicate;
 import org.logdiff.analysis.fetched.FetchManifest;
@@ -58,10 +60,19 @@ public final class Outlooks {
       LongPredicate open,
       OptionalInt statePartitions,
       RunningBrokers running,
-      BrokerNames names) {
+      BrokerNames names,
+      int threads) {
     this.running = running;
     this.names = names;
-    coordinator = TransactionCoordinatorLog.read(view, logDirs, open, digest);
+    Map<Integer, CoordinatorDigest> byPartition = new ConcurrentSkipListMap<>();
+    coordinator =
+        TransactionCoordinatorLog.read(
+            view,
+            logDirs,
+            open,
+            partition -> byPartition.computeIfAbsent(partition, any -> new CoordinatorDigest()),
+            threads);
+    byPartition.values().forEach(digest::add);
     coordinators = new Coordinators(view, logDirs, statePartitions);
     siblings = Siblings.in(view, logDirs, names);
   }

@@ -156,7 +156,8 @@ public final class TransactionSurvey {
             open::contains,
             request.statePartitions(),
             others.running(),
-            request.brokerNames()));
+            request.brokerNames(),
+            request.threads()));
   }
 
   private List<Job> jobs() {
