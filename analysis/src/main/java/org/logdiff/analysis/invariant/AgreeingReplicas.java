@@ -69,6 +69,11 @@ public final class AgreeingReplicas {
         notes.add(each.openNote(log.replica().name()));
       }
     }
+    for (Contradiction each :
+        LinkedFiles.amongDirectories(
+            replicas.get(0).view(), replicas.stream().map(Replica::directory).toList())) {
+      notes.add(LinkedFiles.sharedByBrokers(each.doubted(), each.witness()).openNote(null));
+    }
     // The replicas have the same batches, so one of them stands for all.
     if (!logs.isEmpty() && notes.isEmpty()) {
       againstMetadata(logs.get(0)).ifPresent(each -> notes.add(each.openNote(null)));

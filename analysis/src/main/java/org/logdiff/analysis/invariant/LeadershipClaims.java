@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.witness.BrokerEvent;
@@ -36,7 +38,11 @@ public final class LeadershipClaims {
 
   private static final int TIMED_OFFSETS = 64;
 
+  /** A running broker fetches a record of the metadata log much sooner than this. */
+  private static final long METADATA_LAG_MS = 5_000;
+
   private final ClusterMetadataLog metadata;
+  private final Map<Path, Long> metadataEndsMs = new HashMap<>();
   private final Map<Integer, List<BrokerEvent>> eventsByNode = new ConcurrentHashMap<>();
 
   LeadershipClaims(ClusterMetadataLog metadata) {
@@ -157,6 +163,55 @@ public final class LeadershipClaims {
       }
     }
     return why;
+  }
+
+  /**
+   * Why the last leader's files are older than its last run, if they are and no other replica shows
+   * how far the log went. The leader epochs cannot show this for a partition that kept its leader.
+   */
+  public Optional<String> whyLeaderRanOn(LogWitnesses log) throws IOException {
+    Replica replica = log.replica();
+    int node = replica.nodeId().orElse(-1);
+    if (!log.isMetadataCurrent()
+        || LogWitnesses.lastLeadership(log.history()).filter(led -> led.leader() == node).isEmpty()
+        || !log.inSync().isEmpty()
+        || log.others().stream().anyMatch(other -> other.logEndOffset() > replica.logEndOffset())
+        || !log.isAtRest()
+        || !new MetadataAge(log).isDescribed()) {
+      return Optional.empty();
+    }
+    long copiedMs = -1;
+    for (LogDir logDir : log.logDirs()) {
+      copiedMs = Math.max(copiedMs, metadataEndMs(logDir));
+    }
+    // The broker itself asks for these two changes, so it was running then.
+    BrokerEvent alive =
+        eventsOf(node).stream()
+            .filter(
+                event ->
+                    event.kind() == BrokerEvent.Kind.UNFENCED
+                        || event.kind() == BrokerEvent.Kind.CONTROLLED_SHUTDOWN)
+            .reduce((earlier, later) -> later)
+            .orElse(null);
+    return copiedMs < 0
+            || alive == null
+            || alive.timestampMs() <= copiedMs + METADATA_LAG_MS
+            || endsWhereLastClosed(replica, node)
+        ? Optional.empty()
+        : Optional.of(
+            "by %s, its last leader, broker %d, was running at %s, but that broker's own __cluster_metadata-0 ends at %s"
+                .formatted(
+                    Contradiction.brief(alive.at().sighting().file().getParent()),
+                    node,
+                    UtcTime.of(alive.timestampMs()),
+                    UtcTime.of(copiedMs)));
+  }
+
+  private synchronized long metadataEndMs(LogDir logDir) throws IOException {
+    if (!metadataEndsMs.containsKey(logDir.path())) {
+      metadataEndsMs.put(logDir.path(), MetadataLogEnd.timestampMs(logDir.view(), logDir.path()));
+    }
+    return metadataEndsMs.get(logDir.path());
   }
 
   /**

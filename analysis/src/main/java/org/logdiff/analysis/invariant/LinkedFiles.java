@@ -70,6 +70,15 @@ public final class LinkedFiles {
         .toList();
   }
 
+  static Contradiction sharedByBrokers(Path directory, Path other) {
+    return new Contradiction(
+        Invariant.DISTINCT_FILES,
+        directory,
+        other,
+        "they are one directory, by a link or a second mount, so two brokers would write to the same files",
+        false);
+  }
+
   private static boolean isOneDirectory(EvidenceView view, Path one, Path other) {
     try {
       return !one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize())
@@ -97,7 +106,13 @@ public final class LinkedFiles {
         Path other = same.get(same.get(0).equals(path) ? 1 : 0);
         LogDirectory holder =
             own.stream().filter(logDir -> path.startsWith(logDir.path())).findFirst().orElse(null);
-        if (holder != null && !isOneDirectory(holder.view(), directory, other.getParent())) {
+        if (holder != null && isOneDirectory(holder.view(), directory, other.getParent())) {
+          // Within one broker, the start fails, and reports that.
+          if (own.stream().noneMatch(logDir -> other.startsWith(logDir.path()))) {
+            found.put(
+                directory.getFileName().toString(), sharedByBrokers(directory, other.getParent()));
+          }
+        } else if (holder != null) {
           found.merge(
               directory.getFileName().toString(),
               new Contradiction(

@@ -37,6 +37,16 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
     }
     boolean isUnlisted = isUnlisted(own);
     Optional<Start> later = laterStart(own, isUnlisted);
+    if (later.isPresent() && isOutvoted(later.get(), own, isUnlisted)) {
+      return Optional.of(
+          new Contradiction(
+              Invariant.LOG_BOUNDS,
+              later.get().file(),
+              log.others().get(0).directory(),
+              "only the first says that %s begins at offset %d"
+                  .formatted(log.partition(), later.get().offset()),
+              false));
+    }
     if (later.isPresent()) {
       return Optional.of(
           new Contradiction(
@@ -45,6 +55,19 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
               later.get().file(),
               "the log start offset of %s was raised to %d, but this broker would serve the deleted records from offset %d on"
                   .formatted(log.partition(), later.get().offset(), replica.logStartOffset()),
+              true));
+    }
+    if (isStartUnconfirmed(own)) {
+      return Optional.of(
+          new Contradiction(
+              Invariant.LOG_START,
+              own.path().resolve(OffsetCheckpoint.Kind.LOG_START.fileName()),
+              log.epochsFile(),
+              "the log start offset of %s is %d by the leader epochs, and no other replica begins later, but this broker would delete the records below offset %d"
+                  .formatted(
+                      log.partition(),
+                      epochs.firstStartOffset().orElseThrow(),
+                      replica.logStartOffset()),
               true));
     }
     // The checkpoints of its former log dir, or another replica, show how far the log went.
@@ -62,6 +85,19 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
                     .formatted(
                         log.partition(), replica.logStartOffset(), replica.logEndOffset() - 1),
                 true));
+  }
+
+  /** Whether the leader epochs stand alone against the checkpoint and all other replicas. */
+  private boolean isOutvoted(Start start, LogDir own, boolean isUnlisted) {
+    return start.file().equals(log.epochsFile())
+        && !isUnlisted
+        && own.logStartOffsets().isPresent()
+        && !log.others().isEmpty()
+        && log.others().stream()
+            .allMatch(
+                other ->
+                    other.logStartOffset() < start.offset()
+                        && other.leaderEpochs().firstStartOffset().orElse(0) < start.offset());
   }
 
   private boolean lists(Optional<OffsetCheckpoint> checkpoint) {
@@ -93,7 +129,7 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
 
   /** {@link Invariant#LOG_START}. */
   private Optional<Start> laterStart(LogDir own, boolean isUnlisted) throws IOException {
-    if (lists(own.logStartOffsets())) {
+    if (lists(own.logStartOffsets()) && !log.wasClean()) {
       return Optional.empty();
     }
     Replica replica = log.replica();
@@ -113,7 +149,9 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
       // Each broker's own retention deletes whole segments, so any other offset is the leader's.
       long start = other.logStartOffset();
       boolean isOfLeader =
-          other.fetched().isEmpty() && start > other.segments().get(0).baseOffset();
+          other.fetched().isEmpty()
+              && start > other.segments().get(0).baseOffset()
+              && other.leaderEpochs().firstStartOffset().orElse(start) >= start;
       if (isCheckpointLost ? isOfLeader || start == trimmedTo : isOfLeader && hasLedToTheEnd()) {
         starts.add(new Start(other.directory(), start));
       }
@@ -133,6 +171,22 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
     return starts.stream()
         .filter(start -> first < start.offset() && start.offset() <= replica.logEndOffset())
         .findFirst();
+  }
+
+  /**
+   * A broker trims the leader epochs when it raises the log start offset. A restored directory has
+   * untrimmed epochs too, so the other replicas must confirm them.
+   */
+  private boolean isStartUnconfirmed(LogDir own) {
+    Replica replica = log.replica();
+    long start = replica.logStartOffset();
+    long trimmedTo = epochs.firstStartOffset().orElse(start);
+    return log.wasClean()
+        && lists(own.logStartOffsets())
+        && start > replica.segments().get(0).baseOffset()
+        && start > trimmedTo
+        && log.others().stream().anyMatch(other -> other.logEndOffset() >= start)
+        && log.others().stream().allMatch(other -> other.logStartOffset() <= trimmedTo);
   }
 
   private boolean hasLedToTheEnd() {

@@ -137,7 +137,7 @@ public record LogWitnesses(
   }
 
   /** A running broker changes its files while they are read, and a slim copy has other times. */
-  private boolean isAtRest() {
+  boolean isAtRest() {
     return ownLogDir().filter(own -> !own.isInUse() && own.slim().isEmpty()).isPresent();
   }
 

@@ -51,6 +51,7 @@ import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.layout.LogFileName;
 
 /** What a finding needs by itself, apart from the repair of its replica from another. */
 final class FindingActions {
@@ -435,6 +436,9 @@ final class FindingActions {
           List.of(
               KEEP_STOPPED,
               hazard.invariant() == Invariant.DISTINCT_FILES
+                      && LogFileName.parse(hazard.path().getFileName().toString())
+                          .offset()
+                          .isPresent()
                   ? FileAction.SEPARATE_LINKED_FILES
                   : Note.FIND_WRONG_FILE);
       case SAME_DIRECTORY -> List.of(Note.FIND_WRONG_FILE);

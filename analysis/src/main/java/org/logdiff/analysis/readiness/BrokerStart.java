@@ -312,8 +312,7 @@ final class BrokerStart {
   }
 
   private Entry asFollower(Balance balance, Entry entry) {
-    return fetchedAgain.contains(balance.partition())
-            && (entry.reason() == Reason.END_MISSING || entry.reason() == Reason.END_UNKNOWN)
+    return fetchedAgain.contains(balance.partition()) && entry.reason() == Reason.END_MISSING
         ? entry
             .because(entry.reason(), "the broker fetches them from the leader")
             .judged(Reason.Status.DISCARDED)
@@ -668,7 +667,8 @@ final class BrokerStart {
 
   /**
    * A log that has lost its end is always reported. Whether the broker can be elected decides only
-   * how grave that is: a follower fetches the end again.
+   * how grave that is: a follower fetches the end again, unless the leader's log is too old as
+   * well.
    */
   private void judgeMissingEnds(
       Map<TopicPartition, List<Hazard>> missingEnds,
@@ -687,7 +687,13 @@ final class BrokerStart {
             fetchedAgain.add(partition);
           }
           Hazard first = found.get(0);
-          if (reported == null) {
+          Optional<Hazard> ofLeader =
+              found.stream()
+                  .filter(each -> each.cause() == Hazard.Cause.OLDER_THAN_METADATA)
+                  .findFirst();
+          if (ofLeader.isPresent() && fetchedAgain.contains(partition)) {
+            tell(ofLeader.get(), partition.toString());
+          } else if (reported == null) {
             tell(
                 cannotLead
                     ? new Hazard(

@@ -153,7 +153,10 @@ class InvariantTest {
       Files.delete(logDir.resolve(CLEAN_SHUTDOWN));
     }
 
-    says(3, "kafka1/foo-0 knows only epoch 0", "start", own, AT, beside());
+    for (Path logDir : sample.brokers()) {
+      own = logDir;
+      says(3, "kafka1/foo-0 knows only epoch 0", "start", own, AT, beside());
+    }
   }
 
   @Test
@@ -232,6 +235,80 @@ class InvariantTest {
 
     edit(own.resolve("log-start-offset-checkpoint"), entries -> Stream.of("foo 1 23"));
     assertEquals(0, run("start", own, AT, beside()), () -> out);
+  }
+
+  @Test
+  void aLogStartOffsetIsNeitherTooLowNorTooHigh() throws IOException {
+    take("not-compacted");
+    for (int offset : List.of(17 + random.nextInt(3), 27 + random.nextInt(10))) {
+      edit(own.resolve("log-start-offset-checkpoint"), entries -> Stream.of("foo 1 " + offset));
+      says(3, own.getFileName() + "/log-start-offset-checkpoint and ", "start", own, AT, beside());
+      says(
+          3,
+          offset < 23 ? "was raised to 23" : "foo-1 is 23 by the leader epochs",
+          sample.brokers());
+    }
+  }
+
+  @Test
+  void noSingleFileHasALogStartOffsetRaised() throws IOException {
+    take("not-compacted");
+    own = sample.broker("kafka1");
+    edit(
+        sample.broker("kafka2").resolve("log-start-offset-checkpoint"),
+        entries -> Stream.of("foo 1 " + (27 + random.nextInt(9))));
+    assertEquals(0, run("start", own, AT, beside()), () -> out);
+
+    int offset = 7 + random.nextInt(9);
+    edit(
+        own.resolve(FOO).resolve(EPOCHS),
+        entries -> entries.map(line -> line.equals("0 0") ? "0 " + offset : line));
+    says(
+        3, "only the first says that foo-0 begins at offset " + offset, "start", own, AT, beside());
+    assertFalse(out.contains("Restore the log start offset"), out);
+  }
+
+  @Test
+  void theLastLeadersFilesAreNotOlderThanItsLastRun() throws IOException {
+    take("not-compacted");
+    own = sample.broker("kafka1");
+    Path metadata = own.resolve("__cluster_metadata-0");
+    Mishap.replaceFiles(sample.broker("kafka2").resolve(metadata.getFileName()), metadata);
+    ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(metadata.resolve(segment(0))));
+    long endOffset = 30 + random.nextInt(4);
+    int size = 0;
+    while (log.getLong(size) < endOffset) {
+      size += 12 + log.getInt(size + 8);
+    }
+    Files.write(metadata.resolve(segment(0)), Arrays.copyOf(log.array(), size));
+    says(0, "No records were lost", "salvage", own, "-p", FOO, into(), beside());
+
+    // That file has shown that only the metadata log is old.
+    Files.delete(own.resolve(CLEAN_SHUTDOWN));
+    says(3, "own __cluster_metadata-0 ends at", "salvage", own, "-p", FOO, into(), beside());
+    assertNotEquals(0, run("start", own, AT, "--verbose", beside()));
+    assertTrue(out.contains("own __cluster_metadata-0 ends at"), out);
+  }
+
+  @Test
+  void twoBrokersDoNotShareAPartitionDirectory() throws IOException {
+    take("not-compacted");
+    Path other =
+        sample.brokers().get((sample.brokers().indexOf(own) + 1) % sample.brokers().size());
+    Files.move(own.resolve(FOO), folder.resolve(FOO));
+    Files.createSymbolicLink(own.resolve(FOO), other.resolve(FOO));
+    says(3, "they are one directory", sample.brokers());
+    says(3, "replace the link with a copy", "start", own, AT, "--plan", beside());
+  }
+
+  @Test
+  void anEmptySegmentBeyondTheEndProvesNoLoss() throws IOException {
+    take("not-compacted");
+    String empty = segment(50 + random.nextInt(500));
+    Files.createFile(own.resolve(FOO).resolve(empty));
+    says(3, "only the empty " + empty, "start", own, AT);
+    says(3, "only the empty " + empty, "salvage", own, "-p", FOO, into(), beside());
+    assertFalse(out.contains("LOST") || out.contains("Likewise on"), out);
   }
 
   @Test

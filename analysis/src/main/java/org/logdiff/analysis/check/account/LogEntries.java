@@ -398,9 +398,9 @@ final class LogEntries {
     }
     if (isOwn && replica.fetched().isEmpty()) {
       long from = Math.max(end, stored);
-      leaders
-          .whyAllOlder(witnesses)
-          .ifPresent(why -> add(from, from + 1, Location.NOWHERE, Reason.END_UNKNOWN, why));
+      Optional<String> byEpochs = leaders.whyAllOlder(witnesses);
+      Optional<String> doubt = byEpochs.isPresent() ? byEpochs : leaders.whyLeaderRanOn(witnesses);
+      doubt.ifPresent(why -> add(from, from + 1, Location.NOWHERE, Reason.END_UNKNOWN, why));
     }
     return stored;
   }

@@ -23,10 +23,11 @@ import org.logdiff.format.layout.LogFileName;
  * <table>
  * <caption>Rows; the first that applies</caption>
  * <tr><td>a</td><td>an index or a producer snapshot names batches in the gap</td><td>missing</td></tr>
- * <tr><td>b</td><td>this broker's cleaner has reached the gap, by its checkpoint, by the files that it has replaced, or by gaps inside a neighbouring segment</td><td>perhaps compacted</td></tr>
- * <tr><td>c</td><td>the topic was compacted, and the replica can have fetched the gap from a leader</td><td>perhaps compacted</td></tr>
- * <tr><td>d</td><td>the topic is not compacted</td><td>missing</td></tr>
- * <tr><td>e</td><td>else</td><td>perhaps missing</td></tr>
+ * <tr><td>b</td><td>only an empty segment follows, and the broker has closed the log before the gap</td><td>perhaps missing</td></tr>
+ * <tr><td>c</td><td>this broker's cleaner has reached the gap, by its checkpoint, by the files that it has replaced, or by gaps inside a neighbouring segment</td><td>perhaps compacted</td></tr>
+ * <tr><td>d</td><td>the topic was compacted, and the replica can have fetched the gap from a leader</td><td>perhaps compacted</td></tr>
+ * <tr><td>e</td><td>the topic is not compacted</td><td>missing</td></tr>
+ * <tr><td>f</td><td>else</td><td>perhaps missing</td></tr>
  * </table>
  */
 final class SegmentGaps {
@@ -78,6 +79,12 @@ final class SegmentGaps {
           Reason.MISSING,
           before.log().path().getFileName() + " ends before the batches that its indexes name");
     }
+    if (isAddedAfterShutdown(segment + 1, from)) {
+      return new Expiry.Judgement(
+          Reason.PERHAPS_MISSING,
+          "only the empty %s says that they existed, and the broker has closed the log at offset %d. If somebody has created that file, move it away"
+              .formatted(LogFileName.of(LogFileName.Kind.LOG, to), from));
+    }
     if (wasCleanedHere(segment, to)) {
       return new Expiry.Judgement(Reason.PERHAPS_COMPACTED, "the log cleaner has been there");
     }
@@ -104,6 +111,14 @@ final class SegmentGaps {
             "a segment is missing, unless the topic is compacted (give its settings with --config)")
         : new Expiry.Judgement(
             Reason.MISSING, "the topic is not compacted, so its offsets have no gaps");
+  }
+
+  /** A clean shutdown stores the log end offset as the recovery point. */
+  private boolean isAddedAfterShutdown(int segment, long endOffset) {
+    return segment + 1 == replica.segments().size()
+        && replica.segments().get(segment).sizeBytes() == 0
+        && replica.lastStop().wasClean().orElse(false)
+        && replica.lastStop().recoveryPoint().orElse(-1) == endOffset;
   }
 
   /** The segment is read only if an index reaches beyond its last batch. */

@@ -59,7 +59,7 @@ record ContradictionWords(Subject subject) {
       case LOG_BOUNDS ->
           "The first file that the finding names has less evidence behind it. If it was copied from another log, put the partition's own file back, or write a new directory with logdiff salvage, which builds these files from the batches. Do not replace another broker's replica because of it.";
       case LOG_START ->
-          "While the broker is stopped, add the line 'TOPIC PARTITION OFFSET' with the raised offset to log-start-offset-checkpoint in the partition's log dir, and raise the count in the second line of that file by one. A new file begins with the lines 0 and 1. Otherwise consumers get the deleted records again while this broker is the leader.";
+          "Before you raise a log start offset, check that the records below it were deleted on purpose: the other replicas begin there, or server.log has 'Incremented log start offset' for it. Then, while the broker is stopped, give log-start-offset-checkpoint in the partition's log dir the line 'TOPIC PARTITION OFFSET', with the first offset that the finding names. Replace the partition's line if there is one, and otherwise raise the count in the second line of the file by one. A new file begins with the lines 0 and 1. While this broker is the leader, too low an offset brings deleted records back, and too high an offset deletes records on all replicas.";
       case CHECKPOINT_ENTRIES ->
           "If the directory was moved or restored by hand, compare it with its source, and give its former log dir or the other brokers to logdiff start too. Their checkpoints show where the log began and ended.";
       case COMPLETED_TRANSACTIONS ->
@@ -69,7 +69,7 @@ record ContradictionWords(Subject subject) {
       case ASSIGNMENT ->
           "A broker renames a partition that is not assigned to it to -stray, and the assigned broker begins an empty log. While both brokers are stopped, move the directory into a log dir of the assigned broker, under the partition's plain name. To move the partition for good, reassign it once both brokers run.";
       case DISTINCT_FILES ->
-          "Moving a partition out of either path would remove it from both. Look at the links and mounts with ls -l and findmnt. If a disk is missing, mount it at its own path. If the second path is only a link or a repeated entry of log.dirs, remove that link or entry.";
+          "Moving a partition out of either path would remove it from both. Look at the links and mounts with ls -l and findmnt. If a disk is missing, mount it at its own path. If the second path is only a link or a repeated entry of log.dirs, remove that link or entry. If two brokers share a partition directory, stop both, and replace the link with a copy of the directory.";
       case SEGMENT_ORDER ->
           "Each broker begins its segments at its own offsets, so the directory may hold the files of two replicas. logdiff salvage writes a new directory that has each batch once.";
       case COORDINATOR_PARTITION -> "";

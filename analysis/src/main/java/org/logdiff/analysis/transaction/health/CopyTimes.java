@@ -6,18 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.logdiff.analysis.replica.MetadataLogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.batch.SegmentCursor;
-import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.EvidenceView;
-import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
-import org.logdiff.format.layout.PartitionDirectory;
-import org.logdiff.format.layout.SegmentFiles;
 
 /**
  * When each broker was copied, by the end of its own copy of the metadata log. Another broker's
@@ -60,32 +56,12 @@ public final class CopyTimes {
     for (Path logDir : logDirs) {
       try {
         if (LogDirectory.nodeIdOf(view, logDir).orElse(-1) == nodeId) {
-          Optional<PartitionDirectory> log =
-              PartitionDirectory.list(view, logDir.resolve("__cluster_metadata-0"));
-          endMs = log.isEmpty() ? endMs : Math.max(endMs, lastBatchMs(view, log.get().segments()));
+          endMs = Math.max(endMs, MetadataLogEnd.timestampMs(view, logDir));
         }
       } catch (IOException e) {
         return -1; // whoever reads the metadata log says why
       }
     }
     return endMs;
-  }
-
-  private static long lastBatchMs(EvidenceView view, List<SegmentFiles> segments)
-      throws IOException {
-    long lastMs = -1;
-    SegmentCursor batch = SegmentCursor.ofHeaders();
-    for (int s = segments.size() - 1; s >= 0 && lastMs < 0; s--) {
-      Optional<ReadOnlyFile> log = segments.get(s).log().open(view);
-      if (log.isPresent()) {
-        try (ReadOnlyFile file = log.get()) {
-          batch.open(file, segments.get(s).baseOffset());
-          for (SpanKind kind = batch.next(); kind != null; kind = batch.next()) {
-            lastMs = kind == SpanKind.BATCH ? batch.maxTimestamp() : lastMs;
-          }
-        }
-      }
-    }
-    return lastMs;
   }
 }
