@@ -16,6 +16,7 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.checkpoint.CleanShutdownMarker;
 
 /** A running broker's directory, copied while its cleaner made several segments one. */
 class RepeatedSegmentsTest {
@@ -68,6 +69,7 @@ class RepeatedSegmentsTest {
         cleaned,
         logDirs -> {
           Path copy = logDirs.get(0).resolve(ReplicaWriter.PARTITION.toString());
+          Files.delete(logDirs.get(0).resolve(CleanShutdownMarker.FILE_NAME));
           for (String name : names) {
             copyAll(old, name, copy);
           }
