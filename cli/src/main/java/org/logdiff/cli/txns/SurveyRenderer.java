@@ -194,7 +194,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
     List<Abort> all = report.aborts();
     page.blank();
     if (all.isEmpty() && report.abortsNotListed() == 0) {
-      page.paragraph(INDENT, "No aborted transaction has data in these partitions.");
+      page.paragraph(INDENT, "No transaction with an ABORT marker has data in these partitions.");
       return;
     }
     int skipped = Math.max(0, all.size() - most);
