@@ -45,7 +45,13 @@ public final class StableOffset {
   public static boolean isPassedByCleaner(Replica replica, long firstOpenOffset)
       throws IOException {
     long cleanedTo = replica.cleanedTo().orElse(0);
-    return cleanedTo > Math.max(firstOpenOffset, replica.logStartOffset())
+    // A cleaner leaves the active segment alone, so this one ran after the segments were copied,
+    // when the log may have had the marker.
+    boolean isAfterCopy =
+        replica.highWatermark().orElse(0) > replica.logEndOffset()
+            && cleanedTo > replica.segments().get(replica.segments().size() - 1).baseOffset();
+    return !isAfterCopy
+        && cleanedTo > Math.max(firstOpenOffset, replica.logStartOffset())
         && cleanedTo <= replica.logEndOffset()
         && place(replica, firstOpenOffset).filter(stop -> stop.offset() < cleanedTo).isPresent();
   }

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
@@ -415,6 +416,31 @@ class TransactionSurveyTest {
             .filter(note -> note.what().contains("transaction of producer"))
             .toList());
     assertEquals(keep, steps(Comparison.resultOf(compared).plan()));
+  }
+
+  @Test
+  void aCleaningAfterTheCopyShowsNoLostMarker() throws IOException {
+    List<List<Path>> brokers = write(new WrittenBroker().data(0, 11).goesOn(12).cleanedToHere());
+    SurveyRequest request =
+        new SurveyRequest(
+            brokers,
+            PartitionSelection.ALL,
+            TransactionFilter.ALL,
+            100,
+            1,
+            OptionalInt.empty(),
+            BrokerNames.STORED);
+    Supplier<Reason> reason =
+        () ->
+            TransactionSurvey.run(EvidenceView.shared(), request, (what, done, total) -> {})
+                .blocked()
+                .get(0)
+                .worst()
+                .reason();
+    assertEquals(Reason.CLEANER_PASSED, reason.get());
+    Files.writeString(
+        brokers.get(0).get(0).resolve("replication-offset-checkpoint"), "0\n1\nfoo 0 500\n");
+    assertEquals(Reason.NO_ENTRY, reason.get());
   }
 
   @Test
