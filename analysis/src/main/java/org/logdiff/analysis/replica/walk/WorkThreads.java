@@ -6,12 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -31,22 +26,18 @@ public final class WorkThreads {
       workers.get(0).work();
       return;
     }
-    ExecutorService executor = Executors.newFixedThreadPool(workers.size(), WorkThreads::thread);
+    List<WorkThread> threads = workers.stream().map(WorkThread::new).toList();
     try {
-      List<Future<?>> futures = new ArrayList<>();
-      for (Worker worker : workers) {
-        Callable<Void> task =
-            () -> {
-              worker.work();
-              return null;
-            };
-        futures.add(executor.submit(task));
+      for (WorkThread thread : threads) {
+        thread.start();
       }
-      for (Future<?> future : futures) {
-        await(future);
+      for (WorkThread thread : threads) {
+        await(thread);
       }
     } finally {
-      executor.shutdownNow();
+      for (WorkThread thread : threads) {
+        thread.interrupt();
+      }
     }
   }
 
@@ -158,20 +149,39 @@ public final class WorkThreads {
     void work() throws IOException;
   }
 
-  private static Thread thread(Runnable task) {
-    Thread thread = new Thread(task, "walk");
-    thread.setDaemon(true);
-    return thread;
+  /**
+   * Keeps its failure without allocating. In a full heap, an executor's thread can die before it
+   * has completed its Future, and the caller would wait for ever.
+   */
+  private static final class WorkThread extends Thread {
+    private final Worker worker;
+    private Throwable failure;
+
+    WorkThread(Worker worker) {
+      super("walk");
+      this.worker = worker;
+      setDaemon(true);
+    }
+
+    @Override
+    public void run() {
+      try {
+        worker.work();
+      } catch (Throwable problem) {
+        failure = problem;
+      }
+    }
   }
 
-  private static void await(Future<?> future) throws IOException {
+  private static void await(WorkThread thread) throws IOException {
     try {
-      future.get();
+      thread.join();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
-    } catch (ExecutionException e) {
-      Throwable cause = e.getCause();
+    }
+    Throwable cause = thread.failure;
+    if (cause != null) {
       if (cause instanceof IOException io) {
         throw io;
       }
