@@ -95,7 +95,7 @@ public final class ClusterComparison {
    * Replicas that no partition's report tells of.
    *
    * @param replicas how many were not compared with any other
-   * @param notes of those that are missing by accident
+   * @param notes of those that are missing by accident, or whose files contradict each other
    */
   public record Uncompared(TopicPartition partition, int replicas, List<NotExamined> notes) {}
 
@@ -220,9 +220,10 @@ public final class ClusterComparison {
   }
 
   private Uncompared lone(TopicPartition partition, ReplicaSource source) {
-    Optional<Integer> node =
-        source.logDir().meta().flatMap(meta -> meta.nodeId().stream().boxed().findFirst());
-    return uncompared(partition, List.of(node));
+    Uncompared missing = uncompared(partition, List.of(source.logDir().nodeId()));
+    List<NotExamined> notes = new ArrayList<>(missing.notes());
+    witnesses.stopped().violationsIn(partition).forEach(each -> notes.add(each.note()));
+    return new Uncompared(partition, missing.replicas(), notes);
   }
 
   private Uncompared uncompared(TopicPartition partition, List<Optional<Integer>> held) {

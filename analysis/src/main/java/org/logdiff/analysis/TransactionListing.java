@@ -1,9 +1,12 @@
 package org.logdiff.analysis;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.Unreadable;
@@ -134,9 +138,18 @@ public final class TransactionListing {
             Optional.of(
                 ReplicaTransactions.of(
                     replica, request.filter(), request.listed(), progressOf(replica), pass, notes));
+        TopicPartition held = choice.source().partition();
+        boolean needsMetadata =
+            found.get().standstill().isPresent() || replica.lastStop().wasClean().orElse(false);
+        ClusterMetadataLog metadata =
+            ClusterMetadataLog.read(
+                view, needsMetadata ? choice.logDirs() : List.of(), Set.of(held.topic()));
+        Map<Path, String> logDirs = new LinkedHashMap<>();
+        choice.logDirs().forEach(logDir -> logDirs.put(logDir, replica.name()));
+        notes.addAll(new StoppedBrokers(view, logDirs, metadata).doubtsAboutRecords(held));
         Totals totals = found.get().totals();
         if (totals.open() > 0 || (totals.aborted() > 0 && !isOnlyOpen())) {
-          askCoordinator(choice, replica, pass);
+          askCoordinator(choice, replica, pass, metadata);
         }
       }
     } catch (IOException e) {
@@ -155,14 +168,11 @@ public final class TransactionListing {
     return request.filter().open() && !request.filter().aborted();
   }
 
-  private void askCoordinator(ReplicaChoice choice, Replica replica, TransactionPass pass)
+  private void askCoordinator(
+      ReplicaChoice choice, Replica replica, TransactionPass pass, ClusterMetadataLog metadata)
       throws IOException {
     TopicPartition held = choice.source().partition();
-    ClusterMetadataLog metadata =
-        ClusterMetadataLog.read(
-            view,
-            found.orElseThrow().standstill().isPresent() ? choice.logDirs() : List.of(),
-            Set.of(held.topic()));
+
     placement = Placement.of(held, metadata, GivenConfig.NONE);
     ReplicaFacts facts =
         pass.finish(
@@ -192,7 +202,8 @@ public final class TransactionListing {
       if (open.isEmpty() || isListed(data.producerId())) {
         statement(judged, outlooks.coordinator()).ifPresent(coordinator::add);
       }
-      CompletedTransactions.of(choice.source(), facts.logEndOffset(), metadata, judged)
+      CompletedTransactions.of(
+              choice.source(), facts.logEndOffset(), metadata, judged.outlook(), judged.exhibits())
           .ifPresent(each -> notes.add(each.openNote(replica.name())));
       open.add(judged.outlook());
     }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
+import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -201,6 +203,9 @@ public final class Checkup {
       notes.addAll(job.coordinator().notes());
       notes.addAll(job.metadata().notes());
     }
+    List<NotExamined> together = betweenReplicas(jobs);
+    together.removeAll(Set.copyOf(notes));
+    notes.addAll(together);
     notes.addAll(0, clusters.notes());
     if (partitions.isEmpty() && failures.isEmpty() && logDirs.isEmpty()) {
       failures.add("there is nothing to check");
@@ -208,6 +213,27 @@ public final class Checkup {
     return Results.of(
         new CheckReport(request.level(), logDirs, partitions, failures, notes),
         Stream.concat(ofLogDirs.stream(), ofReplicas.stream()).toList());
+  }
+
+  /** Brokers of several clusters, and several copies of one broker, may be checked at once. */
+  private List<NotExamined> betweenReplicas(List<BrokerJob> jobs) {
+    Map<String, List<BrokerJob>> byCluster = new LinkedHashMap<>();
+    jobs.forEach(
+        job ->
+            job.clusterId(view)
+                .ifPresent(id -> byCluster.computeIfAbsent(id, any -> new ArrayList<>()).add(job)));
+    List<NotExamined> found = new ArrayList<>();
+    for (List<BrokerJob> cluster : byCluster.values()) {
+      boolean hasCopies =
+          cluster.stream().map(job -> job.broker().nodeId()).distinct().count() < cluster.size();
+      for (List<BrokerJob> group :
+          hasCopies ? cluster.stream().map(List::of).toList() : List.of(cluster)) {
+        BrokersTogether together = new BrokersTogether(view, request, names);
+        group.forEach(job -> together.add(job.broker(), job.metadata(), job.replicas()));
+        found.addAll(together.notes());
+      }
+    }
+    return found;
   }
 
   /** The check of a log dir reports why it cannot be listed. */
@@ -289,6 +315,12 @@ public final class Checkup {
       ClusterMetadataLog metadata,
       Coordinator coordinator,
       List<ReplicaJob> replicas) {
+    Optional<String> clusterId(EvidenceView view) {
+      return broker.paths().stream()
+          .findFirst()
+          .flatMap(logDir -> LogDir.clusterIdIn(view, logDir));
+    }
+
     static BrokerJob of(
         EvidenceView view,
         CheckTargets.Broker broker,

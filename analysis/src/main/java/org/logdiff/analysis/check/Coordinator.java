@@ -58,7 +58,8 @@ final class Coordinator {
       throws IOException {
     List<Outlooks.Judged> judged = judgeSuspects(source, replica, metadata, open, replay);
     for (Outlooks.Judged each : judged) {
-      CompletedTransactions.of(source, replica.logEndOffset(), metadata, each)
+      CompletedTransactions.of(
+              source, replica.logEndOffset(), metadata, each.outlook(), each.exhibits())
           .ifPresent(found -> contradictions.putIfAbsent(source.directory(), found));
     }
     for (ProducerState producer : open) {

@@ -12,6 +12,7 @@ import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -70,6 +71,18 @@ final class ReplicaJob {
   /** After {@link #run}; empty if there was nothing to check, or no way to. */
   Optional<CheckedPartition> checked() {
     return Optional.ofNullable(checked);
+  }
+
+  /**
+   * After {@link #run}: whether the whole replica was checked, without an error or an open
+   * question.
+   */
+  boolean isWholeAndSound() {
+    return target.isWhole()
+        && checked != null
+        && checked.replica() != null
+        && checked.findings().stream().noneMatch(finding -> finding.severity() == Severity.ERROR)
+        && checked.notExamined().stream().noneMatch(NotExamined::leavesVerdictOpen);
   }
 
   /**

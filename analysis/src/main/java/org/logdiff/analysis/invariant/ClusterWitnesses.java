@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.replica.PartitionCopy;
+import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -33,6 +35,7 @@ public final class ClusterWitnesses {
   private final ClusterMetadataLog metadata;
   private final List<Node> nodes;
   private final List<Directory> directories = new ArrayList<>();
+  private final Map<TopicPartition, List<Directory>> byPartition;
 
   /** The log dirs of one node. */
   public record Node(int id, List<LogDirectory> logDirs) {}
@@ -77,6 +80,7 @@ public final class ClusterWitnesses {
         }
       }
     }
+    byPartition = directories.stream().collect(Collectors.groupingBy(Directory::partition));
   }
 
   private void add(int node, LogDirectory logDir) throws IOException {
@@ -145,20 +149,25 @@ public final class ClusterWitnesses {
    * @param isWanted by node id, the brokers whose directories count
    */
   public Optional<Contradiction> unknownTopics(Predicate<Integer> isWanted) {
-    List<Directory> unknown =
+    return ofUnknown(
         directories.stream()
             .filter(
                 each ->
-                    each.isInUse() && isWanted.test(each.node()) && !metadata.topics().isEmpty())
-            .filter(each -> metadata.topic(each.topicId()).isEmpty())
-            // A snapshot forgets deleted topics, but a broker on ZooKeeper has missed no deletion.
-            .filter(
-                each ->
-                    each.isOnZooKeeper()
-                        || metadata.neverHad(each.partition().topic(), each.topicId()))
-            .filter(
-                each -> metadata.topic(each.partition().topic()).isEmpty() || each.isOnZooKeeper())
-            .toList();
+                    isWanted.test(each.node()) && !metadata.topics().isEmpty() && isUnknown(each))
+            .toList());
+  }
+
+  /** A snapshot forgets deleted topics, but a broker on ZooKeeper has missed no deletion. */
+  private boolean isUnknown(Directory directory) {
+    String topic = directory.partition().topic();
+    return directory.isInUse()
+        && metadata.topic(directory.topicId()).isEmpty()
+        && (directory.isOnZooKeeper()
+            ? !metadata.topics().isEmpty()
+            : metadata.neverHad(topic, directory.topicId()) && metadata.topic(topic).isEmpty());
+  }
+
+  private Optional<Contradiction> ofUnknown(List<Directory> unknown) {
     List<String> topics =
         unknown.stream().map(each -> each.partition().topic()).distinct().sorted().toList();
     return unknown.stream()
@@ -167,7 +176,7 @@ public final class ClusterWitnesses {
             first ->
                 new Contradiction(
                     Invariant.KNOWN_TOPICS,
-                    metadata.topics().get(0).created().sighting().file().getParent(),
+                    metadata.directory().orElseThrow(),
                     first.path(),
                     "the metadata log %slacks %s %s, which broker %d holds"
                         .formatted(
@@ -185,32 +194,45 @@ public final class ClusterWitnesses {
   public Map<TopicPartition, Contradiction> misplaced(int node) {
     Map<TopicPartition, Contradiction> found = new TreeMap<>();
     for (Directory each : directories) {
-      List<PartitionEvent> history = historyOf(each);
-      if (history.isEmpty()
-          || each.isOnZooKeeper()
-          || metadata.brokerEvents(each.node()).isEmpty()) {
-        continue;
-      }
-      PartitionEvent last = history.get(history.size() - 1);
-      boolean isConcerned = each.node() == node ? each.isInUse() : last.replicas().contains(node);
-      if (isConcerned && !last.replicas().contains(each.node()) && !isLeftover(each, history)) {
-        found.putIfAbsent(
-            each.partition(),
-            new Contradiction(
-                Invariant.ASSIGNMENT,
-                each.path(),
-                last.at().sighting().file().getParent(),
-                "broker %d holds %s (%s), but the partition is assigned to %s %s, and no given replica there has these records"
-                    .formatted(
-                        each.node(),
-                        each.partition(),
-                        each.copy().extent(),
-                        last.replicas().size() == 1 ? "broker" : "brokers",
-                        Words.and(last.replicas().stream().map(String::valueOf).toList())),
-                true));
+      if (each.node() == node
+          ? each.isInUse()
+          : metadata.replicas(each.partition()).contains(node)) {
+        ifMisplaced(each).ifPresent(misplaced -> found.putIfAbsent(each.partition(), misplaced));
       }
     }
     return found;
+  }
+
+  /** {@link Invariant#KNOWN_TOPICS} and {@link Invariant#ASSIGNMENT}, for one directory. */
+  Optional<Contradiction> contradictionOf(ReplicaSource source) {
+    return byPartition.getOrDefault(source.partition(), List.of()).stream()
+        .filter(each -> each.path().equals(source.directory()))
+        .findFirst()
+        .flatMap(each -> isUnknown(each) ? ofUnknown(List.of(each)) : ifMisplaced(each));
+  }
+
+  private Optional<Contradiction> ifMisplaced(Directory each) {
+    List<PartitionEvent> history = historyOf(each);
+    if (history.isEmpty() || each.isOnZooKeeper() || metadata.brokerEvents(each.node()).isEmpty()) {
+      return Optional.empty();
+    }
+    PartitionEvent last = history.get(history.size() - 1);
+    if (last.replicas().contains(each.node()) || isLeftover(each, history)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Contradiction(
+            Invariant.ASSIGNMENT,
+            each.path(),
+            last.at().sighting().file().getParent(),
+            "broker %d holds %s (%s), but the partition is assigned to %s %s, and no given replica there has these records"
+                .formatted(
+                    each.node(),
+                    each.partition(),
+                    each.copy().extent(),
+                    last.replicas().size() == 1 ? "broker" : "brokers",
+                    Words.and(last.replicas().stream().map(String::valueOf).toList())),
+            true));
   }
 
   /** A former replica may end in records that were never committed, so any assigned log will do. */
@@ -218,9 +240,8 @@ public final class ClusterWitnesses {
     List<Integer> assigned = history.get(history.size() - 1).replicas();
     long end = directory.copy().logEndOffset();
     long assignedEnd =
-        directories.stream()
+        byPartition.get(directory.partition()).stream()
             .filter(other -> other.isInUse() && assigned.contains(other.node()))
-            .filter(other -> other.partition().equals(directory.partition()))
             .mapToLong(other -> other.copy().logEndOffset())
             .max()
             .orElse(0);

@@ -39,17 +39,13 @@ final class AssignedLogs {
   private final int node;
 
   AssignedLogs(
-      EvidenceView view,
-      BrokerLogDirs own,
-      List<BrokerLogDirs> others,
-      ClusterMetadataLog metadata,
-      GivenConfig given) {
+      EvidenceView view, BrokerLogDirs own, BrokerStart.Cluster cluster, GivenConfig given) {
     this.view = view;
     this.own = own;
-    this.others = others;
-    this.metadata = metadata;
+    others = cluster.beside(own);
+    metadata = cluster.metadata();
     this.given = given;
-    elections = new ShortLogs(view, own, others, metadata, given);
+    elections = new ShortLogs(view, own, cluster, given);
     node = own.nodeId().orElse(-1);
   }
 

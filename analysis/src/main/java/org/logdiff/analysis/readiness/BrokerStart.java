@@ -98,7 +98,11 @@ final class BrokerStart {
       ClusterMetadataLog metadata,
       boolean isDeciding,
       Quorum quorum,
-      ClusterWitnesses witnesses) {}
+      ClusterWitnesses witnesses) {
+    List<BrokerLogDirs> beside(BrokerLogDirs own) {
+      return nodes.stream().filter(node -> node != own).toList();
+    }
+  }
 
   /**
    * @param newDisks the empty log dirs that the broker has besides its own
@@ -173,10 +177,7 @@ final class BrokerStart {
   /** The invariants that concern several partitions or several nodes. */
   private void againstOtherNodes() {
     List<LogDirectory> beside =
-        cluster.nodes().stream()
-            .filter(node -> node != own)
-            .flatMap(node -> node.listings().stream())
-            .toList();
+        cluster.beside(own).stream().flatMap(node -> node.listings().stream()).toList();
     LinkedFiles.amongActiveSegments(own.listings(), beside)
         .forEach((partition, each) -> tell(each.hazard(), partition));
     ClusterWitnesses witnesses = cluster.witnesses();
@@ -343,8 +344,7 @@ final class BrokerStart {
    */
   private Map<TopicPartition, List<Hazard>> accountForLogs(int threads) throws IOException {
     Map<TopicPartition, List<Hazard>> missingEnds = new HashMap<>();
-    List<BrokerAccount> beside =
-        cluster.nodes().stream().filter(node -> node != own).map(cluster.accounts()::get).toList();
+    List<BrokerAccount> beside = cluster.beside(own).stream().map(cluster.accounts()::get).toList();
     for (LogDirStart logDir : logDirs) {
       List<LoadedLog> here =
           logs.stream()
@@ -567,8 +567,8 @@ final class BrokerStart {
         told.add(log.partition());
       }
     }
-    List<BrokerLogDirs> others = cluster.nodes().stream().filter(node -> node != own).toList();
-    AssignedLogs assigned = new AssignedLogs(view, own, others, metadata, request.config());
+
+    AssignedLogs assigned = new AssignedLogs(view, own, cluster, request.config());
     for (LoadedLog log : logs) {
       if (log.use() == LoadedLog.Use.FUTURE && own.inUse(log.partition()).isEmpty()) {
         assigned
@@ -579,7 +579,7 @@ final class BrokerStart {
     }
     Predicate<TopicPartition> isUnknown =
         logDirs.stream().map(LogDirStart::notReplayed).reduce(told::contains, Predicate::or);
-    ShortLogs rule = new ShortLogs(view, own, others, metadata, request.config());
+    ShortLogs rule = new ShortLogs(view, own, cluster, request.config());
     Set<TopicPartition> partitions = new TreeSet<>();
     cluster.nodes().forEach(node -> partitions.addAll(node.partitions()));
     Map<TopicPartition, Hazard> shortLogs = new TreeMap<>();

@@ -1,10 +1,15 @@
 package org.logdiff.analysis.readiness;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.analysis.check.account.BrokerAccount;
+import org.logdiff.analysis.check.account.PartitionAccount;
 import org.logdiff.analysis.check.start.LoadedLog;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.GivenConfig;
@@ -37,22 +42,19 @@ final class ShortLogs {
   private final List<BrokerLogDirs> others;
   private final ClusterMetadataLog metadata;
   private final GivenConfig given;
+  private final Map<BrokerLogDirs, BrokerAccount> accounts;
   private final int node;
 
   /** Who holds a partition and who can be elected. */
   record Roles(List<Integer> replicas, List<Integer> isr, List<Integer> eligibleLeaderReplicas) {}
 
-  ShortLogs(
-      EvidenceView view,
-      BrokerLogDirs own,
-      List<BrokerLogDirs> others,
-      ClusterMetadataLog metadata,
-      GivenConfig given) {
+  ShortLogs(EvidenceView view, BrokerLogDirs own, BrokerStart.Cluster cluster, GivenConfig given) {
     this.view = view;
     this.given = given;
     this.own = own;
-    this.others = others;
-    this.metadata = metadata;
+    others = cluster.beside(own);
+    metadata = cluster.metadata();
+    accounts = cluster.accounts();
     node = own.nodeId().orElse(-1);
   }
 
@@ -80,7 +82,7 @@ final class ShortLogs {
   /**
    * @param log empty if the broker has no directory in use for it
    */
-  Optional<Hazard> of(TopicPartition partition, Optional<LoadedLog> log) {
+  Optional<Hazard> of(TopicPartition partition, Optional<LoadedLog> log) throws IOException {
     Optional<Roles> state = roles(partition);
     long end = log.map(LoadedLog::logEndOffset).orElse(0L);
     Path path =
@@ -91,11 +93,11 @@ final class ShortLogs {
             : own.inUse(partition).isPresent()
                 ? "the directory is empty or belongs to another topic"
                 : "the directory is not there";
-    long committed =
-        Stream.concat(Stream.of(own), others.stream())
-            .mapToLong(broker -> broker.highWatermark(partition))
-            .max()
-            .orElseThrow();
+    long highWatermark = committedOn(own, partition, end);
+    long committed = highWatermark;
+    for (BrokerLogDirs other : others) {
+      committed = Math.max(committed, committedOn(other, partition, end));
+    }
     if (end < committed && state.filter(this::isElectedFirst).isPresent()) {
       return Optional.of(
           new Hazard(
@@ -107,8 +109,8 @@ final class ShortLogs {
                   + committed
                   + ", and the metadata shows the broker as an eligible leader replica or alone in the ISR"));
     }
-    boolean isOfHighWatermark = end < own.highWatermark(partition);
-    long stored = isOfHighWatermark ? own.highWatermark(partition) : own.recoveryPoint(partition);
+    boolean isOfHighWatermark = end < highWatermark;
+    long stored = isOfHighWatermark ? highWatermark : own.recoveryPoint(partition);
     if (end >= stored || (log.isEmpty() && !isExpectedHere(partition, state))) {
       return Optional.empty();
     }
@@ -133,6 +135,32 @@ final class ShortLogs {
                     witness.orElse(
                         "nothing in the input shows that another replica has these records"),
                     leads.map(why -> "; " + why).orElse(""))));
+  }
+
+  /**
+   * A broker's high watermark, as far as {@code LogBounds} believes it.
+   *
+   * @param end up to which the answer makes no difference, so that no log has to be read
+   */
+  private long committedOn(BrokerLogDirs broker, TopicPartition partition, long end)
+      throws IOException {
+    long stored = broker.highWatermark(partition);
+    if (stored <= end || !broker.wasClean() || stored <= broker.recoveryPoint(partition)) {
+      return stored;
+    }
+    PartitionAccount account =
+        accounts
+            .get(broker)
+            .of(
+                partition,
+                Stream.concat(Stream.of(own), others.stream())
+                    .filter(each -> each != broker)
+                    .map(accounts::get)
+                    .toList());
+    boolean isRefuted =
+        account.contradictions().stream()
+            .anyMatch(each -> each.invariant() == Invariant.LOG_BOUNDS && !each.doubtsRecords());
+    return isRefuted ? Math.min(stored, account.storedEndOffset()) : stored;
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.replica;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -88,6 +89,22 @@ public record LogDir(
       LogDirectory directory, OffsetCheckpoint.Kind kind, SmallFiles files) {
     return files.whole(
         directory.path().resolve(kind.fileName()), () -> directory.offsetCheckpoint(kind));
+  }
+
+  /** Empty if its meta.properties cannot be read. Whoever examines the log dir reports that. */
+  public static Optional<String> clusterIdIn(EvidenceView view, Path logDir) {
+    try {
+      return MetaProperties.read(view, logDir.resolve(MetaProperties.FILE_NAME))
+          .value()
+          .flatMap(MetaProperties::clusterId);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** By its meta.properties. */
+  public Optional<Integer> nodeId() {
+    return meta.flatMap(own -> own.nodeId().stream().boxed().findFirst());
   }
 
   /** Whether a partition was fetched only as evidence about others. */

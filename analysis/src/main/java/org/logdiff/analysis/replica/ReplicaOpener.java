@@ -245,7 +245,7 @@ public final class ReplicaOpener {
         source.view(),
         source.name(),
         source.directory(),
-        nodeId(logDir),
+        logDir.nodeId(),
         segments,
         logStart,
         logEnd,
@@ -263,10 +263,6 @@ public final class ReplicaOpener {
             logDir.stoppedCleanly(), LogDir.entry(logDir.recoveryPoints(), source.partition())),
         Optional.empty(),
         logDir.slim());
-  }
-
-  private static Optional<Integer> nodeId(LogDir logDir) {
-    return logDir.meta().flatMap(meta -> meta.nodeId().stream().boxed().findFirst());
   }
 
   /** A file that is missing in a fetched copy would look like a loss on the broker. */
@@ -300,7 +296,7 @@ public final class ReplicaOpener {
         source.view(),
         source.name(),
         source.directory(),
-        nodeId(source.logDir()),
+        source.logDir().nodeId(),
         segments,
         Math.max(fetched.logStartOffset(), fetched.localStartOffset()),
         logEnd,

@@ -293,6 +293,11 @@ public final class Export implements Closeable {
     }
     notes.addAll(pass.walk().doubts(false));
     notes.addAll(given.extent().contradictions());
+    if (outcomes != null
+        && outcomes.firstOpenOffset() < given.replica().logEndOffset()
+        && pass.holes().isEmpty()) {
+      given.againstCoordinators(request.brokerNames()).ifPresent(notes::add);
+    }
     if (!pass.holes().isEmpty() && !alternatives.isEmpty()) {
       notes.add(
           new NotExamined(

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.invariant.ForeignLogs;
+import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.EvidenceView;
 
 /** The metadata, the settings and the brokers' accounts, read once for any number of partitions. */
@@ -40,21 +40,13 @@ final class GivenCluster {
     Optional<String> cluster =
         found.logDirs().stream()
             .findFirst()
-            .flatMap(logDir -> clusterOf(found.source().view(), logDir));
+            .flatMap(logDir -> LogDir.clusterIdIn(found.source().view(), logDir));
     return Intake.of(found.source().view(), others).brokers().stream()
         .flatMap(List::stream)
         .filter(
-            path -> cluster.isPresent() && clusterOf(found.source().view(), path).equals(cluster));
-  }
-
-  private static Optional<String> clusterOf(EvidenceView view, Path logDir) {
-    try {
-      return MetaProperties.read(view, logDir.resolve(MetaProperties.FILE_NAME))
-          .value()
-          .flatMap(MetaProperties::clusterId);
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+            path ->
+                cluster.isPresent()
+                    && LogDir.clusterIdIn(found.source().view(), path).equals(cluster));
   }
 
   ClusterMetadataLog metadata() {

@@ -11,13 +11,13 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.examination.ComparedReplica;
-import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.plan.Origin;
 import org.logdiff.analysis.plan.Replacement;
@@ -29,6 +29,7 @@ import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
@@ -265,11 +266,19 @@ final class GivenReplica implements Closeable {
   }
 
   /** Whether the log ends inside a completed transaction. This reads the log once more. */
-  Optional<NotExamined> againstCoordinators(ReplicaExamination examination) {
-    return logDirs().isEmpty() || isSetAside()
+  Optional<NotExamined> againstCoordinators(BrokerNames names) {
+    return logDirs().isEmpty()
+            || isSetAside()
+            || !CompletedTransactions.appliesTo(found.source(), metadata())
         ? Optional.empty()
-        : examination
-            .read(cluster.logDirs(), List.of(found.source()), metadata(), progress)
+        : Checkup.ofLogsToServe(
+                replica().view(),
+                cluster.logDirs(),
+                List.of(found.source()),
+                metadata(),
+                cluster.config(),
+                names,
+                progress)
             .values()
             .stream()
             .flatMap(log -> log.contradiction().stream())

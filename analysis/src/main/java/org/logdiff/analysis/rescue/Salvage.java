@@ -155,7 +155,7 @@ public final class Salvage {
       return Optional.empty();
     }
     if (!unended(draft, Outcome.OPEN).isEmpty() && !draft.isFilled && draft.lost.isEmpty()) {
-      given.againstCoordinators(examination()).ifPresent(notes::add);
+      given.againstCoordinators(request.brokerNames()).ifPresent(notes::add);
     }
     DirectoryWriter writer =
         new DirectoryWriter(draft, destination.isNewTopic(), output, request.nowMs());

@@ -21,6 +21,8 @@ import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.UploadHistory;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.cleaner.obstacle.OtherReplica;
+import org.logdiff.analysis.invariant.LinkedFiles;
+import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.SpaceAction;
@@ -163,7 +165,10 @@ public final class Usage {
     Intake intake = Intake.of(view, given);
     failures.addAll(intake.failures());
     Map<Path, LogDirectory> listings = new LinkedHashMap<>();
-    for (Path path : intake.brokers().stream().flatMap(List::stream).toList()) {
+    List<Path> paths = intake.brokers().stream().flatMap(List::stream).toList();
+    LinkedFiles.amongDirectories(view, isOwn ? paths : List.of())
+        .forEach(each -> notes.add(each.openNote(null)));
+    for (Path path : paths) {
       Optional<LogDirectory> listing = LogDirectory.list(view, path);
       if (listing.isEmpty()) {
         failures.add(
@@ -211,11 +216,7 @@ public final class Usage {
             .map(listing -> LogDir.read(listing, new SmallFiles(name, notes, failures)))
             .toList();
     List<Integer> nodes =
-        logDirs.stream()
-            .flatMap(logDir -> logDir.meta().stream())
-            .flatMap(meta -> meta.nodeId().stream().boxed())
-            .distinct()
-            .toList();
+        logDirs.stream().flatMap(logDir -> logDir.nodeId().stream()).distinct().toList();
     if (nodes.size() > 1) {
       throw new IOException(
           "these are the log dirs of nodes "
@@ -269,6 +270,7 @@ public final class Usage {
     topics.forEach(
         (topic, places) ->
             accounts.addAll(new PartitionAccounts(view, survey, topic, places).all()));
+    noteContradictions(survey, paths, accounts);
     if (request.selection().takesAll() && onlyDirectories.isEmpty()) {
       for (LogDirectory listing : own) {
         accounts.add(otherFiles(listing));
@@ -313,6 +315,27 @@ public final class Usage {
         plan,
         failures,
         notes.stream().distinct().toList());
+  }
+
+  /** A log that contradicts other files may not be the one that the topic's settings apply to. */
+  private void noteContradictions(Survey survey, List<Path> own, List<Account> accounts) {
+    String name = survey.broker().name();
+    Map<Path, String> names = new LinkedHashMap<>();
+    own.forEach(path -> names.put(path, name));
+    survey
+        .otherBrokers()
+        .forEach(
+            other ->
+                names.put(
+                    other.path(),
+                    other.nodeId().map(id -> "node " + id).orElse(other.path().toString())));
+    StoppedBrokers stopped = new StoppedBrokers(view, names, survey.metadata());
+    accounts.stream()
+        .flatMap(account -> account.partition.stream())
+        .distinct()
+        .flatMap(partition -> stopped.violationsIn(partition).stream())
+        .filter(each -> each.replica() == null || each.replica().equals(name))
+        .forEach(each -> notes.add(each.note()));
   }
 
   /** A broker writes its high watermarks every five seconds, and the other files when it stops. */

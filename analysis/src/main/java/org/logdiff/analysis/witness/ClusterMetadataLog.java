@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.Internal;
@@ -19,6 +20,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.message.InternalTopic;
 
 /**
  * The controller's word: what {@code __cluster_metadata-0} in some log dirs says of topics and
@@ -154,13 +156,24 @@ public final class ClusterMetadataLog {
 
   /**
    * A copy of the log; the one to be heard first is the one of the latest lineage and the longest.
+   *
+   * @param logEndOffset -1 if it was not read
    */
-  private record Copy(Path logDir, PartitionDirectory directory, int leaderEpoch) {
+  private record Copy(
+      Path logDir, PartitionDirectory directory, int leaderEpoch, long logEndOffset) {
     static final Comparator<Copy> LONGEST_FIRST =
         Comparator.comparingInt(Copy::leaderEpoch)
-            .thenComparingLong(Copy::lastBaseOffset)
+            .thenComparingLong(Copy::logEndOffset)
             .thenComparingLong(Copy::lastSizeBytes)
             .reversed();
+
+    Copy withLogEnd() {
+      return new Copy(
+          logDir,
+          directory,
+          leaderEpoch,
+          PartitionCopy.of(directory.view(), directory.path(), PARTITION).logEndOffset());
+    }
 
     private long lastBaseOffset() {
       return last().map(SegmentFiles::baseOffset).orElse(-1L);
@@ -189,12 +202,16 @@ public final class ClusterMetadataLog {
         Optional<PartitionDirectory> directory = PartitionDirectory.list(view, path);
         if (directory.isPresent()) {
           int epoch = StateLogCopy.epochs(directory.get()).latest().orElse(-1);
-          copies.add(new Copy(logDir, directory.get(), epoch));
+          copies.add(new Copy(logDir, directory.get(), epoch, -1));
         }
       } catch (IOException e) {
         notes.add(
             new NotExamined(null, path.toString(), "cannot be read: " + e.getMessage(), false));
       }
+    }
+    // Each node rolls its segments at its own offsets, and then their names and sizes say nothing.
+    if (copies.stream().map(Copy::lastBaseOffset).distinct().count() > 1) {
+      copies.replaceAll(Copy::withLogEnd);
     }
     copies.sort(Copy.LONGEST_FIRST);
     return copies;
@@ -206,6 +223,12 @@ public final class ClusterMetadataLog {
     } catch (IOException e) {
       return Optional.empty(); // whoever reads the log dir's own files says why
     }
+  }
+
+  /** The copy of {@code __cluster_metadata-0} that was read; empty if there is none. */
+  @Internal
+  public Optional<Path> directory() {
+    return readFrom.map(logDir -> logDir.resolve(InternalTopic.CLUSTER_METADATA.topic() + "-0"));
   }
 
   /** Whether reading only this log dir's copy would give the same metadata and the same notes. */

@@ -9,8 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.InternalLog;
 import org.logdiff.analysis.witness.WrittenMetadata;
@@ -68,6 +73,22 @@ class ClusterWitnessesTest {
     assertEquals(moved, doubtedFor(1, 1, 2));
     holds(2, records);
     assertEquals(List.of(), doubtedFor(1, 1, 2));
+  }
+
+  @Test
+  void theOtherCommandsNameItOnceItsBrokerHasShutDown() throws IOException {
+    metadata.partition(0, 2).writeTo(logDir(1));
+    holds(1, records);
+    List<List<Path>> both = List.of(List.of(logDir(1)), List.of(logDir(2)));
+    ComparisonRequest request = new ComparisonRequest(both, List.of(), List.of(), 1, 1 << 26, 10);
+    Predicate<NotExamined> namesIt =
+        note -> note.leavesVerdictOpen() && note.why().contains("broker 1 holds foo-0");
+    holds(2, records - 1);
+    assertEquals(
+        0, Comparison.run(request, Progress.NONE).notExamined().stream().filter(namesIt).count());
+    Files.createFile(logDir(1).resolve(".kafka_cleanshutdown"));
+    assertEquals(
+        1, Comparison.run(request, Progress.NONE).notExamined().stream().filter(namesIt).count());
   }
 
   @Test

@@ -16,13 +16,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.samples.Sample;
@@ -79,19 +82,17 @@ class InvariantTest {
         .toList();
   }
 
-  /** The other brokers do not make the violation go away, and the comparison finds it too. */
+  /** The other brokers do not make the violation go away, and the other commands find it too. */
   private void startNames(int status, Invariant invariant, String file) {
     for (List<Object> others : List.of(List.of(), beside())) {
       says(status, own.getFileName() + "/" + file, "start", own, AT, "--verbose", others);
       assertTrue(out.contains("(invariant " + invariant.id() + ")"), out);
     }
-    // Links change only what a broker writes next, and deduplicated copies have them too.
-    if (invariant != Invariant.DISTINCT_FILES) {
-      for (String command : List.of("compare", "risk")) {
-        assertNotEquals(0, run(command, sample.brokers(), "--verbose"), () -> out);
-        assertTrue(out.contains(Path.of(file).getFileName().toString()), out);
-      }
+    for (String command : List.of("compare", "risk", "check")) {
+      assertNotEquals(0, run(command, sample.brokers(), "--verbose"), () -> out);
+      assertTrue(out.contains(Path.of(file).getFileName().toString()), out);
     }
+    says(3, Path.of(file).getFileName().toString(), "usage", own, beside());
   }
 
   private List<Object> into() {
@@ -160,6 +161,16 @@ class InvariantTest {
   }
 
   @Test
+  void theLongestMetadataLogCountsWhereverItsSegmentsBegin() {
+    Path cluster = Samples.directory().resolveSibling("quorums/3.9/sound-static");
+    Path controller = cluster.resolve("controller100");
+    assertEquals(
+        Optional.of(controller.resolve("__cluster_metadata-0")),
+        ClusterMetadataLog.read(List.of(cluster.resolve("kafka1"), controller), Set.of())
+            .directory());
+  }
+
+  @Test
   void aControllerHasEveryTopicOfItsBrokers() throws IOException {
     Path cluster = folder.resolve("cluster");
     copy(Samples.directory().resolveSibling("quorums/3.9/sound-static"), cluster);
@@ -170,7 +181,14 @@ class InvariantTest {
     Files.writeString(
         own.resolve("later-0/partition.metadata"), "version: 0\ntopic_id: c0qhth5BTCiYb1kfZt6KVw");
 
+    for (String name : List.of(HIGH_WATERMARKS, RECOVERY_POINTS)) {
+      edit(own.resolve(name), entries -> Stream.concat(entries, Stream.of("later 0 20")));
+    }
     says(3, "kafka1/later-0 disagree", "start", controller, "--beside", own);
+    for (String command : List.of("compare", "risk", "check")) {
+      says(3, "lacks the topic later", command, controller, own);
+    }
+    says(3, "lacks the topic later", "usage", own, "--beside", controller);
   }
 
   @Test
@@ -192,6 +210,22 @@ class InvariantTest {
     for (List<Object> others : List.of(List.of(), beside())) {
       says(0, FOO + "/" + EPOCHS, "salvage", own, "-p", FOO, into(), others);
       assertFalse(out.contains("Likewise on"), out);
+    }
+  }
+
+  @Test
+  void aHighWatermarkThatAllOtherFilesContradictProvesNoLoss() throws IOException {
+    take("not-compacted");
+    String entry = "foo 0 " + (41 + random.nextInt(100));
+    for (Path logDir : sample.brokers()) {
+      own = logDir;
+      byte[] before = Files.readAllBytes(own.resolve(HIGH_WATERMARKS));
+      edit(
+          own.resolve(HIGH_WATERMARKS),
+          entries -> entries.map(line -> line.startsWith("foo 0 ") ? entry : line));
+      says(3, own.getFileName() + "/" + HIGH_WATERMARKS, "start", own, AT, beside());
+      assertFalse(out.contains("would lose") || out.contains("has lost"), out);
+      Files.write(own.resolve(HIGH_WATERMARKS), before);
     }
   }
 
@@ -232,6 +266,8 @@ class InvariantTest {
 
     startNames(3, Invariant.LOG_START, "log-start-offset-checkpoint");
     says(3, "was raised to 23", "export", own, "-p", "foo-1", into());
+    says(2, "was raised to 23", "txns", own, "-p", "foo-1");
+    says(2, "was raised to 23", "txns", sample.brokers(), "--open");
 
     edit(own.resolve("log-start-offset-checkpoint"), entries -> Stream.of("foo 1 23"));
     assertEquals(0, run("start", own, AT, beside()), () -> out);
@@ -248,6 +284,15 @@ class InvariantTest {
           offset < 23 ? "was raised to 23" : "foo-1 is 23 by the leader epochs",
           sample.brokers());
     }
+  }
+
+  @Test
+  void checkHoldsSeveralBrokersAgainstEachOther() throws IOException {
+    take("not-compacted");
+    int offset = 27 + random.nextInt(10);
+    edit(own.resolve("log-start-offset-checkpoint"), entries -> Stream.of("foo 1 " + offset));
+    assertEquals(0, run("check", own), () -> out);
+    says(3, own.getFileName() + "/log-start-offset-checkpoint", "check", sample.brokers());
   }
 
   @Test
@@ -355,6 +400,10 @@ class InvariantTest {
         answers.add(out);
         says(3, "without its marker", "salvage", own, "-p", FOO, into(), beside());
         says(2, "without its marker", "txns", sample.brokers(), "--open");
+        says(3, "without its marker", "compare", sample.brokers(), "-p", FOO);
+        assertNotEquals(0, run("check", sample.brokers(), "-p", FOO));
+        assertTrue(out.contains("without its marker"), out);
+        says(3, "without its marker", "export", own, "-p", FOO, into());
       }
     }
 
@@ -463,6 +512,7 @@ class InvariantTest {
             .replaceFirst("directory.id=.*", "directory.id=c0qhth5BTCiYb1kfZt6KVw"));
     Files.createSymbolicLink(third.resolve(FOO), own.resolve(FOO));
 
+    says(3, "are one directory", "usage", own + "," + link);
     for (String command : List.of("start", "check")) {
       for (Path other : List.of(link, third)) {
         says(1, "are one directory", command, own + "," + other, "--plan");

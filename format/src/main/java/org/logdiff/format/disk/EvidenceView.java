@@ -240,6 +240,15 @@ public final class EvidenceView implements AutoCloseable {
         : ReadOnlyFile.ownerAndModeOnDisk(path);
   }
 
+  /**
+   * Whether a file is a symbolic link or has several hard links. False if the file system does not
+   * say.
+   */
+  @Internal
+  public boolean hasSeveralNames(Path file) throws IOException {
+    return !isMounted(file) && ReadOnlyFile.hasSeveralNamesOnDisk(real(file));
+  }
+
   /** Whether two paths lead to the same file or directory. */
   public boolean isSame(Path a, Path b) throws IOException {
     return isMounted(a) || isMounted(b) ? a.equals(b) : ReadOnlyFile.isSameOnDisk(real(a), real(b));

@@ -301,6 +301,13 @@ public final class ReadOnlyFile implements Closeable {
     return EvidenceView.shared().ownerAndMode(path);
   }
 
+  static boolean hasSeveralNamesOnDisk(Path file) throws IOException {
+    if (!file.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+      return false;
+    }
+    return Files.isSymbolicLink(file) || (int) Files.getAttribute(file, "unix:nlink") > 1;
+  }
+
   static Map<String, Object> ownerAndModeOnDisk(Path path) throws IOException {
     try {
       return Files.readAttributes(path, "unix:uid,gid,mode");

@@ -72,11 +72,7 @@ public final class BrokerAccount {
         add(listing.get());
       }
     }
-    nodeId =
-        this.logDirs.stream()
-            .flatMap(logDir -> logDir.meta().stream())
-            .flatMap(meta -> meta.nodeId().stream().boxed())
-            .findFirst();
+    nodeId = this.logDirs.stream().flatMap(logDir -> logDir.nodeId().stream()).findFirst();
   }
 
   private BrokerAccount(EvidenceView view, ClusterMetadataLog metadata, GivenConfig given) {

@@ -25,7 +25,7 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
-import org.logdiff.analysis.invariant.AgreeingReplicas;
+import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
@@ -70,7 +70,7 @@ public final class Witnesses {
   private final int threads;
   private TransactionCoordinatorLog coordinator;
   private ClusterMetadataLog metadata;
-  private AgreeingReplicas agreeing;
+  private StoppedBrokers stopped;
 
   /** The topic that was asked for last. A topic's partitions are compared one after another. */
   private String configuredTopic;
@@ -110,12 +110,12 @@ public final class Witnesses {
     this.topics = List.copyOf(topics);
   }
 
-  /** The invariants that consistent replicas still have to meet. */
-  public synchronized AgreeingReplicas agreeing() {
-    if (agreeing == null) {
-      agreeing = new AgreeingReplicas(brokersByLogDir, metadata());
+  /** Applies the invariants to the given log dirs. */
+  public synchronized StoppedBrokers stopped() {
+    if (stopped == null) {
+      stopped = new StoppedBrokers(view, brokersByLogDir, metadata());
     }
-    return agreeing;
+    return stopped;
   }
 
   /** The cluster metadata's word on a partition. */

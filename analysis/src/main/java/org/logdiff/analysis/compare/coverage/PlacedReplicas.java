@@ -11,7 +11,6 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.checkpoint.MetaProperties;
 
 /**
  * Leaves aside what a broker that is away still holds though the cluster has it there no longer. It
@@ -81,12 +80,7 @@ public final class PlacedReplicas {
 
   private boolean isElsewhere(ReplicaSource source) {
     return !assigned.isEmpty()
-        && source
-            .logDir()
-            .meta()
-            .map(MetaProperties::nodeId)
-            .filter(id -> id.isPresent() && !assigned.contains(id.getAsInt()))
-            .isPresent();
+        && source.logDir().nodeId().filter(id -> !assigned.contains(id)).isPresent();
   }
 
   private String nodes() {

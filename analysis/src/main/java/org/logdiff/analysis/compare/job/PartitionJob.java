@@ -30,7 +30,7 @@ import org.logdiff.analysis.compare.risk.UncleanedDifferences;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.invariant.ForeignLogs;
-import org.logdiff.analysis.invariant.LogWitnesses;
+import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -45,7 +45,10 @@ import org.logdiff.analysis.report.PartitionOutline;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.VerdictRule;
+import org.logdiff.analysis.transaction.health.OpenData;
+import org.logdiff.analysis.transaction.health.OutlookSource;
 import org.logdiff.analysis.transaction.sibling.SplitTransactions;
+import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -65,6 +68,7 @@ public final class PartitionJob {
   private final boolean isOutlined;
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
+  private final List<StoppedBrokers.Violation> violations = new ArrayList<>();
   private PartitionDraft draft;
 
   /** How another partition contradicts the operator's statement; empty if none is known to. */
@@ -213,7 +217,7 @@ public final class PartitionJob {
                 protocols -> witnesses.coordinatorOf(partition, protocols),
                 () -> witnesses.transactionUseIn(partition),
                 witnesses.siblings().wordFor(partition),
-                witnesses.outlooksOf(partition),
+                this::outlookOf,
                 cluster,
                 replica ->
                     new ForeignLogs(view, work.logDirs().keySet(), witnesses.metadata())
@@ -247,16 +251,13 @@ public final class PartitionJob {
         return empty(topicId);
       }
       if (VerdictRule.of(compared.findings(), compared.notExamined()) == Verdict.CONSISTENT) {
-        compared.addNotes(
+        violations.addAll(
             witnesses
-                .agreeing()
-                .notesOn(
-                    sources,
-                    replicas,
-                    LogWitnesses.historyOf(
-                        witnesses.metadata(),
-                        partition,
-                        Optional.ofNullable(topicId).flatMap(KafkaUuid::parse))));
+                .stopped()
+                .ofConsistent(
+                    partition, Optional.ofNullable(topicId).flatMap(KafkaUuid::parse), replicas));
+        compared.addNotes(
+            violations.stream().distinct().map(StoppedBrokers.Violation::note).toList());
       }
       ExaminedPartition examined = comparison.examined();
       compared.setCoverage(coverage);
@@ -286,6 +287,32 @@ public final class PartitionJob {
       compared.setOutline(isOutlined ? outline(examined) : null);
       return compared;
     }
+  }
+
+  /**
+   * Also notes a last leader that ends inside a transaction which its coordinator has completed.
+   */
+  private OutlookSource.Answer outlookOf(List<Replica> holders, long lastMarkerMs, OpenData data) {
+    OutlookSource.Answer answer =
+        work.witnesses().outlooksOf(partition).of(holders, lastMarkerMs, data);
+    for (Replica holder : holders) {
+      ReplicaSource source = sourceOf(holder);
+      CompletedTransactions.of(
+              source,
+              holder.logEndOffset(),
+              work.witnesses().metadata(),
+              answer.outlook(),
+              answer.exhibits())
+          .ifPresent(each -> violations.add(new StoppedBrokers.Violation(holder.name(), each)));
+    }
+    return answer;
+  }
+
+  private ReplicaSource sourceOf(Replica replica) {
+    return sources.stream()
+        .filter(source -> source.directory().equals(replica.directory()))
+        .findFirst()
+        .orElseThrow();
   }
 
   private void addStarts(PartitionDraft compared, Map<ReplicaSource, PartitionDirectory> listings) {
@@ -333,11 +360,7 @@ public final class PartitionJob {
   private List<ExaminedFiles> files(List<Replica> replicas) throws IOException {
     List<ExaminedFiles> files = new ArrayList<>();
     for (Replica replica : replicas) {
-      for (ReplicaSource source : sources) {
-        if (source.directory().equals(replica.directory())) {
-          files.add(new ExaminedFiles(replica, source.logDir().path()));
-        }
-      }
+      files.add(new ExaminedFiles(replica, sourceOf(replica).logDir().path()));
     }
     return files;
   }
@@ -405,6 +428,7 @@ public final class PartitionJob {
 
   /** As with a partition that only one broker holds at all. */
   private void tellOfOne(List<ReplicaSource> placed) {
+    work.witnesses().stopped().violationsIn(partition).forEach(each -> notes.add(each.note()));
     String why = "none of the other directories has the current replica of it";
     if (work.request().partitions().contains(partition.toString())) {
       failures.add(partition + ": " + why);

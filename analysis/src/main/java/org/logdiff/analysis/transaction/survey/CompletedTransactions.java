@@ -7,6 +7,7 @@ import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.invariant.LogWitnesses;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -20,28 +21,36 @@ public final class CompletedTransactions {
 
   private CompletedTransactions() {}
 
+  /** Whether the replica's broker was the last leader, and has shut down cleanly. */
+  public static boolean appliesTo(ReplicaSource source, ClusterMetadataLog metadata) {
+    Optional<Integer> nodeId = source.logDir().nodeId();
+    return nodeId.isPresent()
+        && source.logDir().stoppedCleanly().orElse(false)
+        && LogWitnesses.lastLeadership(
+                LogWitnesses.historyOf(metadata, source.partition(), Optional.empty()))
+            .map(PartitionEvent::leader)
+            .equals(nodeId);
+  }
+
   /**
-   * @param open a transaction that is open at the end of the replica
+   * @param outlook of a transaction that is open at the end of the replica
+   * @param entries of its coordinator
    */
   public static Optional<Contradiction> of(
-      ReplicaSource source, long logEndOffset, ClusterMetadataLog metadata, Outlooks.Judged open) {
-    Outlook outlook = open.outlook();
-    List<PartitionEvent> history =
-        LogWitnesses.historyOf(metadata, source.partition(), Optional.empty());
-    Optional<Integer> nodeId =
-        source.logDir().meta().flatMap(meta -> meta.nodeId().stream().boxed().findFirst());
-    boolean isLastLeader =
-        nodeId.isPresent()
-            && LogWitnesses.lastLeadership(history).map(PartitionEvent::leader).equals(nodeId);
+      ReplicaSource source,
+      long logEndOffset,
+      ClusterMetadataLog metadata,
+      Outlook outlook,
+      List<Exhibit> entries) {
+
     if (outlook.reason() != Outlook.Reason.ENDED_AFTER_COPY
         || outlook.isCommitted() == null
         || outlook.eventMs() == null
         || outlook.eventMs() > metadata.lastRecordMs()
-        || !isLastLeader
-        || !source.logDir().stoppedCleanly().orElse(false)) {
+        || !appliesTo(source, metadata)) {
       return Optional.empty();
     }
-    return open.exhibits().stream()
+    return entries.stream()
         .reduce((earlier, later) -> later)
         .map(
             end ->

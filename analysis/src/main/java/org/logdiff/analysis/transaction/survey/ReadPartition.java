@@ -70,7 +70,12 @@ record ReadPartition(Placement placement, List<ReadReplica> replicas) {
     for (OpenData data : replica.facts().open()) {
 
       Outlooks.Judged judged = outlooks.of(replica.source(), replica.facts(), data, false);
-      CompletedTransactions.of(replica.source(), replica.facts().logEndOffset(), metadata, judged)
+      CompletedTransactions.of(
+              replica.source(),
+              replica.facts().logEndOffset(),
+              metadata,
+              judged.outlook(),
+              judged.exhibits())
           .ifPresent(each -> notes.add(each.openNote(replica.broker().name())));
       withOtherReplicas(replica, judged.outlook()).ifPresent(open::add);
     }

@@ -19,6 +19,7 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
+import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.replica.walk.WorkThreads;
@@ -112,8 +113,14 @@ public final class TransactionSurvey {
     metadata = ClusterMetadataLog.read(view, List.copyOf(resolver.logDirs().keySet()), topics);
     copyTimes = new CopyTimes(view, List.copyOf(resolver.logDirs().keySet()));
 
+    StoppedBrokers stopped = new StoppedBrokers(view, resolver.logDirs(), metadata);
     WorkThreads.workOff(
-        part, request.threads(), job -> read(job, placement(job.partition, metadata), progress));
+        part,
+        request.threads(),
+        job -> {
+          read(job, placement(job.partition, metadata), progress);
+          job.notes.addAll(stopped.doubtsAboutRecords(job.partition));
+        });
     for (Job job : part) {
       notes.addAll(job.notes);
       failures.addAll(job.failures);

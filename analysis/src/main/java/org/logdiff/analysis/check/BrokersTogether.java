@@ -1,0 +1,110 @@
+package org.logdiff.analysis.check;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.check.start.Examination;
+import org.logdiff.analysis.invariant.StoppedBrokers;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.transaction.survey.CompletedTransactions;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
+
+/**
+ * The invariants that the check of one replica cannot see, for the given brokers of one cluster.
+ */
+final class BrokersTogether {
+  private final EvidenceView view;
+  private final CheckRequest request;
+  private final BrokerNames names;
+  private final Map<Path, String> namesByLogDir = new LinkedHashMap<>();
+  private final List<ReplicaJob> replicas = new ArrayList<>();
+  private final List<ClusterMetadataLog> ownMetadata = new ArrayList<>();
+
+  BrokersTogether(EvidenceView view, CheckRequest request, BrokerNames names) {
+    this.view = view;
+    this.request = request;
+    this.names = names;
+  }
+
+  /**
+   * @param checked the broker's replicas, after their check
+   */
+  void add(CheckTargets.Broker broker, ClusterMetadataLog metadata, List<ReplicaJob> checked) {
+    broker.paths().forEach(logDir -> namesByLogDir.putIfAbsent(logDir, broker.name()));
+    replicas.addAll(checked);
+    ownMetadata.add(metadata);
+  }
+
+  /** A partition for which the check has found a fault needs no second witness. */
+  List<NotExamined> notes() {
+    Set<TopicPartition> sound = new TreeSet<>();
+    replicas.forEach(job -> sound.add(job.source().partition()));
+    replicas.stream()
+        .filter(job -> !job.isWholeAndSound())
+        .forEach(job -> sound.remove(job.source().partition()));
+    boolean isAlone = ownMetadata.size() == 1;
+    ClusterMetadataLog metadata =
+        isAlone
+            ? ownMetadata.get(0)
+            : ClusterMetadataLog.read(
+                view,
+                logDirs(),
+                sound.stream().map(TopicPartition::topic).collect(Collectors.toSet()),
+                request.config().isMigrating());
+    StoppedBrokers stopped = new StoppedBrokers(view, namesByLogDir, metadata);
+    List<NotExamined> notes = new ArrayList<>();
+    for (TopicPartition partition : sound) {
+      (isAlone ? stopped.ofPlacement(partition) : stopped.violationsIn(partition))
+          .forEach(each -> notes.add(each.contradiction().openNote(each.replica())));
+    }
+    if (!isAlone) {
+      notes.addAll(againstCoordinators(metadata));
+    }
+    return notes;
+  }
+
+  private List<Path> logDirs() {
+    return List.copyOf(namesByLogDir.keySet());
+  }
+
+  /** The coordinator of a transaction may be on another broker. This reads the log once more. */
+  private List<NotExamined> againstCoordinators(ClusterMetadataLog metadata) {
+    List<ReplicaSource> open =
+        replicas.stream()
+            .filter(
+                job ->
+                    job.isWholeAndSound()
+                        && hasOpenTransaction(job.checked().orElseThrow().replica()))
+            .map(ReplicaJob::source)
+            .filter(source -> CompletedTransactions.appliesTo(source, metadata))
+            .toList();
+    Map<Path, Examination.CheckedLog> checked =
+        RecordsToServe.check(
+            view, logDirs(), open, metadata, request.config(), names, Progress.NONE);
+    return open.stream()
+        .flatMap(
+            source ->
+                checked
+                    .get(source.directory())
+                    .contradiction()
+                    .map(each -> each.openNote(source.name()))
+                    .stream())
+        .toList();
+  }
+
+  private static boolean hasOpenTransaction(ReplicaSummary replica) {
+    return replica.lastStableOffset() != null
+        && replica.lastStableOffset() < replica.logEndOffset();
+  }
+}
