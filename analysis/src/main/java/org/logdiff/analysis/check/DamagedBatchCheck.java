@@ -1,9 +1,9 @@
 package org.logdiff.analysis.check;
 
 import java.io.IOException;
+import org.logdiff.analysis.check.account.SegmentTraces;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.TailCase;
-import org.logdiff.analysis.replica.walk.MissingSegment;
 import org.logdiff.analysis.report.FindingKind;
 
 /**
@@ -19,7 +19,7 @@ final class DamagedBatchCheck extends DamageCheck {
   boolean isOfKind(WalkedSpan span) {
     return !OffsetOrderCheck.isOutOfOrder(span.damage())
         && !OffsetOverflowCheck.isOverflow(span.damage())
-        && MissingSegment.behind(context().replica(), span.file(), span.damage()).isEmpty();
+        && SegmentTraces.behind(context().replica(), span.file(), span.damage()).isEmpty();
   }
 
   @Override

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.check.account.PartitionAccount;
+import org.logdiff.analysis.check.account.SegmentTraces;
 import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.check.start.StartFindings;
 import org.logdiff.analysis.config.ConfigKey;
@@ -22,8 +24,6 @@ import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.ReplicaSummaries;
 import org.logdiff.analysis.replica.UnknownEvidence;
-import org.logdiff.analysis.replica.finding.MissingSegmentFinding;
-import org.logdiff.analysis.replica.walk.MissingSegment;
 import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
@@ -114,12 +114,12 @@ final class PartitionCheckup {
       if (target.isWhole()) {
         UnknownEvidence.note(replica, "not checked", checked(replica)).ifPresent(notes::add);
       }
-      for (MissingSegment missing : walk.missingSegments()) {
+      for (Entry missing : walk.missingSegments()) {
         // The account can take such a gap for compaction, so this note must not give way to it.
         add(missing, NotExamined.Cause.OTHER, findings);
       }
       if (target.isWhole() && bytes.total == 0 && account.isPresent()) {
-        for (MissingSegment missing : MissingSegment.of(replica)) {
+        for (Entry missing : SegmentTraces.of(replica)) {
           if (walk.missingSegments().stream()
               .noneMatch(told -> told.offsets().contains(missing.offsets().last()))) {
             add(missing, NotExamined.Cause.ABSENT_OFFSETS, findings);
@@ -172,7 +172,7 @@ final class PartitionCheckup {
         .toArray(EvidenceKind[]::new);
   }
 
-  private void add(MissingSegment missing, NotExamined.Cause cause, ReplicaFindings findings)
+  private void add(Entry missing, NotExamined.Cause cause, ReplicaFindings findings)
       throws IOException {
     CheckContext context = findings.context();
     findings.add(
@@ -250,8 +250,7 @@ final class PartitionCheckup {
       }
       total += span.length();
       CheckContext context = findings.context();
-      Optional<MissingSegment> missing =
-          MissingSegment.behind(context.replica(), span.file(), span.damage());
+      Optional<Entry> missing = SegmentTraces.behind(context.replica(), span.file(), span.damage());
       if (missing.isPresent()) {
         findings.add(
             MissingSegmentFinding.of(

@@ -5,10 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.SegmentTraces;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.walk.MarkerReader;
-import org.logdiff.analysis.replica.walk.MissingSegment;
 import org.logdiff.analysis.replica.walk.SpareThreads;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
@@ -24,7 +25,7 @@ import org.logdiff.format.batch.VerifiedAhead;
  */
 final class ReplicaWalk {
   private final Replica replica;
-  private final List<MissingSegment> missing = new ArrayList<>();
+  private final List<Entry> missing = new ArrayList<>();
   private final boolean decodesRecords;
   private final SegmentCursor spans;
   private final RecordCursor records = new RecordCursor();
@@ -103,7 +104,7 @@ final class ReplicaWalk {
   private void hideMissingSegmentAfter(int number) throws IOException {
     if (number + 1 < replica.segments().size()
         && producers.isOpenAtGapBefore(replica.segments().get(number + 1).baseOffset())) {
-      Optional<MissingSegment> found = MissingSegment.withMarkerAfter(replica, number);
+      Optional<Entry> found = SegmentTraces.withMarkerAfter(replica, number);
       if (found.isPresent()) {
         missing.add(found.get());
         producers.missing(expectedOffset);
@@ -112,7 +113,7 @@ final class ReplicaWalk {
   }
 
   /** The segments that are gone with the marker of a transaction, once the log was walked. */
-  List<MissingSegment> missingSegments() {
+  List<Entry> missingSegments() {
     return missing;
   }
 

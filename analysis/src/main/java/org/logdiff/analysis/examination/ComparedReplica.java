@@ -8,10 +8,10 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.Location;
 import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 
@@ -58,11 +58,19 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
   }
 
   /** The offsets that look like compaction here, and that the other replicas show to be missing. */
-  public List<OffsetRange> missingOffsets() {
+  public List<Entry> missingOffsets() {
     return findings()
         .filter(
             finding -> finding.kind() == FindingKind.MISSING_SEGMENT && finding.replica() != null)
         .flatMap(finding -> finding.candidateOffsets().stream())
+        .map(
+            offsets ->
+                new Entry(
+                    offsets,
+                    Location.OTHER_REPLICA,
+                    replica.directory(),
+                    Reason.MISSING,
+                    "the other replicas show that a segment is missing"))
         .toList();
   }
 

@@ -87,7 +87,7 @@ final class DirectoryWriter {
     files = output.segments();
     this.nowMs = nowMs;
     replica = draft.given.replica();
-    isTiered = !resetsEpochs && draft.given.extent().mayContinueInTieredStorage();
+    isTiered = !resetsEpochs && draft.given.segments().mayContinueInTieredStorage();
     indexIntervalBytes = (int) draft.given.config().longValue(ConfigKey.INDEX_INTERVAL_BYTES);
     producerExpirationMs = draft.given.config().longValue(ConfigKey.PRODUCER_ID_EXPIRATION_MS);
   }
@@ -296,7 +296,7 @@ final class DirectoryWriter {
       return epochs;
     }
     long storedFrom =
-        draft.given.extent().readsDeletedRecords()
+        draft.given.segments().readsDeletedRecords()
             ? replica.leaderEpochs().firstStartOffset().orElse(0)
             : 0;
     long storedTo = fitsCheckpoint ? endOffset + 1 : isTiered ? startOffset : 0;

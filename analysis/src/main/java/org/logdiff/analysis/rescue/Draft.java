@@ -33,7 +33,7 @@ final class Draft {
     Piece.Source log = filled(own).notingLosses(lost);
     outcomes = Outcomes.of(given, () -> noted(log.next()), markers, mustEndAll);
     epochs.end();
-    doubts = own.doubts(!given.extent().isBeyondAllCommitted(endOffset));
+    doubts = own.doubts(!given.segments().isBeyondAllCommitted(endOffset));
   }
 
   private Piece noted(Piece piece) {

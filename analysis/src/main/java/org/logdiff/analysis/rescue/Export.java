@@ -101,7 +101,7 @@ public final class Export implements Closeable {
             request.notOn(),
             request.brokerNames(),
             request.config(),
-            LogExtent.Deleted.NONE,
+            ReadSegments.Deleted.NONE,
             progress,
             notes,
             failures);
@@ -292,7 +292,7 @@ public final class Export implements Closeable {
               true));
     }
     notes.addAll(pass.walk().doubts(false));
-    notes.addAll(given.extent().contradictions());
+    notes.addAll(given.segments().contradictions());
     if (outcomes != null
         && outcomes.firstOpenOffset() < given.replica().logEndOffset()
         && pass.holes().isEmpty()) {
@@ -345,7 +345,7 @@ public final class Export implements Closeable {
   private Balance balance(ExportPass pass) throws IOException {
     boolean isLogEmpty = given.replica().logStartOffset() >= given.replica().logEndOffset();
     List<Entry> leftOut =
-        given.extent().leftOut().stream()
+        given.segments().leftOut().stream()
             .filter(entry -> entry.touches(request.firstOffset(), request.lastOffset()))
             .map(
                 entry ->

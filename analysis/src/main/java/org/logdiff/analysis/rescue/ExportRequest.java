@@ -46,7 +46,7 @@ public record ExportRequest(
     notOn = List.copyOf(notOn);
   }
 
-  LogExtent.Deleted deleted() {
-    return withDeleted ? LogExtent.Deleted.EXPIRED_AND_TRUNCATED : LogExtent.Deleted.NONE;
+  ReadSegments.Deleted deleted() {
+    return withDeleted ? ReadSegments.Deleted.EXPIRED_AND_TRUNCATED : ReadSegments.Deleted.NONE;
   }
 }

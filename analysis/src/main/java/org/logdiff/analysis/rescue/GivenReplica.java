@@ -47,24 +47,24 @@ final class GivenReplica implements Closeable {
   private final Progress progress;
   private final Optional<KafkaUuid> topicId;
   private final IndexedAborts aborts;
-  private final LogExtent extent;
+  private final ReadSegments segments;
 
   private ReplicaConfig config;
   private Optional<ComparedReplica> compared = Optional.empty();
 
   private GivenReplica(
-      LogExtent extent,
+      ReadSegments segments,
       FoundReplica found,
       Optional<PartitionDirectory> files,
       GivenCluster cluster,
       Progress progress,
       List<NotExamined> notes)
       throws IOException {
-    this.extent = extent;
+    this.segments = segments;
     this.found = found;
     this.cluster = cluster;
     this.progress = progress;
-    List<SegmentFiles> deleted = new ArrayList<>(extent.deletedSegments());
+    List<SegmentFiles> deleted = new ArrayList<>(segments.deletedSegments());
     files.map(LooseSegments::onlyDeletedIn).ifPresent(deleted::addAll);
     aborts =
         files.isPresent()
@@ -91,7 +91,7 @@ final class GivenReplica implements Closeable {
       Optional<String> partition,
       BrokerNames names,
       GivenConfig config,
-      LogExtent.Deleted deleted,
+      ReadSegments.Deleted deleted,
       Progress progress,
       List<NotExamined> notes,
       List<String> failures) {
@@ -120,7 +120,7 @@ final class GivenReplica implements Closeable {
   static Optional<GivenReplica> open(
       FoundReplica found,
       GivenCluster cluster,
-      LogExtent.Deleted deleted,
+      ReadSegments.Deleted deleted,
       Progress progress,
       List<NotExamined> notes,
       List<String> failures) {
@@ -149,26 +149,26 @@ final class GivenReplica implements Closeable {
         }
         return Optional.empty();
       }
-      LogExtent extent =
-          new LogExtent(
+      ReadSegments segments =
+          new ReadSegments(
               cluster.accountOf(found.source().view(), found.logDirs()),
               found.source().partition(),
               replica.get(),
               deleted);
-      return Optional.of(new GivenReplica(extent, found, files, cluster, progress, notes));
+      return Optional.of(new GivenReplica(segments, found, files, cluster, progress, notes));
     } catch (IOException e) {
       failures.add(Unreadable.why(e));
       return Optional.empty();
     }
   }
 
-  /** The log as it is read; see {@link LogExtent#replica}. */
+  /** The log as it is read; see {@link ReadSegments#replica}. */
   Replica replica() {
-    return extent.replica();
+    return segments.replica();
   }
 
-  LogExtent extent() {
-    return extent;
+  ReadSegments segments() {
+    return segments;
   }
 
   String name() {
@@ -225,7 +225,7 @@ final class GivenReplica implements Closeable {
 
   /** How far the log went at least, by the checkpoints and producer snapshots. */
   long storedEndOffset() {
-    return extent.storedEndOffset();
+    return segments.storedEndOffset();
   }
 
   /**
@@ -234,7 +234,7 @@ final class GivenReplica implements Closeable {
   boolean isStoredEndExact() {
     return (replica().lastStop().wasClean().orElse(false)
             && replica().lastStop().recoveryPoint().isPresent())
-        || extent.isBeyondAllCommitted(Math.max(storedEndOffset(), replica().logEndOffset()));
+        || segments.isBeyondAllCommitted(Math.max(storedEndOffset(), replica().logEndOffset()));
   }
 
   /** Takes what a comparison says about this replica. */
@@ -259,9 +259,9 @@ final class GivenReplica implements Closeable {
         .map(finding -> "the comparison of the replicas finds " + finding.kind().id());
   }
 
-  /** The {@link LogExtent#balance}, with the gaps that the comparison shows to be compacted. */
+  /** The {@link ReadSegments#balance}, with the gaps that the comparison shows to be compacted. */
   Balance balance(OffsetRange asked, long readToOffset, List<Hole> holes, List<Entry> leftOut) {
-    Balance balance = extent.balance(asked, readToOffset, holes, leftOut);
+    Balance balance = segments.balance(asked, readToOffset, holes, leftOut);
     return compared.map(own -> own.verified(balance)).orElse(balance);
   }
 
@@ -321,7 +321,7 @@ final class GivenReplica implements Closeable {
         topic,
         isSetAside(),
         isInDeleteDirectory,
-        extent.readsDeletedRecords() || extent.hasOnlyDeletedFiles(),
+        segments.readsDeletedRecords() || segments.hasOnlyDeletedFiles(),
         assignment,
         settings);
   }

@@ -67,7 +67,7 @@ final class LogWalk implements Piece.Source {
     dueOffset = segments.get(0).baseOffset();
     long start = given.replica().logStartOffset();
     if (start < dueOffset) {
-      String why = given.extent().missingIn(start, dueOffset - 1).orElseThrow().why();
+      String why = given.segments().missingIn(start, dueOffset - 1).orElseThrow().why();
       pending =
           new Hole(
               Hole.Kind.MISSING,
@@ -177,7 +177,7 @@ final class LogWalk implements Piece.Source {
 
   private void gapBefore(Segment next) {
     if (trouble != null) {
-      given.extent().explainByDamage(next.baseOffset() - 1);
+      given.segments().explainByDamage(next.baseOffset() - 1);
       trouble.mayHoldMarker |=
           !given.mayBeCompacted()
               && (trouble.spans > 1
@@ -195,10 +195,9 @@ final class LogWalk implements Piece.Source {
 
   /** The account judges the gaps between live segments; beside a deleted one, the settings do. */
   private Optional<String> whyMissing(Segment before, long lastOffset) {
-    LogExtent extent = given.extent();
-    boolean isBesideDeleted = extent.isDeleted(before) || extent.isDeleted(segments.get(segment));
-    return extent
-        .missingIn(dueOffset, lastOffset)
+    ReadSegments read = given.segments();
+    boolean isBesideDeleted = read.isDeleted(before) || read.isDeleted(segments.get(segment));
+    return read.missingIn(dueOffset, lastOffset)
         .map(Entry::why)
         .or(
             () ->

@@ -36,7 +36,7 @@ final class OtherReplica implements Closeable {
       List<List<Path>> brokers,
       BrokerNames names,
       GivenConfig config,
-      LogExtent.Deleted deleted,
+      ReadSegments.Deleted deleted,
       Progress progress,
       List<NotExamined> notes,
       List<String> failures)

@@ -122,7 +122,7 @@ public final class Salvage {
                 progress,
                 notes,
                 failures));
-        given.extent().consider(others.stream().map(other -> other.given().extent()).toList());
+        given.segments().consider(others.stream().map(other -> other.given().segments()).toList());
       }
       return failures.isEmpty()
           ? new Salvage(request, given, others, notes).write(output, progress, failures)
@@ -215,7 +215,7 @@ public final class Salvage {
 
     if (isEndUnknown
         && !best.hasUnknownEnd()
-        && !given.extent().isBeyondAllCommitted(best.endOffset)) {
+        && !given.segments().isBeyondAllCommitted(best.endOffset)) {
       notes.add(
           new NotExamined(
               null,
@@ -240,10 +240,7 @@ public final class Salvage {
   private void compare(Progress progress) throws IOException {
     ComparisonReport comparison = examination().compare(progress);
     given.consider(comparison);
-    for (OffsetRange offsets :
-        given.compared().map(ComparedReplica::missingOffsets).orElse(List.of())) {
-      given.extent().addMissing(offsets, "the other replicas show that a segment is missing");
-    }
+    given.compared().map(ComparedReplica::missingOffsets).ifPresent(given.segments()::addMissing);
     for (OtherReplica other : others) {
       other.given().consider(comparison);
       other.given().objection().ifPresent(why -> differences.put(other, why));
@@ -291,7 +288,7 @@ public final class Salvage {
   private List<String> refusals(Draft draft) {
     List<String> refusals = new ArrayList<>();
     if (given.replica().sizeBytes() == 0 && !draft.isFilled) {
-      given.extent().leftOut().stream()
+      given.segments().leftOut().stream()
           .filter(
               entry ->
                   !entry.segments().isEmpty()
@@ -334,7 +331,7 @@ public final class Salvage {
 
   /** The same topic keeps its tiered segments, and a follower fetches what it lacks at its end. */
   private List<Entry> omissions() {
-    return given.extent().leftOut().stream()
+    return given.segments().leftOut().stream()
         .filter(entry -> entry.location() != Location.LIVE_SEGMENTS) // they are copied all the same
         .map(
             entry ->
@@ -387,7 +384,7 @@ public final class Salvage {
       Draft draft, DirectoryWriter writer, ReplacementStart start, List<String> errors)
       throws IOException {
     notes.addAll(draft.doubts);
-    notes.addAll(given.extent().contradictions());
+    notes.addAll(given.segments().contradictions());
     noteTrust(draft);
     draft.outcomes.missingEvidence().ifPresent(notes::add);
     for (long offset : draft.markers.unusedStatements()) {
@@ -467,7 +464,7 @@ public final class Salvage {
       Draft draft, DirectoryWriter writer, ReplacementStart start, List<String> errors)
       throws IOException {
     // A follower takes over the log start offset of its leader, and deletes what lies below it.
-    boolean restoresDeleted = given.extent().readsDeletedRecords();
+    boolean restoresDeleted = given.segments().readsDeletedRecords();
     boolean isForAll =
         !destination.isNewTopic()
             && (!draft.lost.isEmpty() || !draft.markers.restored().isEmpty() || restoresDeleted);
@@ -478,7 +475,7 @@ public final class Salvage {
             new Broker(
                 given.logDirs().isEmpty() ? "its broker" : given.name(),
                 given.nodeId().orElse(null)),
-            replacesItself ? given.extent().stored().sizeBytes() : 0));
+            replacesItself ? given.segments().stored().sizeBytes() : 0));
     List<String> objections = new ArrayList<>();
     if (start.hazards().stream().anyMatch(Salvage::isFatal)) {
       objections.add("A broker would not load all of it.");
@@ -516,7 +513,7 @@ public final class Salvage {
         brokers.add(
             new Replacement.Copy(
                 new Broker(other.name(), other.given().nodeId().orElse(null)),
-                other.given().extent().stored().sizeBytes()));
+                other.given().segments().stored().sizeBytes()));
         if (extra.isPresent()) {
           objections.add(
               other.name() + " has a batch at offset " + extra.get() + " that it lacks.");
@@ -567,7 +564,7 @@ public final class Salvage {
 
   /** No coordinator ends the open transactions of a deleted topic, so the export goes past them. */
   private List<String> exportArguments() throws IOException {
-    if (given.extent().restoresFromOther()) {
+    if (given.segments().restoresFromOther()) {
       return List.of(); // an export of this directory would lack those records
     }
     List<String> arguments = new ArrayList<>();
@@ -579,7 +576,7 @@ public final class Salvage {
       arguments.add(given.replica().directory().toAbsolutePath().normalize().toString());
       arguments.addAll(List.of("-p", partition.toString()));
     }
-    OptionalLong lastDeleted = given.extent().lastDeletedOffset();
+    OptionalLong lastDeleted = given.segments().lastDeletedOffset();
     if (lastDeleted.isPresent()) {
       arguments.add("--with-deleted");
     }

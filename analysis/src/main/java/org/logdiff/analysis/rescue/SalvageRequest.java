@@ -37,7 +37,7 @@ public record SalvageRequest(
     outcomes = Map.copyOf(outcomes);
   }
 
-  LogExtent.Deleted deleted() {
-    return withDeleted ? LogExtent.Deleted.EXPIRED : LogExtent.Deleted.NONE;
+  ReadSegments.Deleted deleted() {
+    return withDeleted ? ReadSegments.Deleted.EXPIRED : ReadSegments.Deleted.NONE;
   }
 }

@@ -29,7 +29,7 @@ public final class TopicExport {
       Comparator.<GivenReplica>comparingInt(given -> lastEpoch(given.replica()))
           .thenComparingLong(given -> given.replica().logEndOffset())
           .reversed()
-          .thenComparing(given -> given.extent().missingIn(0, Long.MAX_VALUE).isPresent())
+          .thenComparing(given -> given.segments().missingIn(0, Long.MAX_VALUE).isPresent())
           .thenComparingLong(given -> given.replica().segments().get(0).baseOffset());
 
   private final EvidenceView view;
@@ -135,7 +135,7 @@ public final class TopicExport {
       for (GivenReplica other : others) {
         otherHistory(best.given().replica(), other.replica()).ifPresent(best.notes()::add);
       }
-      best.given().extent().consider(others.stream().map(GivenReplica::extent).toList());
+      best.given().segments().consider(others.stream().map(GivenReplica::segments).toList());
       Optional<Export> export = Export.of(request, best.given(), best.notes(), progress, failures);
       export.ifPresent(
           each ->

@@ -12,7 +12,6 @@ import org.logdiff.analysis.invariant.LogBounds;
 import org.logdiff.analysis.invariant.LogWitnesses;
 import org.logdiff.analysis.replica.Availability;
 import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.SegmentOpener;
@@ -216,7 +215,7 @@ final class LogEntries {
           Math.min(indexesFrom, epochsFrom),
           firstOffset(),
           Reason.MISSING,
-          SegmentGaps.missingLog(indexesFrom));
+          SegmentTraces.ofIndexes(indexesFrom));
     } else if (epochsFrom < firstOffset() && replica.fetched().isEmpty()) {
       // A running broker renames the files a moment before it writes the trimmed epochs.
       long to = entries.isEmpty() ? firstOffset() : entries.get(0).offsets().first();
@@ -311,11 +310,12 @@ final class LogEntries {
             orphanedIndexes,
             deleted.stream().map(StoredSegment::baseOffset).toList());
     for (int i = 0; i + 1 < segments.size(); i++) {
-      long to = segments.get(i + 1).baseOffset();
-      long from = Math.max(replica.logStartOffset(), LogEnd.of(segments.get(i)));
-      if (from >= to) {
+      OffsetRange offsets = SegmentTraces.gapAfter(replica, i).orElse(null);
+      if (offsets == null) {
         continue;
       }
+      long from = offsets.first();
+      long to = offsets.last() + 1;
       Expiry.Judgement gap = gaps.of(i, from, to);
       List<StoredSegment> renamed =
           gap.reason() == Reason.PERHAPS_COMPACTED ? List.of() : takeDeleted(from, to);
@@ -326,7 +326,7 @@ final class LogEntries {
       } else {
         addDeleted(renamed, Reason.SET_ASIDE, "no live segment has taken their place");
       }
-      lacking.add(new OffsetRange(from, to - 1));
+      lacking.add(offsets);
     }
     if (replica.logStartOffset() < replica.logEndOffset()) {
       OffsetRanges.of(

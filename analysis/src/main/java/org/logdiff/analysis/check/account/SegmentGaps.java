@@ -7,12 +7,10 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
-import org.logdiff.analysis.replica.walk.MissingSegment;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.batch.SegmentCursor;
-import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.layout.LogFileName;
 
@@ -22,7 +20,7 @@ import org.logdiff.format.layout.LogFileName;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>an index or a producer snapshot names batches in the gap</td><td>missing</td></tr>
+ * <tr><td>a</td><td>an index or a producer snapshot names batches in the gap ({@link SegmentTraces})</td><td>missing</td></tr>
  * <tr><td>b</td><td>only an empty segment follows, and the broker has closed the log before the gap</td><td>perhaps missing</td></tr>
  * <tr><td>c</td><td>this broker's cleaner has reached the gap, by its checkpoint, by the files that it has replaced, or by gaps inside a neighbouring segment</td><td>perhaps compacted</td></tr>
  * <tr><td>d</td><td>the topic was compacted, and the replica can have fetched the gap from a leader</td><td>perhaps compacted</td></tr>
@@ -36,27 +34,18 @@ final class SegmentGaps {
   private final List<Replica> others;
   private final List<Long> orphanedIndexes;
   private final List<Long> deletedBaseOffsets;
-  private final OffsetRanges traced;
 
   SegmentGaps(
       PartitionEvidence evidence,
       Replica replica,
       List<Replica> others,
       List<Long> orphanedIndexes,
-      List<Long> deletedBaseOffsets)
-      throws IOException {
+      List<Long> deletedBaseOffsets) {
     this.evidence = evidence;
     this.replica = replica;
     this.others = others;
     this.orphanedIndexes = orphanedIndexes;
     this.deletedBaseOffsets = deletedBaseOffsets;
-    traced =
-        OffsetRanges.of(MissingSegment.of(replica).stream().map(MissingSegment::offsets).toList());
-  }
-
-  static String missingLog(long baseOffset) {
-    return LogFileName.of(LogFileName.Kind.LOG, baseOffset)
-        + " is missing, though its indexes are there";
   }
 
   /**
@@ -64,20 +53,14 @@ final class SegmentGaps {
    * @param to the base offset of the next
    */
   Expiry.Judgement of(int segment, long from, long to) throws IOException {
-    Segment before = replica.segments().get(segment);
-    Optional<Long> orphan =
-        orphanedIndexes.stream().filter(base -> from <= base && base < to).findFirst();
-    if (orphan.isPresent()) {
-      return new Expiry.Judgement(Reason.MISSING, missingLog(orphan.get()));
-    }
-    if (traced.intersects(from, to - 1)) {
-      return new Expiry.Judgement(
-          Reason.MISSING, "a producer snapshot shows that a segment began there");
-    }
-    if (isCutShort(before, from)) {
-      return new Expiry.Judgement(
-          Reason.MISSING,
-          before.log().path().getFileName() + " ends before the batches that its indexes name");
+    Optional<String> trace =
+        SegmentTraces.inGap(
+            replica,
+            replica.segments().get(segment),
+            new OffsetRange(from, to - 1),
+            orphanedIndexes);
+    if (trace.isPresent()) {
+      return new Expiry.Judgement(Reason.MISSING, trace.get());
     }
     if (isAddedAfterShutdown(segment + 1, from)) {
       return new Expiry.Judgement(
@@ -119,24 +102,6 @@ final class SegmentGaps {
         && replica.segments().get(segment).sizeBytes() == 0
         && replica.lastStop().wasClean().orElse(false)
         && replica.lastStop().recoveryPoint().orElse(-1) == endOffset;
-  }
-
-  /** The segment is read only if an index reaches beyond its last batch. */
-  private static boolean isCutShort(Segment segment, long end) throws IOException {
-    long base = segment.baseOffset();
-    SegmentExtent extent = segment.extent();
-    if (extent.lastIndexed().filter(entry -> entry.offset(base) >= end).isEmpty()
-        && extent.lastTimed().filter(entry -> entry.offset(base) >= end).isEmpty()) {
-      return false;
-    }
-    SegmentCursor spans = SegmentCursor.ofHeaders();
-    spans.open(segment.log(), base, 0, segment.sizeBytes(), base, extent);
-    for (SpanKind kind = spans.next(); kind != null; kind = spans.next()) {
-      if (kind == SpanKind.DAMAGED) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Gaps in the segment before count only if the checkpoint does not already explain them. */

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.SegmentTraces;
 import org.logdiff.analysis.compare.scan.BeyondStableScan;
 import org.logdiff.analysis.compare.scan.DeletedSegments;
 import org.logdiff.analysis.compare.scan.DetailScan;
@@ -174,14 +176,46 @@ public final class EvidenceScan implements AutoCloseable {
     judgeTransactions();
     Suspects suspects =
         new KeySieve(request, walk, table, notedKeys, survey, ranges, transactions, stable).sift();
-    MissingSegments missing = new MissingSegments(context, isSuspicious(suspects));
-    if (!missing.found().isEmpty()) {
-      narrowTo(missing.ranges());
-    }
+    List<List<Entry>> missing = hideMissingSegments(context, isSuspicious(suspects));
     Optional<PartitionEvidence.Details> details =
         isSuspicious(suspects) ? Optional.of(details(context, suspects)) : Optional.empty();
     return new PartitionEvidence(
         context.with(ranges), survey, lineage, transactions, missing, suspects, details);
+  }
+
+  /**
+   * What a missing segment held proves nothing.
+   *
+   * @param isSuspicious whether something is wrong with keys or transactions, so that weaker traces
+   *     count too
+   */
+  private List<List<Entry>> hideMissingSegments(PartitionContext context, boolean isSuspicious)
+      throws IOException {
+    List<ReplicaRange> narrower = new ArrayList<>(context.ranges());
+    List<List<Entry>> hidden = new ArrayList<>();
+    for (int r = 0; r < replicas.size(); r++) {
+      int number = r;
+      hidden.add(new ArrayList<>());
+      List<Entry> found =
+          isSuspicious
+              ? SegmentTraces.of(
+                  replicas.get(r),
+                  context.possibleSourcesOf(r),
+                  offset -> context.receivedAllSince(number, offset))
+              : SegmentTraces.of(replicas.get(r));
+      for (Entry missing : found) {
+        OffsetRange offsets = missing.offsets();
+        if (narrower.get(r).covers(offsets.first())
+            && !narrower.get(r).mayHide(offsets.first(), offsets.last())) {
+          narrower.set(r, narrower.get(r).hiding(offsets));
+          hidden.get(r).add(missing);
+        }
+      }
+    }
+    if (!hidden.stream().allMatch(List::isEmpty)) {
+      narrowTo(narrower);
+    }
+    return hidden;
   }
 
   /** Makes the ledger; gives the replicas' last stable offsets. */

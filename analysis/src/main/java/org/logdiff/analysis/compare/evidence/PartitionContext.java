@@ -72,6 +72,17 @@ public record PartitionContext(
     return epoch.isPresent() && receivedAllSinceEpoch(replica, epoch.getAsInt());
   }
 
+  /**
+   * All replicas from which one can have fetched; empty if unknown. Without metadata, three are
+   * taken for all.
+   */
+  List<Replica> possibleSourcesOf(int replica) {
+    boolean areKnown = cluster.assignedNodes().isEmpty() ? replicas.size() > 2 : areAllGiven();
+    return replicas.stream()
+        .filter(other -> areKnown && !other.name().equals(replicas.get(replica).name()))
+        .toList();
+  }
+
   /** As {@link #receivedAllSince}, from the beginning of a leader epoch. */
   public boolean receivedAllSinceEpoch(int replica, int leaderEpoch) {
     ClusterWord.Presence presence =

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.compare.scan.DeletedSegments;
 import org.logdiff.analysis.compare.scan.MarkerKeys;
 import org.logdiff.analysis.compare.scan.ProducerSequences;
@@ -16,6 +17,7 @@ import org.logdiff.analysis.transaction.VanishedTransaction;
 /**
  * What the files and the witnesses show of one partition.
  *
+ * @param missing per replica: the segments that seem to be missing
  * @param details empty if nothing is suspicious about keys and transactions
  */
 public record PartitionEvidence(
@@ -23,7 +25,7 @@ public record PartitionEvidence(
     Survey survey,
     Lineage lineage,
     PartitionTransactions transactions,
-    MissingSegments missing,
+    List<List<Entry>> missing,
     Suspects suspects,
     Optional<Details> details) {
   /**

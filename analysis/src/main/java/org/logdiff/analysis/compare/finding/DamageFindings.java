@@ -5,6 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.MissingSegmentFinding;
+import org.logdiff.analysis.check.account.SegmentTraces;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.scan.DamagedStretches;
 import org.logdiff.analysis.compare.scan.DamagedTails;
@@ -15,8 +18,6 @@ import org.logdiff.analysis.replica.LastStop;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.TailCase;
 import org.logdiff.analysis.replica.finding.Fingerprint;
-import org.logdiff.analysis.replica.finding.MissingSegmentFinding;
-import org.logdiff.analysis.replica.walk.MissingSegment;
 import org.logdiff.analysis.replica.walk.SegmentOverlap;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
@@ -43,7 +44,7 @@ final class DamageFindings {
     DifferenceScan.DamagedSpan span = stretch.first();
     Replica replica = context.replicas().get(span.replica());
     Damage damage = span.damage();
-    Optional<MissingSegment> missing = MissingSegment.behind(replica, span.file(), damage);
+    Optional<Entry> missing = SegmentTraces.behind(replica, span.file(), damage);
     if (missing.isPresent()) {
       return MissingSegmentFinding.of(
           context.partition(), context.topicId(), replica, missing.get());

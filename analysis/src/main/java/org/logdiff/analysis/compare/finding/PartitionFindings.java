@@ -12,10 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.check.account.Entry;
+import org.logdiff.analysis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.KeptData;
-import org.logdiff.analysis.compare.evidence.MissingSegments;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -26,7 +27,6 @@ import org.logdiff.analysis.compare.scan.Suspects;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSummaries;
-import org.logdiff.analysis.replica.finding.MissingSegmentFinding;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Confidence;
@@ -103,10 +103,12 @@ public final class PartitionFindings {
             withChoice(withObservations(withAssumption(lines.addedTo(absences.addedTo(loss))))));
       }
     }
-    for (MissingSegments.Found missing : evidence.missing().found()) {
-      findings.add(
-          MissingSegmentFinding.of(
-              context.partition(), context.topicId(), missing.replica(), missing.segment()));
+    for (int r = 0; r < replicas.size(); r++) {
+      for (Entry missing : evidence.missing().get(r)) {
+        findings.add(
+            MissingSegmentFinding.of(
+                context.partition(), context.topicId(), replicas.get(r), missing));
+      }
     }
     if (context.areAllGiven()) {
       MissingSegmentFinding.join(context.partition(), context.topicId(), findings, replicas.size());

@@ -1,10 +1,11 @@
-package org.logdiff.analysis.replica.walk;
+package org.logdiff.analysis.check.account;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,17 +15,20 @@ import java.util.stream.LongStream;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.Damage;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
- * A stretch without any batch up to the base of a segment, where a file seems to be missing. A
- * cleaner leaves such stretches too, and so does a follower that copies a cleaned log; so there
- * must be a trace that fits neither (docs/internals/semantics.md, 5.5).
+ * Finds the stretches without any batch, up to the base of a segment, where a file seems to be
+ * missing. A cleaner leaves such stretches too, and so does a follower that copies a cleaned log;
+ * so there must be a trace that fits neither (docs/internals/semantics.md, 5.5).
  *
  * <p>These are the traces:
  *
@@ -42,34 +46,80 @@ import org.logdiff.format.snapshot.ProducerEntry;
  *   <li>The next snapshot shows that a transaction whose records are left has ended in it. A
  *       cleaner keeps such a marker. Seen by: the same, and {@code check}.
  * </ul>
- *
- * @param offsets from the base that the missing segment seems to have had, to below the next one's
  */
-public record MissingSegment(OffsetRange offsets, Trace trace) {
-  /** What speaks for it. */
-  public enum Trace {
-    /** Its indexes are there. */
-    INDEXES,
-    /**
-     * A producer snapshot lies there without its segment, and the cleaner's checkpoint is that
-     * offset.
-     */
-    SNAPSHOT_AT_CHECKPOINT,
-    /**
-     * A snapshot lies there without its segment, the next names a batch of the stretch, and no
-     * cleaner was there.
-     */
-    RECEIVED_AND_NOT_CLEANED,
-    /**
-     * A snapshot lies there without its segment, and all other replicas have batches in the
-     * stretch.
-     */
-    SNAPSHOT_AND_ALONE,
-    /** Its own cleaner was not there, and it cannot have copied the gap from another. */
-    NOT_CLEANED_NOR_COPIED,
+public final class SegmentTraces {
+  /** The evidence of an entry. {@code %d} is its first offset. */
+  private enum Trace {
+    INDEXES("%020d.log is missing, though its indexes are there"),
+    SNAPSHOT_AT_CHECKPOINT(LONE_SNAPSHOT + ", and the cleaner has come only up to that offset"),
+    RECEIVED_AND_NOT_CLEANED(
+        LONE_SNAPSHOT
+            + ", the next one names a batch among these offsets, and the cleaner has not been there"),
+    SNAPSHOT_AND_ALONE(LONE_SNAPSHOT + ", and all other replicas have batches among these offsets"),
+    NOT_CLEANED_NOR_COPIED(
+        "its own cleaner has not been there, and it cannot have copied that gap from another replica"),
+    MARKER_GONE(
+        "the next producer snapshot shows that a transaction has ended there, and compaction keeps that marker while the transaction has records");
 
-    /** A transaction whose records are left has ended in the stretch. */
-    MARKER_GONE
+    private final String words;
+
+    Trace(String words) {
+      this.words = words;
+    }
+
+    String at(long offset) {
+      return String.format(Locale.ROOT, words, offset);
+    }
+
+    Entry in(Replica replica, OffsetRange offsets) {
+      return new Entry(
+          offsets, Location.NOWHERE, replica.directory(), Reason.MISSING, at(offsets.first()));
+    }
+  }
+
+  private static final String LONE_SNAPSHOT =
+      "the producer snapshot of offset %d lies there without its segment";
+
+  private SegmentTraces() {}
+
+  static String ofIndexes(long baseOffset) {
+    return Trace.INDEXES.at(baseOffset);
+  }
+
+  /**
+   * Why a replica's own files show that batches are missing in the gap after a segment, if they do.
+   */
+  static Optional<String> inGap(
+      Replica replica, Segment before, OffsetRange gap, List<Long> orphanedIndexes)
+      throws IOException {
+    Optional<String> why =
+        orphanedIndexes.stream()
+            .filter(gap::contains)
+            .findFirst()
+            .map(SegmentTraces::ofIndexes)
+            .or(() -> byOwnFiles(replica, gap).map(Entry::why));
+    return why.isEmpty() && isCutShort(before, gap.first())
+        ? Optional.of(
+            before.log().path().getFileName() + " ends before the batches that its indexes name")
+        : why;
+  }
+
+  /** The segment is read only if an index reaches beyond its last batch. */
+  private static boolean isCutShort(Segment segment, long end) throws IOException {
+    long base = segment.baseOffset();
+    SegmentExtent extent = segment.extent();
+    if (extent.lastIndexed().filter(entry -> entry.offset(base) >= end).isEmpty()
+        && extent.lastTimed().filter(entry -> entry.offset(base) >= end).isEmpty()) {
+      return false;
+    }
+    SegmentCursor spans = SegmentCursor.ofHeaders();
+    spans.open(segment.log(), base, 0, segment.sizeBytes(), base, extent);
+    for (SpanKind kind = spans.next(); kind != null; kind = spans.next()) {
+      if (kind == SpanKind.DAMAGED) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -77,8 +127,8 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
    *
    * @throws IOException if the medium fails
    */
-  public static List<MissingSegment> of(Replica replica) throws IOException {
-    List<MissingSegment> missing = new ArrayList<>();
+  public static List<Entry> of(Replica replica) throws IOException {
+    List<Entry> missing = new ArrayList<>();
     for (int segment : loneSnapshots(replica).mapToInt(replica::segmentOf).distinct().toArray()) {
       if (replica.segments().get(segment).extent().missingSegment().isEmpty()) {
         gapAfter(replica, segment).flatMap(gap -> byOwnFiles(replica, gap)).ifPresent(missing::add);
@@ -91,7 +141,7 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
    * The one that the scan of a log has met: it tells of indexes without their log as of damage
    * without a length, at the end of the log before them. Empty for all other damage.
    */
-  public static Optional<MissingSegment> behind(Replica replica, Path log, Damage damage) {
+  public static Optional<Entry> behind(Replica replica, Path log, Damage damage) {
     if (damage.length() > 0) {
       return Optional.empty();
     }
@@ -103,7 +153,7 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
             base ->
                 new OffsetRange(
                     base, replica.segments().get(replica.segmentOf(base) + 1).baseOffset() - 1))
-        .map(offsets -> new MissingSegment(offsets, Trace.INDEXES));
+        .map(offsets -> Trace.INDEXES.in(replica, offsets));
   }
 
   /**
@@ -114,54 +164,53 @@ public record MissingSegment(OffsetRange offsets, Trace trace) {
    * @param receivedAllSince whether it has been in the ISR ever since an offset was written
    * @throws IOException if the medium fails
    */
-  public static List<MissingSegment> of(
+  public static List<Entry> of(
       Replica replica, List<Replica> sources, LongPredicate receivedAllSince) throws IOException {
-    List<MissingSegment> missing = new ArrayList<>();
+    List<Entry> missing = new ArrayList<>();
     for (int segment = 0; segment < replica.segments().size(); segment++) {
       Optional<OffsetRange> gap = gapAfter(replica, segment);
       if (gap.isEmpty()) {
         continue;
       }
-      Optional<MissingSegment> own = byOwnFiles(replica, gap.get());
+      Optional<Entry> own = byOwnFiles(replica, gap.get());
       Optional<OffsetRange> dirty = notCleaned(replica, gap.get());
       Optional<OffsetRange> lone = fromLoneSnapshot(replica, gap.get());
       if (own.isPresent()) {
         missing.add(own.get());
       } else if (dirty.isPresent()
           && (receivedAllSince.test(dirty.get().first()) || allHaveBatches(sources, dirty.get()))) {
-        missing.add(new MissingSegment(dirty.get(), Trace.NOT_CLEANED_NOR_COPIED));
+        missing.add(Trace.NOT_CLEANED_NOR_COPIED.in(replica, dirty.get()));
       } else if (lone.isPresent()
           && allHaveBatches(sources, lone.get())
           && !wasInTransaction(replica, lone.get().first())) {
-        missing.add(new MissingSegment(lone.get(), Trace.SNAPSHOT_AND_ALONE));
+        missing.add(Trace.SNAPSHOT_AND_ALONE.in(replica, lone.get()));
       } else if (!sources.isEmpty() && hadMarker(replica, segment, gap.get())) {
-        missing.add(new MissingSegment(gap.get(), Trace.MARKER_GONE));
+        missing.add(Trace.MARKER_GONE.in(replica, gap.get()));
       }
     }
     return missing;
   }
 
   /** The one after a segment, if it had the marker of a transaction in that segment. */
-  public static Optional<MissingSegment> withMarkerAfter(Replica replica, int segment)
-      throws IOException {
+  public static Optional<Entry> withMarkerAfter(Replica replica, int segment) throws IOException {
     Optional<OffsetRange> gap = gapAfter(replica, segment);
     return gap.isPresent() && hadMarker(replica, segment, gap.get())
-        ? Optional.of(new MissingSegment(gap.get(), Trace.MARKER_GONE))
+        ? Optional.of(Trace.MARKER_GONE.in(replica, gap.get()))
         : Optional.empty();
   }
 
-  private static Optional<MissingSegment> byOwnFiles(Replica replica, OffsetRange gap) {
+  private static Optional<Entry> byOwnFiles(Replica replica, OffsetRange gap) {
     Optional<OffsetRange> lone =
         notCleaned(replica, gap).flatMap(dirty -> fromLoneSnapshot(replica, dirty));
     if (lone.isPresent() && wasReceived(replica, lone.get())) {
-      return lone.map(offsets -> new MissingSegment(offsets, Trace.RECEIVED_AND_NOT_CLEANED));
+      return lone.map(offsets -> Trace.RECEIVED_AND_NOT_CLEANED.in(replica, offsets));
     }
     return lone.filter(offsets -> offsets.first() == replica.cleanedTo().orElse(-1))
-        .map(offsets -> new MissingSegment(offsets, Trace.SNAPSHOT_AT_CHECKPOINT));
+        .map(offsets -> Trace.SNAPSHOT_AT_CHECKPOINT.in(replica, offsets));
   }
 
   /** The offsets between a closed segment's last batch and the next segment. */
-  private static Optional<OffsetRange> gapAfter(Replica replica, int segment) throws IOException {
+  static Optional<OffsetRange> gapAfter(Replica replica, int segment) throws IOException {
     if (segment + 1 == replica.segments().size()) {
       return Optional.empty();
     }

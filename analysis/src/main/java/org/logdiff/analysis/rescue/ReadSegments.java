@@ -30,7 +30,7 @@ import org.logdiff.format.layout.SegmentFiles;
  * Divides the account of a partition into three: the segments that are read, the missing offsets
  * that are holes in that log, and the entries that are left out.
  */
-final class LogExtent {
+final class ReadSegments {
 
   /** Which of the records are read that the broker has deleted, but not yet erased. */
   enum Deleted {
@@ -56,7 +56,7 @@ final class LogExtent {
 
   private Replica replica;
 
-  LogExtent(BrokerAccount broker, TopicPartition partition, Replica stored, Deleted deleted)
+  ReadSegments(BrokerAccount broker, TopicPartition partition, Replica stored, Deleted deleted)
       throws IOException {
     this.broker = broker;
     this.partition = partition;
@@ -87,12 +87,12 @@ final class LogExtent {
   }
 
   /** Draws up the account again, with what the replicas of other brokers show. */
-  void consider(List<LogExtent> others) throws IOException {
+  void consider(List<ReadSegments> others) throws IOException {
     if (!others.isEmpty()) {
-      account = broker.of(partition, stored, others.stream().map(LogExtent::stored).toList());
+      account = broker.of(partition, stored, others.stream().map(ReadSegments::stored).toList());
       settle();
     }
-    for (LogExtent other : others) {
+    for (ReadSegments other : others) {
       if (hasAllCommitted(other) && other.endsInWholeBatch()) {
         committedLimit = Math.min(committedLimit, other.stored.logEndOffset());
       }
@@ -118,9 +118,8 @@ final class LogExtent {
   }
 
   /** Takes offsets between two segments for missing, on evidence that the account does not have. */
-  void addMissing(OffsetRange offsets, String why) {
-    missing.add(
-        new Entry(offsets, Location.OTHER_REPLICA, stored.directory(), Reason.MISSING, why));
+  void addMissing(List<Entry> entries) {
+    missing.addAll(entries);
   }
 
   /** The account goes by whole batches, so it takes damage at the end of a segment for a gap. */
@@ -253,7 +252,7 @@ final class LogExtent {
   }
 
   /** Whether the metadata says that another replica has every committed record. */
-  private boolean hasAllCommitted(LogExtent other) throws IOException {
+  private boolean hasAllCommitted(ReadSegments other) throws IOException {
     return broker.hasAllCommitted(partition, other.stored);
   }
 

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.replica.finding;
+package org.logdiff.analysis.check.account;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -6,7 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.walk.MissingSegment;
+import org.logdiff.analysis.replica.finding.Exhibits;
+import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -65,28 +66,10 @@ public final class MissingSegmentFinding {
    * @param topicId null if unknown
    * @throws IOException if the medium fails
    */
-  public static Finding of(
-      String partition, String topicId, Replica replica, MissingSegment missing)
+  public static Finding of(String partition, String topicId, Replica replica, Entry missing)
       throws IOException {
     OffsetRange offsets = missing.offsets();
-    String snapshot =
-        "the producer snapshot of offset " + offsets.first() + " lies there without its segment";
-    String trace =
-        switch (missing.trace()) {
-          case INDEXES ->
-              "indexes of the segment at " + offsets.first() + " are there, and no .log";
-          case SNAPSHOT_AT_CHECKPOINT ->
-              snapshot + ", and the cleaner has come only up to that offset";
-          case RECEIVED_AND_NOT_CLEANED ->
-              snapshot
-                  + ", the next one names a batch among these offsets, and the cleaner has not been there";
-          case SNAPSHOT_AND_ALONE ->
-              snapshot + ", and all other replicas have batches among these offsets";
-          case MARKER_GONE ->
-              "the next producer snapshot shows that a transaction has ended there, and compaction keeps that marker while the transaction has records";
-          case NOT_CLEANED_NOR_COPIED ->
-              "its own cleaner has not been there, and it cannot have copied that gap from another replica";
-        };
+
     FindingKind kind = FindingKind.MISSING_SEGMENT;
     return new FindingBuilder(
             kind,
@@ -110,7 +93,7 @@ public final class MissingSegmentFinding {
                         + " has no batch there, and its next segment begins at "
                         + (offsets.last() + 1),
                     null),
-                new Step(Confidence.DERIVED, trace, "5.5")))
+                new Step(Confidence.DERIVED, missing.why(), "5.5")))
         .readings(
             List.of(
                 new Reading(
