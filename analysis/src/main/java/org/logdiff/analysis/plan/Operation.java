@@ -16,7 +16,7 @@ public record Operation(Type type, Nodes nodes) {
     START,
     /** One node after the other, as they are listed. */
     START_IN_ORDER,
-    /** Only when {@code logdiff start} ends with exit status 0. */
+    /** When {@code logdiff start} ends with exit status 0, or else when its own plan says so. */
     START_WHEN_SAFE,
     /** Until at least one of the nodes runs. */
     WAIT_UNTIL_RUNNING,
