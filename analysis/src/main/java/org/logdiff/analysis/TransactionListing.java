@@ -140,7 +140,7 @@ public final class TransactionListing {
                     replica, request.filter(), request.listed(), progressOf(replica), pass, notes));
         TopicPartition held = choice.source().partition();
         boolean needsMetadata =
-            found.get().standstill().isPresent() || replica.lastStop().wasClean().orElse(false);
+            found.get().standstill().isPresent() || replica.lastStop().isKnownClean();
         ClusterMetadataLog metadata =
             ClusterMetadataLog.read(
                 view, needsMetadata ? choice.logDirs() : List.of(), Set.of(held.topic()));

@@ -370,10 +370,9 @@ public final class ForeignLogs {
     return isShared ? Standing.CONFIRMED : Standing.UNKNOWN;
   }
 
-  /** A clean shutdown stores the log end offset as the recovery point. */
   private Optional<String> contradiction(Log log, Replica replica) throws IOException {
-    long closedAt = replica.lastStop().recoveryPoint().orElse(replica.logEndOffset());
-    return replica.lastStop().wasClean().orElse(false) && closedAt != replica.logEndOffset()
+    long closedAt = replica.lastStop().closedAtOffset().orElse(replica.logEndOffset());
+    return closedAt != replica.logEndOffset()
         ? Optional.of(
             "it ends at offset %d, although the broker closed this log at %d"
                 .formatted(replica.logEndOffset(), closedAt))

@@ -211,10 +211,7 @@ public record LogBounds(
             !isClosedElsewhere));
   }
 
-  /** A clean shutdown stores the log end offset as the recovery point. */
   private static boolean isClosedAt(Replica replica, long offset) {
-    return replica.lastStop().wasClean().orElse(false)
-        && replica.logEndOffset() == offset
-        && replica.lastStop().recoveryPoint().equals(OptionalLong.of(offset));
+    return replica.logEndOffset() == offset && replica.lastStop().hasClosedAt(offset);
   }
 }

@@ -205,6 +205,6 @@ public record LogWitnesses(
   }
 
   boolean wasClean() {
-    return replica.lastStop().wasClean().orElse(false);
+    return replica.lastStop().isKnownClean();
   }
 }

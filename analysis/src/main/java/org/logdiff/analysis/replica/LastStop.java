@@ -12,4 +12,21 @@ import java.util.OptionalLong;
  * @param recoveryPoint below it the log was flushed; empty without an entry, which a broker takes
  *     for 0
  */
-public record LastStop(Optional<Boolean> wasClean, OptionalLong recoveryPoint) {}
+public record LastStop(Optional<Boolean> wasClean, OptionalLong recoveryPoint) {
+  /** False too if the log dir is not known. */
+  public boolean isKnownClean() {
+    return wasClean.orElse(false);
+  }
+
+  /**
+   * The log end offset at which the broker has closed the log. A clean shutdown stores that offset
+   * as the recovery point ({@code LogManager.shutdown}, Kafka 4.4.0). Empty after any other stop.
+   */
+  public OptionalLong closedAtOffset() {
+    return isKnownClean() ? recoveryPoint : OptionalLong.empty();
+  }
+
+  public boolean hasClosedAt(long offset) {
+    return closedAtOffset().equals(OptionalLong.of(offset));
+  }
+}

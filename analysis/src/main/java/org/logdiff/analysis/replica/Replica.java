@@ -85,9 +85,7 @@ public record Replica(
    * open until the broker starts again, and deletes that snapshot.
    */
   public Replica untilNextStart() {
-    if (snapshotAtStart().isPresent()
-        || lastStop.wasClean().orElse(false)
-        || !openBelowLogStart.isEmpty()) {
+    if (snapshotAtStart().isPresent() || lastStop.isKnownClean() || !openBelowLogStart.isEmpty()) {
       return this;
     }
     List<ProducerEntry> open =

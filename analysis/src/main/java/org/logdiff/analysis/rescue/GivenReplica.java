@@ -210,7 +210,7 @@ final class GivenReplica implements Closeable {
     OptionalLong recoveryPoint = replica().lastStop().recoveryPoint();
     // A crash can cut an index short at the end of an entry, unless it was flushed.
     boolean isFlushed =
-        replica().lastStop().wasClean().orElse(false)
+        replica().lastStop().isKnownClean()
             || (recoveryPoint.isPresent()
                 ? recoveryPoint.getAsLong() > hole.lastOffset()
                 : isClosed)
@@ -228,12 +228,9 @@ final class GivenReplica implements Closeable {
     return segments.storedEndOffset();
   }
 
-  /**
-   * A clean shutdown stores the log end as the recovery point; else another replica can show it.
-   */
+  /** Whether a clean shutdown or another replica shows where the log ended. */
   boolean isStoredEndExact() {
-    return (replica().lastStop().wasClean().orElse(false)
-            && replica().lastStop().recoveryPoint().isPresent())
+    return replica().lastStop().closedAtOffset().isPresent()
         || segments.isBeyondAllCommitted(Math.max(storedEndOffset(), replica().logEndOffset()));
   }
 

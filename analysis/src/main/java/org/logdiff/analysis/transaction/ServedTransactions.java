@@ -68,7 +68,7 @@ public final class ServedTransactions {
    * a crash, the broker builds that index again from the markers.
    */
   private static long endOfTrustedIndexes(Replica replica) {
-    return replica.lastStop().wasClean().orElse(false)
+    return replica.lastStop().isKnownClean()
         ? Long.MAX_VALUE
         : replica.segments().get(replica.segments().size() - 1).baseOffset();
   }

@@ -96,12 +96,10 @@ final class SegmentGaps {
             Reason.MISSING, "the topic is not compacted, so its offsets have no gaps");
   }
 
-  /** A clean shutdown stores the log end offset as the recovery point. */
   private boolean isAddedAfterShutdown(int segment, long endOffset) {
     return segment + 1 == replica.segments().size()
         && replica.segments().get(segment).sizeBytes() == 0
-        && replica.lastStop().wasClean().orElse(false)
-        && replica.lastStop().recoveryPoint().orElse(-1) == endOffset;
+        && replica.lastStop().hasClosedAt(endOffset);
   }
 
   /** Gaps in the segment before count only if the checkpoint does not already explain them. */
