@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -68,13 +69,18 @@ public final class ClusterWitnesses {
   /**
    * @param nodes of which the broker's own files were given completely
    */
-  public ClusterWitnesses(ClusterMetadataLog metadata, List<Node> nodes) {
+  public ClusterWitnesses(ClusterMetadataLog metadata, List<Node> nodes, int threads) {
     this.metadata = metadata;
     this.nodes = List.copyOf(nodes);
     for (Node node : metadata.isReadToTheEnd() ? nodes : List.<Node>of()) {
       for (LogDirectory logDir : node.logDirs()) {
         try {
-          add(node.id(), logDir);
+          boolean isOnZooKeeper = metadata.isOnZooKeeper(logDir.metaProperties().value());
+          WorkThreads.map(
+                  logDir.partitions(),
+                  threads,
+                  name -> read(node.id(), logDir, name, isOnZooKeeper))
+              .forEach(directory -> directory.ifPresent(directories::add));
         } catch (IOException e) {
           continue; // whoever examines that log dir reports it
         }
@@ -83,30 +89,25 @@ public final class ClusterWitnesses {
     byPartition = directories.stream().collect(Collectors.groupingBy(Directory::partition));
   }
 
-  private void add(int node, LogDirectory logDir) throws IOException {
-    boolean isOnZooKeeper = metadata.isOnZooKeeper(logDir.metaProperties().value());
-    for (PartitionDirectoryName name : logDir.partitions()) {
-      Optional<PartitionDirectory> listing = logDir.partition(name);
-      Optional<KafkaUuid> topicId = LogWitnesses.topicIdOf(listing);
-      if (topicId.isPresent()
-          && !name.partition().topic().equals(InternalTopic.CLUSTER_METADATA.topic())) {
-        int epoch =
-            listing.get().leaderEpochs().value().stream()
-                .flatMap(checkpoint -> checkpoint.entries().stream())
-                .mapToInt(entry -> entry.epoch())
-                .max()
-                .orElse(-1);
-        directories.add(
-            new Directory(
-                node,
-                logDir.view(),
-                listing.get().path(),
-                name,
-                topicId.get(),
-                epoch,
-                isOnZooKeeper));
-      }
+  /** Empty for the metadata log, and for a directory without a topic id. */
+  private static Optional<Directory> read(
+      int node, LogDirectory logDir, PartitionDirectoryName name, boolean isOnZooKeeper)
+      throws IOException {
+    Optional<PartitionDirectory> listing = logDir.partition(name);
+    Optional<KafkaUuid> topicId = LogWitnesses.topicIdOf(listing);
+    if (topicId.isEmpty()
+        || name.partition().topic().equals(InternalTopic.CLUSTER_METADATA.topic())) {
+      return Optional.empty();
     }
+    int epoch =
+        listing.get().leaderEpochs().value().stream()
+            .flatMap(checkpoint -> checkpoint.entries().stream())
+            .mapToInt(entry -> entry.epoch())
+            .max()
+            .orElse(-1);
+    return Optional.of(
+        new Directory(
+            node, logDir.view(), listing.get().path(), name, topicId.get(), epoch, isOnZooKeeper));
   }
 
   private List<PartitionEvent> historyOf(Directory directory) {

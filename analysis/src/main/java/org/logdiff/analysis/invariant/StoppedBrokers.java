@@ -235,7 +235,8 @@ public final class StoppedBrokers {
                       broker ->
                           broker.logDirs.get(0).nodeId().stream()
                               .map(id -> new ClusterWitnesses.Node(id, broker.listings)))
-                  .toList());
+                  .toList(),
+              1);
     }
     return cluster;
   }
@@ -313,8 +314,7 @@ public final class StoppedBrokers {
       return Optional.empty();
     }
     Optional<String> why = leaders.whyOfOtherLeaders(log.replica(), log.history());
-    if (why.isEmpty()
-        && log.others().stream().allMatch(other -> other.lastStop().wasClean().orElse(false))) {
+    if (why.isEmpty() && log.others().stream().allMatch(other -> other.lastStop().isKnownClean())) {
       why = leaders.whyAllOlder(log);
     }
     return why.isEmpty()

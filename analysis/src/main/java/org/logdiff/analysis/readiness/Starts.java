@@ -113,7 +113,7 @@ public final class Starts {
               SameNode.joined(
                   view, Stream.concat(asked.stream(), found(request.beside()).stream()).toList()));
       List<BrokerLogDirs> brokers = all.subList(0, asked.size());
-      BrokerStart.Cluster cluster = cluster(all, all.subList(asked.size(), all.size()));
+      BrokerStart.Cluster cluster = cluster(all, all.subList(asked.size(), all.size()), threads);
       copies = cluster.quorum().copies();
       boolean hasNewDisks = admitNewDisks(empty, brokers, cluster.metadata());
       List<BrokerStart> starts = new ArrayList<>();
@@ -320,8 +320,8 @@ public final class Starts {
   }
 
   /** The cluster goes by the metadata of the quorum's leader, even if a broker's copy is longer. */
-  private BrokerStart.Cluster cluster(List<BrokerLogDirs> all, List<BrokerLogDirs> beside)
-      throws IOException {
+  private BrokerStart.Cluster cluster(
+      List<BrokerLogDirs> all, List<BrokerLogDirs> beside, int threads) throws IOException {
     // A broker that is restarted in KRaft mode goes by the metadata log of its migration.
     boolean isMigrating =
         request.config().isMigrating()
@@ -369,7 +369,8 @@ public final class Starts {
                             .filter(SlimCopy::isPartial)
                             .isEmpty())
                 .map(node -> new ClusterWitnesses.Node(node.nodeId().get(), node.listings()))
-                .toList()));
+                .toList(),
+            threads));
   }
 
   /** Of all topics, since a broker may have lost every trace of one. */

@@ -56,7 +56,8 @@ class ClusterWitnessesTest {
       nodes.add(
           new ClusterWitnesses.Node(id, List.of(LogDirectory.list(logDir(id)).orElseThrow())));
     }
-    return new ClusterWitnesses(ClusterMetadataLog.read(List.of(logDir(1)), Set.of("foo")), nodes)
+    return new ClusterWitnesses(
+            ClusterMetadataLog.read(List.of(logDir(1)), Set.of("foo")), nodes, 2)
         .misplaced(broker).values().stream().map(Contradiction::doubted).toList();
   }
 
