@@ -5,18 +5,22 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.check.start.Examination;
+import org.logdiff.analysis.invariant.MisplacedGroups;
 import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.group.GroupPlacement;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -46,6 +50,31 @@ final class BrokersTogether {
     ownMetadata.add(metadata);
   }
 
+  /** Gives each finding to the first replica of its partition of {@code __consumer_offsets}. */
+  void addMisplacedGroups() {
+    List<ReplicaJob> ofGroups =
+        replicas.stream()
+            .filter(job -> job.source().partition().topic().equals(GroupPlacement.TOPIC))
+            .filter(job -> job.isWholeAndSound() && job.source().logDir().slim().isEmpty())
+            .toList();
+    if (ofGroups.isEmpty() || request.level() == CheckLevel.QUICK) {
+      return;
+    }
+    Map<String, List<Finding>> misplaced =
+        MisplacedGroups.in(
+            view, namesByLogDir, metadataOf(Set.of(GroupPlacement.TOPIC)), request.config());
+    for (ReplicaJob job : ofGroups) {
+      Optional.ofNullable(misplaced.remove(job.source().partition().toString()))
+          .ifPresent(job::addFindings);
+    }
+  }
+
+  private ClusterMetadataLog metadataOf(Set<String> topics) {
+    return ownMetadata.size() == 1
+        ? ownMetadata.get(0)
+        : ClusterMetadataLog.read(view, logDirs(), topics, request.config().isMigrating());
+  }
+
   /** A partition for which the check has found a fault needs no second witness. */
   List<NotExamined> notes() {
     Set<TopicPartition> sound = new TreeSet<>();
@@ -55,13 +84,7 @@ final class BrokersTogether {
         .forEach(job -> sound.remove(job.source().partition()));
     boolean isAlone = ownMetadata.size() == 1;
     ClusterMetadataLog metadata =
-        isAlone
-            ? ownMetadata.get(0)
-            : ClusterMetadataLog.read(
-                view,
-                logDirs(),
-                sound.stream().map(TopicPartition::topic).collect(Collectors.toSet()),
-                request.config().isMigrating());
+        metadataOf(sound.stream().map(TopicPartition::topic).collect(Collectors.toSet()));
     StoppedBrokers stopped = new StoppedBrokers(view, namesByLogDir, metadata);
     List<NotExamined> notes = new ArrayList<>();
     for (TopicPartition partition : sound) {

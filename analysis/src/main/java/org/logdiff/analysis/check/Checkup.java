@@ -183,6 +183,8 @@ public final class Checkup {
         ReplicaJob::run);
     List<CheckedPartition> partitions = new ArrayList<>();
     ClusterIds clusters = new ClusterIds();
+    List<BrokersTogether> together = byCluster(jobs);
+    together.forEach(BrokersTogether::addMisplacedGroups);
     for (BrokerJob job : jobs) {
       logDirs(job.broker(), job.metadata())
           .forEach(logDir -> logDirs.add(planned(logDir, job.broker())));
@@ -203,9 +205,11 @@ public final class Checkup {
       notes.addAll(job.coordinator().notes());
       notes.addAll(job.metadata().notes());
     }
-    List<NotExamined> together = betweenReplicas(jobs);
-    together.removeAll(Set.copyOf(notes));
-    notes.addAll(together);
+    Set<NotExamined> known = Set.copyOf(notes);
+    together.stream()
+        .flatMap(brokers -> brokers.notes().stream())
+        .filter(note -> !known.contains(note))
+        .forEach(notes::add);
     notes.addAll(0, clusters.notes());
     if (partitions.isEmpty() && failures.isEmpty() && logDirs.isEmpty()) {
       failures.add("there is nothing to check");
@@ -216,13 +220,13 @@ public final class Checkup {
   }
 
   /** Brokers of several clusters, and several copies of one broker, may be checked at once. */
-  private List<NotExamined> betweenReplicas(List<BrokerJob> jobs) {
+  private List<BrokersTogether> byCluster(List<BrokerJob> jobs) {
     Map<String, List<BrokerJob>> byCluster = new LinkedHashMap<>();
     jobs.forEach(
         job ->
             job.clusterId(view)
                 .ifPresent(id -> byCluster.computeIfAbsent(id, any -> new ArrayList<>()).add(job)));
-    List<NotExamined> found = new ArrayList<>();
+    List<BrokersTogether> found = new ArrayList<>();
     for (List<BrokerJob> cluster : byCluster.values()) {
       boolean hasCopies =
           cluster.stream().map(job -> job.broker().nodeId()).distinct().count() < cluster.size();
@@ -230,7 +234,7 @@ public final class Checkup {
           hasCopies ? cluster.stream().map(List::of).toList() : List.of(cluster)) {
         BrokersTogether together = new BrokersTogether(view, request, names);
         group.forEach(job -> together.add(job.broker(), job.metadata(), job.replicas()));
-        found.addAll(together.notes());
+        found.add(together);
       }
     }
     return found;

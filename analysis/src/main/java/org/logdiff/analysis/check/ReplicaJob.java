@@ -2,8 +2,10 @@ package org.logdiff.analysis.check;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.config.TopicConfiguration;
@@ -11,6 +13,7 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.replica.walk.SpareThreads;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -71,6 +74,21 @@ final class ReplicaJob {
   /** After {@link #run}; empty if there was nothing to check, or no way to. */
   Optional<CheckedPartition> checked() {
     return Optional.ofNullable(checked);
+  }
+
+  /** After {@link #run}: adds findings that need the logs of other partitions. */
+  void addFindings(List<Finding> more) {
+    checked =
+        new CheckedPartition(
+            checked.partition(),
+            checked.topicId(),
+            checked.replica(),
+            Stream.concat(checked.findings().stream(), more.stream())
+                .sorted(Comparator.comparing(Finding::severity))
+                .toList(),
+            checked.findingsNotListed(),
+            checked.notExamined(),
+            checked.placement());
   }
 
   /**

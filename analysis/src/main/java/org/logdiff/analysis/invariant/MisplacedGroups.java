@@ -4,8 +4,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.config.GivenConfig;
@@ -32,7 +34,9 @@ public final class MisplacedGroups {
   private static final String AFTER_GROUP = " has committed offset ";
 
   private static final String ALL_COMMITS = "the group's latest commits are offset ";
-  private static final Pattern COMMIT = Pattern.compile("(?<=[0-9] of )[A-Za-z0-9._-]+-[0-9]+\\b");
+  private static final String PARTITION = "[A-Za-z0-9._-]+-[0-9]+\\b";
+  private static final Pattern COMMIT = Pattern.compile("(?<=[0-9] of )" + PARTITION);
+  private static final Pattern OFFSET = Pattern.compile("([0-9]+) of (" + PARTITION + ")");
 
   private MisplacedGroups() {}
 
@@ -60,12 +64,37 @@ public final class MisplacedGroups {
     return findings;
   }
 
+  /**
+   * The offsets that these findings have lost, by group. They are read from the findings' text, so
+   * that the plan of a redacted report has the redacted names.
+   */
+  public static SortedMap<String, SortedMap<TopicPartition, Long>> offsetsIn(
+      List<Finding> findings) {
+    SortedMap<String, SortedMap<TopicPartition, Long>> byGroup = new TreeMap<>();
+    for (Finding finding : findings) {
+      for (Step step : finding.reasoning()) {
+        Matcher commit = OFFSET.matcher(step.statement());
+        while (step.statement().startsWith(ALL_COMMITS) && commit.find()) {
+          byGroup
+              .computeIfAbsent(groupIn(finding.summary()), any -> new TreeMap<>())
+              .put(
+                  TopicPartition.parse(commit.group(2)).orElseThrow(),
+                  Long.parseLong(commit.group(1)));
+        }
+      }
+    }
+    return byGroup;
+  }
+
+  private static String groupIn(String summary) {
+    return summary.substring(BEFORE_GROUP.length(), summary.lastIndexOf(AFTER_GROUP));
+  }
+
   /** The summary with another name for the group, which no other part of the finding names. */
   public static String withGroup(String summary, UnaryOperator<String> renaming) {
-    int end = summary.lastIndexOf(AFTER_GROUP);
     return BEFORE_GROUP
-        + renaming.apply(summary.substring(BEFORE_GROUP.length(), end))
-        + summary.substring(end);
+        + renaming.apply(groupIn(summary))
+        + summary.substring(summary.lastIndexOf(AFTER_GROUP));
   }
 
   /**

@@ -1,12 +1,24 @@
 package org.logdiff.analysis.plan.words;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.analysis.invariant.MisplacedGroups;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.format.TopicPartition;
 
 /** The words for files that contradict each other. None of them has a record deleted. */
 record ContradictionWords(Subject subject) {
+  private static final int GROUPS_NAMED = 6;
+  private static final Command CONSUMER_GROUPS =
+      Command.of(
+          "kafka-consumer-groups.sh",
+          "--bootstrap-server \"$BOOTSTRAP_SERVER\"",
+          "--command-config \"${COMMAND_CONFIG:-/dev/null}\"");
 
   Advice findWrongFile() {
     List<Invariant> violated =
@@ -59,7 +71,7 @@ record ContradictionWords(Subject subject) {
       case LOG_BOUNDS ->
           "The first file that the finding names has less evidence behind it. If it was copied from another log, put the partition's own file back, or write a new directory with logdiff salvage, which builds these files from the batches. Do not replace another broker's replica because of it.";
       case LOG_START ->
-          "Before you raise a log start offset, check that the records below it were deleted on purpose: the other replicas begin there, or server.log has 'Incremented log start offset' for it. Then, while the broker is stopped, give log-start-offset-checkpoint in the partition's log dir the line 'TOPIC PARTITION OFFSET', with the first offset that the finding names. Replace the partition's line if there is one, and otherwise raise the count in the second line of the file by one. A new file begins with the lines 0 and 1. While this broker is the leader, too low an offset brings deleted records back, and too high an offset deletes records on all replicas.";
+          "The finding names two offsets. The higher one is right only if the records below it were deleted on purpose: the other replicas begin there, or server.log has 'Incremented log start offset' for it. While the broker is stopped, give log-start-offset-checkpoint in the partition's log dir the line 'TOPIC PARTITION OFFSET', with the right offset. Replace the partition's line if there is one, and otherwise raise the count in the second line of the file by one. A new file begins with the lines 0 and 1. While this broker is the leader, too low an offset brings deleted records back, and too high an offset deletes records on all replicas.";
       case CHECKPOINT_ENTRIES ->
           "If the directory was moved or restored by hand, compare it with its source, and give its former log dir or the other brokers to logdiff start too. Their checkpoints show where the log began and ended.";
       case COMPLETED_TRANSACTIONS ->
@@ -89,21 +101,40 @@ record ContradictionWords(Subject subject) {
   }
 
   Advice commitOffsetsAgain() {
+    SortedMap<String, SortedMap<TopicPartition, Long>> offsets =
+        MisplacedGroups.offsetsIn(subject.findings());
     return new AdviceBuilder(
-            "Set the groups' offsets again; --verbose lists each group with its offsets")
+            offsets.isEmpty()
+                ? "Set the groups' offsets again"
+                : "Set the offsets of %s %s again"
+                    .formatted(
+                        offsets.size() == 1 ? "group" : "the groups",
+                        Words.some(List.copyOf(offsets.keySet()), GROUPS_NAMED)))
         .say(
             "Stop the groups' consumers. All brokers agree on a group's coordinator only if each of them was restarted after __consumer_offsets had got more partitions.")
         .say(
-            "Leave out each partition for which kafka-consumer-groups.sh --describe shows a current offset: the group has read on since, and may have skipped or repeated records. Set the others to the offsets in the findings.",
-            Command.of(
-                "kafka-consumer-groups.sh",
-                "--bootstrap-server \"$BOOTSTRAP_SERVER\"",
-                "--command-config \"${COMMAND_CONFIG:-/dev/null}\"",
-                "--reset-offsets --execute",
-                "--group GROUP",
-                "--topic TOPIC:PARTITION",
-                "--to-offset OFFSET"))
+            "See which partitions have a CURRENT-OFFSET. There the group has read on since, and may have skipped or repeated records. The old offset would make it read records again.",
+            CONSUMER_GROUPS.and("--describe --all-groups"))
+        .say(
+            "Remove those partitions from the following commands, and run the rest. Each entry is TOPIC,PARTITION,OFFSET.",
+            offsets.entrySet().stream()
+                .map(group -> resetOffsets(group.getKey(), group.getValue()))
+                .toList())
         .build();
+  }
+
+  private static Command resetOffsets(String group, Map<TopicPartition, Long> offsets) {
+    List<String> entries = new ArrayList<>();
+    offsets.forEach(
+        (partition, offset) ->
+            entries.add(
+                Shell.word(partition.topic() + "," + partition.partition() + "," + offset)));
+    return Command.of("printf '%s\\n'")
+        .and(entries)
+        .and(">offsets.csv &&")
+        .and(CONSUMER_GROUPS.parts())
+        .and(
+            "--reset-offsets --execute", "--from-file offsets.csv", "--group=" + Shell.word(group));
   }
 
   Advice separateLinkedFiles() {

@@ -12,6 +12,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
@@ -31,6 +32,13 @@ import org.logdiff.analysis.report.Words;
  */
 public final class ReleasedRecords {
   private static final List<String> NOTHING = List.of("Nothing needs to be done.");
+
+  /**
+   * The step itself names all groups. That would repeat them for each finding, and where redaction
+   * does not look for them.
+   */
+  private static final String COMMIT_AGAIN =
+      "Stop the group's consumers, and set its offsets again with kafka-consumer-groups.sh --reset-offsets. Leave out each partition for which --describe shows a current offset. The plan has the commands.";
 
   private ReleasedRecords() {}
 
@@ -125,7 +133,10 @@ public final class ReleasedRecords {
   }
 
   private static void add(Map<Finding, List<String>> remedies, Action action, boolean isInstead) {
-    String words = title(action, isInstead) + ". " + particulars(action);
+    String words =
+        action.type() == Note.COMMIT_OFFSETS_AGAIN
+            ? COMMIT_AGAIN
+            : title(action, isInstead) + ". " + particulars(action);
     String stripped = words.strip();
     for (Target target : action.targets()) {
       for (Finding finding : target.findings()) {

@@ -22,6 +22,7 @@ public final class KafkaTools {
           Map.entry("kafka-configs.sh", "ConfigCommand"),
           Map.entry("kafka-console-consumer.sh", "ConsoleConsumer"),
           Map.entry("kafka-console-producer.sh", "ConsoleProducer"),
+          Map.entry("kafka-consumer-groups.sh", "ConsumerGroupCommand"),
           Map.entry("kafka-delete-records.sh", "DeleteRecordsCommand"),
           Map.entry("kafka-get-offsets.sh", "GetOffsetShell"),
           Map.entry("kafka-leader-election.sh", "LeaderElectionCommand"),
@@ -37,6 +38,7 @@ public final class KafkaTools {
       List.of(
           "org.apache.kafka.tools.",
           "org.apache.kafka.tools.consumer.",
+          "org.apache.kafka.tools.consumer.group.",
           "org.apache.kafka.tools.reassign.",
           "kafka.admin.",
           "kafka.tools.");

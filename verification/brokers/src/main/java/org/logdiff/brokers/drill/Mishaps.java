@@ -55,6 +55,8 @@ enum Mishaps {
   DISK_MOUNTED_TWICE(DiskMountedTwice::new, Need.JBOD, Need.ALONE),
   COORDINATOR_PARTITIONS_ADDED(
       CoordinatorPartitionsAdded::new, Need.KRAFT, Need.FROM_3_9, Need.RUNNING, Need.ALONE),
+  OFFSETS_PARTITIONS_ADDED(
+      OffsetsPartitionsAdded::new, Need.KRAFT, Need.FROM_3_9, Need.RUNNING, Need.ALONE),
   MIGRATION_SKIPPED(() -> new MigrationSkipped(false), Need.ZOOKEEPER, Need.ONE_BROKER),
   STARTED_WITHOUT_MIGRATION(() -> new MigrationSkipped(true), Need.ZOOKEEPER, Need.ALONE);
 
