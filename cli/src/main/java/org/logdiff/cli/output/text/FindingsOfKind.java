@@ -1,11 +1,15 @@
 package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Finding;
@@ -107,9 +111,11 @@ final class FindingsOfKind implements Cause {
   public Paragraph paragraph(boolean namesPartitions, boolean isFirst) {
     List<String> replicas = PlacedFinding.replicas(findings);
     List<String> partitions = PlacedFinding.partitions(findings);
-    int shown = urgency().compareTo(Urgency.WARNING) < 0 ? ERRORS_SHOWN : 1;
+    List<PlacedFinding> unlike = firstOfEachInvariant();
+    int shown =
+        Math.max(urgency().compareTo(Urgency.WARNING) < 0 ? ERRORS_SHOWN : 1, unlike.size());
     List<String> points =
-        findings.stream()
+        Stream.concat(unlike.stream(), findings.stream().filter(each -> !unlike.contains(each)))
             .limit(shown)
             .map(placed -> point(placed, partitions.size() > 1))
             .collect(Collectors.toCollection(ArrayList::new));
@@ -127,6 +133,16 @@ final class FindingsOfKind implements Cause {
                 ? " in " + Phrases.partitions(partitions)
                 : ""),
         points);
+  }
+
+  /** Violations of different invariants are not alike, so none may hide behind another. */
+  private List<PlacedFinding> firstOfEachInvariant() {
+    Map<Optional<Invariant>, PlacedFinding> firsts = new LinkedHashMap<>();
+    for (PlacedFinding placed : findings) {
+      firsts.putIfAbsent(
+          Optional.ofNullable(placed.finding().detail().hazard()).map(Hazard::invariant), placed);
+    }
+    return List.copyOf(firsts.values());
   }
 
   private String point(PlacedFinding placed, boolean namesPartition) {
