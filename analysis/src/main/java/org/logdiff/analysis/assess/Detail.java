@@ -80,6 +80,8 @@ public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations) {
     FOUND_FOR_PLAN,
     /** Of several directories of one partition, the first that is named was in use last. */
     FIRST_WAS_USED_LAST,
+    /** The log dirs that were given for one broker name different node ids or cluster ids. */
+    LOG_DIRS_OF_SEVERAL_NODES,
     /** The cleaner waits for an open transaction. */
     CLEANER_WAITS_FOR_TRANSACTION,
     /** The cleaner has met a damaged batch. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.invariant.LinkedFiles;
+import org.logdiff.analysis.check.start.DuplicateDirectories;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.SmallFiles;
 import org.logdiff.analysis.report.FindingKind;
@@ -187,30 +187,23 @@ final class LogDirCheckup {
       }
     }
     holders.forEach(
-        (partition, paths) -> {
-          // Moving one of two names for a directory away would remove both.
-          if (paths.size() > 1 && LinkedFiles.amongDirectories(view, paths).isEmpty()) {
-            FindingDraft draft =
-                new FindingDraft(
-                        context,
-                        FindingKind.DUPLICATE_PARTITION_DIRECTORY,
-                        "the broker has " + paths.size() + " directories of " + partition)
-                    .about(partition.toString().hashCode())
-                    .effect("the broker does not start while it has both");
-            List<PartitionCopy> copies =
-                PartitionCopy.latestFirst(
-                    paths.stream().map(path -> PartitionCopy.of(view, path, partition)).toList());
-            draft.detail(
-                Detail.NONE.with(
-                    Detail.Fact.FIRST_WAS_USED_LAST, PartitionCopy.usedLast(copies).isPresent()));
-            copies.forEach(
-                copy ->
-                    draft
-                        .observed(copy.toString())
-                        .exhibit(copy.directory(), 0, 0, null, "one of them"));
-            draft.derived(PartitionCopy.whichCounts(copies), "1");
-            drafts.add(draft);
-          }
-        });
+        (partition, paths) ->
+            DuplicateDirectories.among(view, partition, paths)
+                .ifPresent(found -> drafts.add(draftOf(partition, found))));
+  }
+
+  private FindingDraft draftOf(TopicPartition partition, DuplicateDirectories found) {
+    FindingDraft draft =
+        new FindingDraft(
+                context,
+                FindingKind.DUPLICATE_PARTITION_DIRECTORY,
+                "the broker has " + found.copies().size() + " directories of " + partition)
+            .about(partition.toString().hashCode())
+            .effect("the broker does not start while it has both");
+    draft.detail(found.addedTo(Detail.NONE));
+    for (PartitionCopy copy : found.copies()) {
+      draft.observed(copy.toString()).exhibit(copy.directory(), 0, 0, null, "one of them");
+    }
+    return draft.derived(found.whichCounts(), "1");
   }
 }

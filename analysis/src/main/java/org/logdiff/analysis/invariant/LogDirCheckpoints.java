@@ -175,7 +175,8 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
 
   /**
    * A broker trims the leader epochs when it raises the log start offset. A restored directory has
-   * untrimmed epochs too, so the other replicas must confirm them.
+   * untrimmed epochs too, and so has a follower that was stopped at that moment. So the other
+   * replicas must confirm them, if there are any.
    */
   private boolean isStartUnconfirmed(LogDir own) {
     Replica replica = log.replica();
@@ -185,8 +186,14 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
         && lists(own.logStartOffsets())
         && start > replica.segments().get(0).baseOffset()
         && start > trimmedTo
-        && log.others().stream().anyMatch(other -> other.logEndOffset() >= start)
+        && (isOnlyReplica()
+            || log.others().stream().anyMatch(other -> other.logEndOffset() >= start))
         && log.others().stream().allMatch(other -> other.logStartOffset() <= trimmedTo);
+  }
+
+  private boolean isOnlyReplica() {
+    return !log.history().isEmpty()
+        && log.history().stream().allMatch(event -> event.replicas().size() == 1);
   }
 
   private boolean hasLedToTheEnd() {

@@ -297,7 +297,7 @@ final class FindingActions {
       case DAMAGED_PARTITION_METADATA -> List.of(WRITE_PARTITION_METADATA);
       case DAMAGED_META_PROPERTIES -> List.of(WRITE_META_PROPERTIES);
       case LOG_START_BEYOND_LOG_END -> List.of(KEEP_STOPPED, SAVE_COPIES, CORRECT_LOG_START);
-      case DUPLICATE_PARTITION_DIRECTORY -> List.of(MOVE_DUPLICATE_DIRECTORY);
+      case DUPLICATE_PARTITION_DIRECTORY -> List.of(ofDuplicate(finding));
       case TOPIC_ID_MISMATCH -> List.of(MOVE_DIRECTORY_OF_OTHER_TOPIC);
       case STALLED_CLEANER -> List.of(ofStalledCleaner(finding));
       case UNCLEAN_ELECTION -> List.of(Note.ASK_ABOUT_LOST_RECORDS);
@@ -393,7 +393,7 @@ final class FindingActions {
       case NOT_FORMATTED -> List.of(FileAction.FORMAT_NEW_DISK);
       case NO_PERMISSION -> List.of(FileAction.RESTORE_PERMISSIONS);
       case VOTER_DISK_REPLACED -> List.of(ClusterAction.REPLACE_VOTER);
-      case DUPLICATE_DIRECTORY -> List.of(MOVE_DUPLICATE_DIRECTORY);
+      case DUPLICATE_DIRECTORY -> List.of(ofDuplicate(finding));
       case UNREADABLE_INDEX, INDEX_HIDES_END, EARLY_RETENTION -> List.of(REBUILD_INDEXES);
       case APPENDS_BEHIND_DAMAGE -> List.of(COPY_AGAIN, SAVE_COPIES, REBUILD_INDEXES);
       case MALFORMED_CHECKPOINT -> List.of(MOVE_CHECKPOINT);
@@ -461,6 +461,13 @@ final class FindingActions {
       case FUTURE_TIMESTAMP -> List.of(Note.CORRECT_PRODUCER_CLOCK);
       case SEGMENT_IS_SPLIT, ODD_SEGMENT_NAME, METADATA_OF_LATER_RELEASE -> List.of(SAVE_COPIES);
     };
+  }
+
+  /** If another node's disk is mounted, each directory is the good replica of its own broker. */
+  private static ActionType ofDuplicate(Finding finding) {
+    return finding.detail().has(Fact.LOG_DIRS_OF_SEVERAL_NODES)
+        ? WRITE_META_PROPERTIES
+        : MOVE_DUPLICATE_DIRECTORY;
   }
 
   /** Relative to the log dir: the path that was read may be that of a copy. */

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
@@ -27,6 +28,7 @@ import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.check.start.AccountedLog;
 import org.logdiff.analysis.check.start.BrokerTexts;
+import org.logdiff.analysis.check.start.DuplicateDirectories;
 import org.logdiff.analysis.check.start.Examination;
 import org.logdiff.analysis.check.start.HazardWords;
 import org.logdiff.analysis.check.start.LoadedLog;
@@ -40,9 +42,7 @@ import org.logdiff.analysis.check.start.UnservedDirectories;
 import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.invariant.ClusterWitnesses;
-import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.invariant.LinkedFiles;
-import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -132,7 +132,13 @@ final class BrokerStart {
   /** Simulates the loading, which reads only the ends of segments and what recovery reads. */
   void simulate(int threads) throws IOException {
     NodeStart node = NodeStart.of(view, own, newDisks, cluster, request, notes);
-    node.hazards().forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
+    for (Hazard hazard : node.hazards()) {
+      boolean isOfIds = hazard.cause() == Hazard.Cause.META_PROPERTIES;
+      tell(
+          hazard,
+          StartFindings.LOG_DIR,
+          detail -> detail.with(Detail.Fact.LOG_DIRS_OF_SEVERAL_NODES, isOfIds));
+    }
     for (LogDirStart logDir : logDirs) {
       logDir.remark(name).ifPresent(notes::add);
       logDir.hazards(account).forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
@@ -506,11 +512,18 @@ final class BrokerStart {
   }
 
   private void tell(Hazard hazard, String partition) {
+    tell(hazard, partition, UnaryOperator.identity());
+  }
+
+  /**
+   * @param facts adds those on which the plan depends
+   */
+  private void tell(Hazard hazard, String partition, UnaryOperator<Detail> facts) {
     hazards.add(hazard);
     new StartFindings(name, nodeId(), partition)
         .of(view, hazard)
         .ifPresentOrElse(
-            finding -> add(partition, finding),
+            finding -> add(partition, finding.withDetail(facts.apply(finding.detail()))),
             () ->
                 notes.add(
                     new NotExamined(
@@ -521,38 +534,25 @@ final class BrokerStart {
   }
 
   private void requireOne(TopicPartition partition, List<LoadedLog> same) {
-    List<Contradiction> linked =
-        LinkedFiles.amongDirectories(view, same.stream().map(LoadedLog::directory).toList());
-    linked.forEach(each -> tell(each.hazard(Hazard.Cause.SAME_DIRECTORY), partition.toString()));
-    if (same.size() > 1 && linked.isEmpty()) {
-      List<PartitionCopy> copies =
-          PartitionCopy.latestFirst(
-              same.stream()
-                  .map(log -> PartitionCopy.of(view, log.directory(), partition))
-                  .toList());
-      Hazard hazard =
-          new Hazard(
-              Hazard.Cause.DUPLICATE_DIRECTORY,
-              same.get(0).directory(),
-              null,
-              "the broker has it more than once: "
-                  + copies
-                  + "; "
-                  + PartitionCopy.whichCounts(copies),
-              copies.stream().map(copy -> copy.directory().toString()).toList(),
-              null);
-      hazards.add(hazard);
-      Finding finding =
-          new StartFindings(name, nodeId(), partition.toString()).of(view, hazard).orElseThrow();
-      add(
-          partition.toString(),
-          finding.withDetail(
-              finding
-                  .detail()
-                  .with(
-                      Detail.Fact.FIRST_WAS_USED_LAST,
-                      PartitionCopy.usedLast(copies).isPresent())));
-    }
+    List<Path> directories = same.stream().map(LoadedLog::directory).toList();
+    LinkedFiles.amongDirectories(view, directories)
+        .forEach(each -> tell(each.hazard(Hazard.Cause.SAME_DIRECTORY), partition.toString()));
+    DuplicateDirectories.among(view, partition, directories)
+        .ifPresent(
+            found ->
+                tell(
+                    new Hazard(
+                        Hazard.Cause.DUPLICATE_DIRECTORY,
+                        directories.get(0),
+                        null,
+                        "the broker has it more than once: "
+                            + found.copies()
+                            + "; "
+                            + found.whichCounts(),
+                        found.copies().stream().map(copy -> copy.directory().toString()).toList(),
+                        null),
+                    partition.toString(),
+                    found::addedTo));
   }
 
   private void asLeader(

@@ -20,8 +20,9 @@ import org.logdiff.format.disk.EvidenceView;
  * What a node needs before it loads any log: one identity, a properties file that fits its
  * directories, and permission to open its files.
  *
- * @param hasWrongId whether the node would start under another node's id. What the metadata log
- *     assigns to that id then says nothing about these directories
+ * @param hasWrongId whether the node would start under another node's id, or its log dirs name
+ *     several nodes. What the metadata log assigns to the id then says nothing about these
+ *     directories
  */
 record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
   private static final int FIRST_LEVEL_WITH_JBOD = 17;
@@ -55,7 +56,9 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
     hazards.addAll(
         new FilePermissions(view, own, path -> FilePermissions.FileAccess.of(view, path))
             .hazards(notes));
-    return new NodeStart(hazards, false);
+    return new NodeStart(
+        hazards,
+        hazards.stream().anyMatch(hazard -> hazard.cause() == Hazard.Cause.META_PROPERTIES));
   }
 
   /**

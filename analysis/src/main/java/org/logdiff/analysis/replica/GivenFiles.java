@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
@@ -18,6 +19,7 @@ import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.disk.StandIns.StandIn;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.layout.PartitionDirectoryName;
 
 /** What is to be said of a partition's files that have not the name or form that a broker gives. */
 public final class GivenFiles {
@@ -72,6 +74,19 @@ public final class GivenFiles {
     return standIn.shown().getFileName().toString();
   }
 
+  /** The segments of another partition must not be mixed with those of this one. */
+  private static String whereItBelongs(DirectoryEntry nested) {
+    Optional<TopicPartition> around =
+        PartitionDirectoryName.parse(
+                String.valueOf(nested.path().toAbsolutePath().getParent().getFileName()))
+            .map(PartitionDirectoryName::partition);
+    return TopicPartition.parse(nested.name())
+            .filter(named -> !around.equals(Optional.of(named)))
+            .isPresent()
+        ? "If it is the partition of that name, the whole directory belongs in a log dir of its broker"
+        : "If it is a restored backup of this partition, its files belong one level higher";
+  }
+
   private static NotExamined unrecognised(EvidenceView view, String replica, DirectoryEntry entry) {
     LogFileName name = LogFileName.parse(entry.name());
     if (name.kind() != LogFileName.Kind.UNRECOGNISED) {
@@ -86,7 +101,7 @@ public final class GivenFiles {
           replica,
           entry.name(),
           hasRecords
-              ? "a directory with segments that the broker does not load. If it is a restored backup, its files belong one level higher"
+              ? "a directory with segments that the broker does not load. " + whereItBelongs(entry)
               : "not a file that a broker creates",
           hasRecords);
     }

@@ -460,6 +460,55 @@ class InvariantTest {
   }
 
   @Test
+  void aGroupIsStoredInThePartitionToWhichItHashes() throws IOException {
+    take("healthy");
+    for (Path logDir : sample.brokers()) {
+      Files.move(
+          logDir.resolve("__cluster_metadata-0"), folder.resolve("of-" + logDir.getFileName()));
+    }
+    int count =
+        random.ints(3, 50).filter(each -> "audit".hashCode() % each != 1).findFirst().orElseThrow();
+    StringBuilder described =
+        new StringBuilder(
+            "Topic: __consumer_offsets\tPartitionCount: "
+                + count
+                + "\tReplicationFactor: 3\tConfigs: \n");
+    for (int i = 0; i < count; i++) {
+      described.append(
+          "\tTopic: __consumer_offsets\tPartition: "
+              + i
+              + "\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n");
+    }
+    String config = "--config=" + Files.writeString(folder.resolve("topics.txt"), described);
+    String redact = "--redact=" + Files.writeString(folder.resolve("secret"), "s".repeat(32));
+    for (List<?> command : List.of(List.of("check", own), sample.brokers())) {
+      says(
+          0,
+          "Group audit has committed offset 7 of foo-0 in __consumer_offsets-1",
+          command,
+          config,
+          "--verbose");
+      assertTrue(
+          out.lines()
+              .anyMatch(line -> line.contains(" foo,0,7 ") && line.endsWith("--group=audit")),
+          out);
+      says(0, "--group=group-", command, config, redact, "--redact-topics", "--json=-");
+      assertFalse(out.contains("audit") || out.contains("foo,"), out);
+    }
+  }
+
+  @Test
+  void theFirstScreenHasEveryViolatedInvariant() throws IOException {
+    take("not-compacted");
+    Path first = Files.createFile(own.resolve(FOO).resolve(segment(40)));
+    Files.createLink(own.resolve("foo-1").resolve(segment(40)), first);
+    edit(own.resolve("log-start-offset-checkpoint"), entries -> Stream.empty());
+    Files.writeString(own.resolve(FOO).resolve(EPOCHS), "0\n2\n0 0\n9 40\n");
+    says(3, "links to one file", "start", own, AT);
+    assertTrue(out.contains("was raised to 23") && out.contains("has leader epoch 9"), out);
+  }
+
+  @Test
   void aLogIsNotOlderThanItsTopic() throws IOException {
     take("not-compacted");
     long earlierMs = (1 + random.nextInt(100)) * 3_600_000L;
@@ -522,6 +571,32 @@ class InvariantTest {
             out);
       }
     }
+  }
+
+  @Test
+  void nothingIsMovedWhileAnotherNodesDiskIsMounted() throws IOException {
+    take("not-compacted");
+    Path other =
+        sample.brokers().get((sample.brokers().indexOf(own) + 1) % sample.brokers().size());
+    Path link = Files.createSymbolicLink(folder.resolve("second"), other);
+    for (String command : List.of("start", "check")) {
+      says(1, "Mount only its own disks", command, own + "," + link, "--plan");
+      assertFalse(out.contains("move the other") || out.contains("mv "), out);
+    }
+  }
+
+  @Test
+  void theOnlyReplicaKeepsItsLogStartOffset() throws IOException {
+    Path cluster = folder.resolve("cluster");
+    copy(Samples.directory().resolveSibling("quorums/3.9/sound-static"), cluster);
+    own = cluster.resolve("kafka1");
+    assertEquals(0, run("start", own, AT), () -> out);
+    int offset = 1 + random.nextInt(19);
+    Files.writeString(
+        own.resolve("log-start-offset-checkpoint"), "0\n1\norders 0 " + offset + "\n");
+    says(3, "kafka1/log-start-offset-checkpoint and ", "start", own, AT);
+    assertTrue(out.contains("would delete the records below offset " + offset), out);
+    says(3, "log-start-offset-checkpoint", "export", own, "-p", "orders-0", into());
   }
 
   @Test
@@ -629,5 +704,7 @@ class InvariantTest {
 
     Files.move(backup, Files.createDirectory(directory.resolve("restored")).resolve(segment(40)));
     says(3, "restored of foo-0", "start", own, AT);
+    Files.move(directory.resolve("restored"), directory.resolve("bar-7"));
+    says(3, "the whole directory belongs in a log dir", "start", own, AT);
   }
 }

@@ -73,12 +73,7 @@ record FileWords(Subject subject) {
               .say(
                   "If both are right, write the voters' cluster.id into meta.properties of each of its log dirs.")
               .risk("Directories of topics that the voters do not have become stray.");
-      case WRITE_META_PROPERTIES ->
-          subject
-              .stopped("Restore meta.properties of " + broker)
-              .say(
-                  "If this is a copy, only copy the file again. Otherwise node.id and cluster.id are those of the broker's configuration and of the other brokers, and directory.id is in __cluster_metadata.")
-              .build();
+      case WRITE_META_PROPERTIES -> new NodeWords(subject).restoreMetaProperties();
       case REMOVE_DIRECTORY_ID -> new NodeWords(subject).removeDirectoryId();
       case RESTORE_NODE_ID -> new NodeWords(subject).restoreNodeId();
       case CORRECT_PROPERTIES -> new NodeWords(subject).correctProperties();

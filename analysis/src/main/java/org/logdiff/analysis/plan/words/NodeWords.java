@@ -5,6 +5,7 @@ import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OBSERVER;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.report.Words;
 
 /** The words for what is done to a node's identity, settings and permissions. */
@@ -27,6 +28,25 @@ record NodeWords(Subject subject) {
                 ? "Compare the file with the one that the node last ran with."
                 : "Write paths as they are on the node's host, and addresses as the node last had them.")
         .risk(KEEP_DIRECTORIES);
+  }
+
+  Advice restoreMetaProperties() {
+    boolean areOfSeveralNodes =
+        subject.findings().stream()
+            .anyMatch(finding -> finding.detail().has(Detail.Fact.LOG_DIRS_OF_SEVERAL_NODES));
+    return subject
+        .stopped(
+            areOfSeveralNodes
+                ? "Mount only its own disks on "
+                    + subject.broker()
+                    + ", or else restore its meta.properties"
+                : "Restore meta.properties of " + subject.broker())
+        .sayIf(
+            areOfSeveralNodes,
+            "Its log dirs name different nodes. Look at the links and mounts with ls -l and findmnt. If one is another node's disk, change nothing on it and move no partition: mount the right disk, and skip the rest of this step.")
+        .say(
+            "If this is a copy, only copy the file again. Otherwise node.id and cluster.id are those of the broker's configuration and of the other brokers, and directory.id is in __cluster_metadata.")
+        .build();
   }
 
   Advice restoreNodeId() {

@@ -95,6 +95,16 @@ public final class SameNode {
     return pair.size() == 2 && Collections.disjoint(pair.get(0), pair.get(1));
   }
 
+  /** A log dir without a readable {@code meta.properties} names no node. */
+  public static boolean nameSeveralNodes(EvidenceView view, List<Path> logDirs) {
+    return logDirs.stream()
+            .flatMap(path -> identityOf(view, path).stream())
+            .map(Identity::node)
+            .distinct()
+            .count()
+        > 1;
+  }
+
   /** The cluster id and node id; empty unless all are log dirs that name the same ones. */
   static Optional<String> nodeOf(EvidenceView view, List<Path> logDirs) {
     List<Optional<String>> nodes =
