@@ -20,6 +20,7 @@ import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.internal.TransactionStatus;
 import org.logdiff.format.message.InternalTopic;
 
 /**
@@ -70,7 +71,9 @@ public final class Coordinators {
         why = isOffline(number) ? Why.OFFLINE : Why.ABSENT;
       } else if (!coverage.isIntact() || !log.isConsistent(producerId)) {
         why = Why.UNREADABLE;
-      } else if (isOver || isNewer(number, coverage, partition, data, age)) {
+      } else if (isOver
+          || isNewer(number, coverage, partition, data, age)
+          || endsInOrphan(log, producerId)) {
         continue;
       } else {
         why = isOffline(number) ? Why.OFFLINE : Why.OLDER;
@@ -80,6 +83,13 @@ public final class Coordinators {
     return missing.entrySet().stream()
         .map(each -> new MissingState(each.getKey(), List.copyOf(each.getValue())))
         .toList();
+  }
+
+  /** No coordinator can add to such an entry, so no later copy would show more. */
+  private boolean endsInOrphan(TransactionCoordinatorLog log, long producerId) {
+    return log.presentEntryOf(producerId)
+        .filter(entry -> entry.status() == TransactionStatus.ONGOING && isOrphaned(log, entry))
+        .isPresent();
   }
 
   /** Whether the log dirs have each partition that may own a producer, however old the copy is. */

@@ -157,7 +157,7 @@ class TransactionSurveyTest {
    */
   private Outlook afterRaise(UnaryOperator<WrittenMetadata> then, boolean isCopyLater)
       throws IOException {
-    List<List<Path>> brokers = write(begun(2).goesOn(20).coordinatorGoesOn(69));
+    List<List<Path>> brokers = write(begun(2).goesOn(20).coordinatorGoesOn(21));
     Path logDir = brokers.get(0).get(0);
     WrittenMetadata metadata =
         new WrittenMetadata("__transaction_state", ms(0)).registers(1).registers(2).partition(0, 1);
@@ -166,9 +166,9 @@ class TransactionSurveyTest {
       metadata.partition(count++, 1);
     }
     then.apply(metadata).writeTo(logDir);
+    // As if the data were in another log dir: the checkpoint does not show which log is newer.
     Files.writeString(
-        logDir.resolve("replication-offset-checkpoint"),
-        "0\n2\nfoo 0 4\n__transaction_state 0 3\n");
+        logDir.resolve("replication-offset-checkpoint"), "0\n1\n__transaction_state 0 3\n");
     if (isCopyLater) {
       Files.writeString(
           logDir.resolve("__transaction_state-0/leader-epoch-checkpoint"), "0\n2\n0 0\n1 3\n");
