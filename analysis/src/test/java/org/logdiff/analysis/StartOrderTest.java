@@ -14,6 +14,7 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.StartOrder;
@@ -38,6 +39,27 @@ class StartOrderTest {
   @Test
   void thereIsNoOrderIfOnlyOneReplicaCanBeElected() {
     assertEquals(List.of(), order(facts(FIRST_IS_WRONG, offline(1))));
+  }
+
+  /** Without eligible leader replicas, the last member of the ISR stays in it. */
+  @Test
+  void aStoppedBrokerIsStartedAlthoughItIsInTheIsr() {
+    for (int leader : List.of(-1, 2)) {
+      Placement placement =
+          new Placement(
+              List.of(1, 2, 3), List.of(2), List.of(), leader, null, null, Set.of(), Map.of());
+      List<Action> starts =
+          Planner.resultOf(facts(FIRST_IS_WRONG, placement)).plan().actions().stream()
+              .filter(
+                  action -> PlanWords.of(action).title().startsWith("Start each stopped broker"))
+              .filter(
+                  action ->
+                      action.operations().stream()
+                          .anyMatch(each -> each.type() == Operation.Type.START_WHEN_SAFE))
+              .toList();
+
+      assertEquals(leader < 0 ? 1 : 0, starts.size());
+    }
   }
 
   @Test

@@ -39,9 +39,15 @@ public record Leaders(Assessment assessment) {
         .toList();
   }
 
-  /** The next leaders, if they have to get into the ISR first. */
+  /**
+   * The next leaders, if their brokers have to start or catch up first. Without eligible leader
+   * replicas, the last member of the ISR stays in it when its broker stops ({@code
+   * ReplicationControlManager.generateLeaderAndIsrUpdates}, Kafka 3.9.1).
+   */
   public List<AssessedReplica> awaited() {
-    return hasCandidateInIsr() ? List.of() : next();
+    Placement placement = assessment.placement();
+    boolean isOffline = placement.isKnown() && placement.leader() < 0;
+    return hasCandidateInIsr() && !isOffline ? List.of() : next();
   }
 
   /** Whether a replica that is not a candidate leads, or can come to lead by preference. */

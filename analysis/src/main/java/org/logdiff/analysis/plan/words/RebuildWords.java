@@ -79,7 +79,10 @@ record RebuildWords(Subject subject) {
         .say(present())
         .sayIf(
             !away.isEmpty(),
-            "No correct replica is in the ISR. Start the stopped brokers, but none that this plan keeps stopped, and each only when logdiff start finds no fault in it. Copy a broker's replicas before it starts, unless you have a whole copy. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
+            (subject.targets().stream().allMatch(target -> target.leaders().hasCandidateInIsr())
+                    ? "There is no leader."
+                    : "No correct replica is in the ISR.")
+                + " Start the stopped brokers, but none that this plan keeps stopped, and each only when logdiff start finds no fault in it. Copy a broker's replicas before it starts, unless you have a whole copy. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
         .asking(START_WHEN_SAFE)
         .say(
             subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
