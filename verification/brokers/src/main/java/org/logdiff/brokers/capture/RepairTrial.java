@@ -26,6 +26,7 @@ import org.logdiff.samples.Samples;
 public final class RepairTrial {
   private static final String WITH_ZOOKEEPER = "3.9.1";
   private static final String QUESTION = "Type yes to go on";
+  private static final String EXPORT = "logdiff export ";
   private static final String ARGUMENTS = " \"$BOOTSTRAP_SERVER\" \"$COMMAND_CONFIG\"";
 
   private final Path work;
@@ -254,10 +255,7 @@ public final class RepairTrial {
     tools.start("bash all.sh --execute").ends(1, "this was not confirmed");
 
     Running interrupted = tools.start("bash all.sh --execute");
-    interrupted.until(QUESTION);
-    saveCopies();
-    interrupted.type("yes");
-    interrupted.until("has deleted its directories");
+    answerUntil(interrupted, "", "has deleted its directories");
     interrupted.kill();
     expect(List.of(1, 3), stage.control().inSync(ConsumerGroups.OFFSETS), "the ISR at the kill");
     answer(tools.start("bash all.sh --execute"), "").ends(0, "carried out");
@@ -277,17 +275,41 @@ public final class RepairTrial {
 
   /** Does what the script asks for, until it ends. */
   private Running answer(Running script, String selection) throws Exception {
-    for (String said = script.until(QUESTION); said != null; said = script.until(QUESTION)) {
+    answerUntil(script, selection, QUESTION);
+    return script;
+  }
+
+  /** Does what the script asks for, until it ends or prints a line that is not a question. */
+  private void answerUntil(Running script, String selection, String line) throws Exception {
+    for (String said = script.until(QUESTION, line);
+        said != null && said.contains(QUESTION);
+        said = script.until(QUESTION, line)) {
       if (said.contains("Are copies of all these replicas saved?")) {
         saveCopies();
       } else if (said.contains("Does a comparison of fresh copies")) {
         compare(selection, 0);
+      } else if (said.contains(EXPORT)) {
+        exportValues(said);
       } else {
-        throw new IllegalStateException("the script asks for more than copies and a comparison");
+        throw new IllegalStateException("the script has asked an unexpected question");
       }
       script.type("yes");
     }
-    return script;
+  }
+
+  /** Runs the printed commands on the latest backup of broker 2. */
+  private void exportValues(String said) throws Exception {
+    for (String line : said.replace("\\\n", "").lines().map(String::strip).toList()) {
+      if (line.startsWith(EXPORT)) {
+        // Status 3 is for a gap that only another replica can explain; the file is written.
+        tools.run(
+            "BROKER_LOG_DIR=copies-%d/kafka2; '%s' %s || [ $? = 3 ]"
+                .formatted(
+                    copies,
+                    System.getProperty("logdiff.launcher"),
+                    line.substring("logdiff ".length())));
+      }
+    }
   }
 
   private void saveCopies() throws Exception {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A command in a shell, as somebody at a terminal follows it. What it says is shown. */
 final class Running {
@@ -25,16 +26,16 @@ final class Running {
   }
 
   /**
-   * Follows it up to a line with this text.
+   * Follows it up to a line with one of these texts.
    *
    * @return what it said on the way; null if it ended first
    */
-  String until(String text) throws IOException {
+  String until(String... texts) throws IOException {
     int from = said.length();
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       System.out.println("  " + line);
       said.append(line).append('\n');
-      if (line.contains(text)) {
+      if (Stream.of(texts).anyMatch(line::contains)) {
         return said.substring(from);
       }
     }
