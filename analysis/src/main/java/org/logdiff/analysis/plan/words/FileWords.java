@@ -141,6 +141,10 @@ record FileWords(Subject subject) {
                       + subject.partitions()
                       + " on "
                       + broker)
+              .sayIf(
+                  subject.targets().stream()
+                      .anyMatch(target -> target.assessment().lacking().size() > 1),
+                  "Several replicas are damaged, so give the other brokers' log dirs after --beside. Skip a partition that an earlier salvage has already replaced on this broker.")
               .say(
                   "Write a new directory with every intact batch. The command says what is lost, and how to put it in place. Other replicas after --beside fill holes.",
                   subject.directories().stream()
@@ -149,7 +153,10 @@ record FileWords(Subject subject) {
                               Command.of(
                                       "logdiff salvage " + BrokerFiles.LOG_DIR,
                                       "-p " + Shell.word(name),
-                                      "--out \"${BACKUP_DIR:?}\"/" + Shell.word("salvaged/" + name))
+                                      "--out "
+                                          + BrokerFiles.newFolder("salvaged")
+                                          + "/"
+                                          + Shell.word(name))
                                   .and(
                                       subject.action().leavesBrokerStopped()
                                           ? List.of("--keep-stopped")
