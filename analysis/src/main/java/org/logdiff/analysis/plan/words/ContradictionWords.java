@@ -113,7 +113,7 @@ record ContradictionWords(Subject subject) {
         .say(
             "Stop the groups' consumers. All brokers agree on a group's coordinator only if each of them was restarted after __consumer_offsets had got more partitions.")
         .say(
-            "See which partitions have a CURRENT-OFFSET. There the group has read on since, and may have skipped or repeated records. The old offset would make it read records again.",
+            "See which partitions have a CURRENT-OFFSET. There the coordinator still has the offset, or the group has read on since and may have skipped or repeated records. The old offset could make it read records again.",
             CONSUMER_GROUPS.and("--describe --all-groups"))
         .say(
             "Remove those partitions from the following commands, and run the rest. Each entry is TOPIC,PARTITION,OFFSET.",

@@ -55,8 +55,7 @@ enum Mishaps {
   DISK_MOUNTED_TWICE(DiskMountedTwice::new, Need.JBOD, Need.ALONE),
   COORDINATOR_PARTITIONS_ADDED(
       CoordinatorPartitionsAdded::new, Need.KRAFT, Need.FROM_3_9, Need.RUNNING, Need.ALONE),
-  OFFSETS_PARTITIONS_ADDED(
-      OffsetsPartitionsAdded::new, Need.KRAFT, Need.FROM_3_9, Need.RUNNING, Need.ALONE),
+  OFFSETS_PARTITIONS_ADDED(OffsetsPartitionsAdded::new, Need.FROM_4_0, Need.RUNNING, Need.ALONE),
   MIGRATION_SKIPPED(() -> new MigrationSkipped(false), Need.ZOOKEEPER, Need.ONE_BROKER),
   STARTED_WITHOUT_MIGRATION(() -> new MigrationSkipped(true), Need.ZOOKEEPER, Need.ALONE);
 
@@ -70,6 +69,7 @@ enum Mishaps {
     JBOD(Setup::jbod),
     TIERED(Setup::tiered),
     FROM_3_9(setup -> !setup.release().equals("3.3")),
+    FROM_4_0(setup -> !setup.release().startsWith("3.")),
     /** Broker 1 is not stopped before the operator comes. */
     RUNNING(setup -> true),
     /** The replicated topic, for itself. */

@@ -12,7 +12,8 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * {@code __consumer_offsets} gets more partitions, and the broker is restarted. The groups then
- * hash to a partition that does not have their offsets.
+ * hash to a partition that does not have their offsets. Kafka 3.9 would still find them, because
+ * one broker leads both partitions.
  */
 final class OffsetsPartitionsAdded implements Mishap {
   /** Both hash to the second of two partitions. */
