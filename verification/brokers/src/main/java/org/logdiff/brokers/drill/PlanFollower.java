@@ -18,7 +18,6 @@ import org.logdiff.brokers.server.Server;
  * waits where a step has such an operation. It reads no sentence, and knows nothing of the mishap.
  */
 final class PlanFollower {
-  /** The options that answer a plan's question. The likeliest answer is true in every drill. */
 
   /**
    * The true answers to a plan's question: mishaps happen to broker 1, and no election is unclean.
@@ -244,9 +243,20 @@ final class PlanFollower {
     } else {
       // A plan that repeats the operator's command also repeats the --json of the terminal.
       runOnce(
-          command.replace("DIR DIR...", operator.allLogDirs()).replaceFirst(" --json \\S+", ""),
+          answered(command)
+              .replace("DIR DIR...", operator.allLogDirs())
+              .replaceFirst(" --json \\S+", ""),
           Map.of());
     }
+  }
+
+  /** The command with the true answer in place of a question's placeholder. */
+  private static String answered(String command) {
+    return ANSWERS.entrySet().stream()
+        .filter(answer -> command.endsWith(answer.getKey()))
+        .map(answer -> command.replace(answer.getKey(), answer.getValue()))
+        .findFirst()
+        .orElse(command);
   }
 
   /** Adds the {@code -delete} directories that the command lacks. A topic is exported only once. */
