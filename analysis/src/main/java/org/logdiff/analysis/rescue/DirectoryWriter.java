@@ -101,15 +101,20 @@ final class DirectoryWriter {
     endOffset = segmentBaseOffset;
     Deque<RestoredMarker> markers = new ArrayDeque<>(draft.markers.restored().values());
     Piece.Source log = draft.walk();
+    long damagedUpTo = -1;
     for (Piece piece = log.next(); piece != null; piece = log.next()) {
       if (piece instanceof Batch batch) {
         while (!markers.isEmpty() && markers.peek().offset() < batch.firstOffset()) {
           append(markers.poll());
         }
+        endDamagedSegment(damagedUpTo, batch);
         count(batch);
         append(batch, draft.epochs.repaired().get(batch.firstOffset()));
       } else {
         isKeeping &= piece.lastOffset() < piece.firstOffset();
+        if (((Hole) piece).kind() == Hole.Kind.DAMAGED) {
+          damagedUpTo = piece.lastOffset();
+        }
       }
     }
     for (RestoredMarker marker : markers) {
@@ -180,6 +185,17 @@ final class DirectoryWriter {
       endOffset = activeBase;
     }
     endSegment();
+  }
+
+  /**
+   * A gap between two segments looks like a missing segment, and {@code start} would ask for its
+   * files. So an empty batch takes the place of damage at the end of a segment too.
+   */
+  private void endDamagedSegment(long lastDamagedOffset, Batch next) throws IOException {
+    long nextBase = replica.segments().get(replica.segmentOf(next.firstOffset())).baseOffset();
+    if (lastDamagedOffset >= endOffset && lastDamagedOffset == nextBase - 1) {
+      appendMade(WrittenBatches.empty(lastDamagedOffset));
+    }
   }
 
   boolean isOpen(long producerId) {

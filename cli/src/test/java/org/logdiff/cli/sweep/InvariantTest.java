@@ -652,6 +652,19 @@ class InvariantTest {
   }
 
   @Test
+  void aSalvagedLogDoesNotSeemToLackASegment() throws IOException {
+    take("not-compacted");
+    Path damaged = own.resolve(FOO).resolve(segment(List.of(6, 16, 26).get(random.nextInt(3))));
+    byte[] bytes = Files.readAllBytes(damaged);
+    bytes[bytes.length - 2] ^= 1;
+    Files.write(damaged, bytes);
+    Path salvaged = folder.resolve("salvaged").resolve(FOO);
+    says(1, "LOST", "salvage", own, "-p", FOO, "--out", salvaged);
+    Mishap.replaceFiles(own.resolve(FOO), salvaged);
+    assertEquals(0, run("start", own, AT), () -> out);
+  }
+
+  @Test
   void aSegmentThatAllReplicasLackIsLostAndNoReplicaIsBlamed() throws IOException {
     take("not-compacted");
     for (Path logDir : sample.brokers()) {
