@@ -32,6 +32,7 @@ import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.RescueJson;
 import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.layout.LogDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -164,8 +165,37 @@ public final class SalvageCommand extends ConsoleCommand {
         .and(isTold ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
   }
 
+  /** The log dir of a replaced disk has no records, and nothing that says whose it is. */
+  private List<List<Path>> withoutEmpty(List<List<Path>> given) {
+    List<Path> empty = given.stream().flatMap(List::stream).filter(this::isEmpty).toList();
+    List<List<Path>> others =
+        given.stream()
+            .map(paths -> paths.stream().filter(path -> !empty.contains(path)).toList())
+            .filter(paths -> !paths.isEmpty())
+            .toList();
+    if (others.isEmpty()) {
+      return given;
+    }
+    empty.forEach(
+        path ->
+            console.complain(
+                path
+                    + " is empty, and is left out. If its disk is only unmounted, mount it first"));
+    return others;
+  }
+
+  private boolean isEmpty(Path directory) {
+    try {
+      return LogDirectory.list(console.view(), directory)
+          .filter(listing -> listing.entries().isEmpty())
+          .isPresent();
+    } catch (IOException e) {
+      return false; // reading the log dirs reports it
+    }
+  }
+
   private List<Path> ofOneBroker() {
-    List<List<Path>> given = brokers(directories);
+    List<List<Path>> given = withoutEmpty(brokers(directories));
     if (given.size() > 1 && Intake.of(console.view(), given).brokers().size() != 1) {
       throw problem(
           "these are not the log dirs of one broker; give the other brokers after --beside");

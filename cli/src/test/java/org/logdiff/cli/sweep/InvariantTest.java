@@ -260,6 +260,16 @@ class InvariantTest {
   }
 
   @Test
+  void anEmptyDiskIsNotTakenForAnotherBroker() throws IOException {
+    take("not-compacted");
+    Path empty = Files.createDirectory(folder.resolve("replaced"));
+    says(0, "No records were lost", "salvage", own, empty, "-p", FOO, into());
+    says(0, "replaced is empty", "salvage", own + "," + empty, "-p", FOO, into());
+    says(
+        2, "not the log dirs of one broker", "salvage", sample.brokers(), empty, "-p", FOO, into());
+  }
+
+  @Test
   void deletedRecordsDoNotComeBack() throws IOException {
     take("not-compacted");
     edit(own.resolve("log-start-offset-checkpoint"), entries -> Stream.empty());
