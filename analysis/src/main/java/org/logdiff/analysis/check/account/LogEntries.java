@@ -410,13 +410,15 @@ final class LogEntries {
   }
 
   /**
-   * Offsets that this broker should have. They are on another replica if one covers them all. A
-   * follower takes the log start offset of its leader, so offsets that another broker has deleted
-   * in the regular way, which trims the leader epochs, are no loss.
+   * Offsets that this broker should have. Another replica can have them. A follower takes the log
+   * start offset of its leader, so offsets that another broker has deleted in the regular way,
+   * which trims the leader epochs, are no loss.
    */
-  private void addMissing(long from, long to, Reason reason, String why) {
-    Optional<Replica> holder =
-        others.stream().filter(other -> other.covers(from) && other.covers(to - 1)).findFirst();
+  private void addMissing(long from, long to, Reason reason, String why) throws IOException {
+    if (from >= to) {
+      return;
+    }
+    Optional<Replica> holder = holderOf(new OffsetRange(from, to - 1));
     Optional<Replica> past =
         others.stream()
             .filter(other -> reason != Reason.END_MISSING && holder.isEmpty())
@@ -439,6 +441,18 @@ final class LogEntries {
         holder.isPresent() ? Location.OTHER_REPLICA : Location.NOWHERE,
         reason,
         why + holder.map(other -> "; the log of " + other.name() + " covers them").orElse(""));
+  }
+
+  /** Another replica whose log spans these offsets, and does not have the same gap. */
+  private Optional<Replica> holderOf(OffsetRange offsets) throws IOException {
+    for (Replica other : others) {
+      if (other.covers(offsets.first())
+          && other.covers(offsets.last())
+          && SegmentTraces.hasBatch(other, offsets)) {
+        return Optional.of(other);
+      }
+    }
+    return Optional.empty();
   }
 
   private void add(long from, long to, Location location, Reason reason, String why) {

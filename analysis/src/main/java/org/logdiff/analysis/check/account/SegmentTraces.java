@@ -317,14 +317,18 @@ public final class SegmentTraces {
     List<Replica> reaching =
         sources.stream().filter(source -> source.logEndOffset() > offsets.first()).toList();
     for (Replica source : reaching) {
-      if (new BatchLocator()
-          .firstEndingAtOrAbove(source, offsets.first())
-          .filter(batch -> batch.header().baseOffset() <= offsets.last())
-          .isEmpty()) {
+      if (!hasBatch(source, offsets)) {
         return false;
       }
     }
     return !reaching.isEmpty();
+  }
+
+  static boolean hasBatch(Replica replica, OffsetRange offsets) throws IOException {
+    return new BatchLocator()
+        .firstEndingAtOrAbove(replica, offsets.first())
+        .filter(batch -> batch.header().baseOffset() <= offsets.last())
+        .isPresent();
   }
 
   private static Optional<OffsetRange> range(long first, long last) {

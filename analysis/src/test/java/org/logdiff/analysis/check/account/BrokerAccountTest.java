@@ -279,14 +279,31 @@ class BrokerAccountTest {
     write(WRITTEN_MS - MINUTE_MS, setting("retention.ms", retentionMs));
     expire(0);
     remove(0);
+    assertEquals(Stream.ofNullable(entry).toList(), unaccountedBesideBroker2());
+  }
+
+  @Test
+  void aReplicaWithTheSameGapIsNotSaidToHaveTheOffsets() throws IOException {
+    remove(16);
+    assertEquals(List.of("16-25 OTHER_REPLICA MISSING"), unaccountedBesideBroker2());
+    try (Stream<Path> files = Files.list(logDir.resolveSibling("kafka2").resolve("foo-0"))) {
+      for (Path file : files.toList()) {
+        if (file.getFileName().toString().startsWith(name(16))) {
+          Files.delete(file);
+        }
+      }
+    }
+    assertEquals(List.of("16-25 NOWHERE MISSING"), unaccountedBesideBroker2());
+  }
+
+  private List<String> unaccountedBesideBroker2() throws IOException {
     BrokerAccount other =
         new BrokerAccount(
             EvidenceView.shared(),
             List.of(logDir.resolveSibling("kafka2")),
             ClusterMetadataLog.read(List.of(), Set.of()),
             GivenConfig.NONE);
-    assertEquals(
-        Stream.ofNullable(entry).toList(), lines(unaccounted(account().of(FOO, List.of(other)))));
+    return lines(unaccounted(account().of(FOO, List.of(other))));
   }
 
   private static ConfigRecord setting(String name, String value) {
