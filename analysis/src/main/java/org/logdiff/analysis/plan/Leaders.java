@@ -42,7 +42,7 @@ public record Leaders(Assessment assessment) {
   /**
    * The next leaders, if their brokers have to start or catch up first. Without eligible leader
    * replicas, the last member of the ISR stays in it when its broker stops ({@code
-   * ReplicationControlManager.generateLeaderAndIsrUpdates}, Kafka 3.9.1).
+   * PartitionChangeBuilder.build}, Kafka 3.9.1).
    */
   public List<AssessedReplica> awaited() {
     Placement placement = assessment.placement();
