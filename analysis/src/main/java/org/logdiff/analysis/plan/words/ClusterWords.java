@@ -336,7 +336,9 @@ record ClusterWords(Subject subject) {
             .asking(SIMULATE_START);
     if (!subject.has(ELECT_ONLY_REPLICA)) {
       advice
-          .say(subject.checks(COPIES_SAVED) + " Then start it, and wait until it has caught up.")
+          .say(
+              subject.checks(COPIES_SAVED)
+                  + " Then start it, and wait until it has caught up on all partitions that have a leader.")
           .asking(START, WAIT_UNTIL_IN_ISR);
     } else {
       String file = "only-replicas.json";
@@ -351,7 +353,8 @@ record ClusterWords(Subject subject) {
               "If a log dir was replaced, the partitions that it held can stay without a leader. Elect their only replicas once the broker runs.",
               TOOLS.writeAssignment(file, absent),
               TOOLS.electPreferred(file))
-          .say("Wait until the broker has caught up.")
+          .say(
+              "Wait until the broker leads those, and has caught up on all other partitions that have a leader.")
           .asking(WAIT_UNTIL_IN_ISR);
     }
     return advice.risk(

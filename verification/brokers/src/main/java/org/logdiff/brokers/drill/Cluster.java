@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.logdiff.brokers.capture.Waiting;
 import org.logdiff.brokers.server.ClassArchives;
 import org.logdiff.brokers.server.Server;
@@ -205,6 +207,21 @@ final class Cluster implements AutoCloseable {
   /** All partitions of all topics, Kafka's own too. */
   Map<TopicPartition, TopicPartitionInfo> partitions()
       throws ExecutionException, InterruptedException {
+    for (long waitedMs = 0; ; waitedMs += POLL_MS) {
+      try {
+        return describeListedTopics();
+      } catch (ExecutionException e) {
+        // One broker can list a new or a deleted topic that the next broker does not know.
+        if (!(e.getCause() instanceof UnknownTopicOrPartitionException) || waitedMs >= WAIT_MS) {
+          throw e;
+        }
+      }
+      Thread.sleep(POLL_MS);
+    }
+  }
+
+  private Map<TopicPartition, TopicPartitionInfo> describeListedTopics()
+      throws ExecutionException, InterruptedException {
     Set<String> names =
         admin().listTopics(new ListTopicsOptions().listInternal(true)).names().get();
     Map<TopicPartition, TopicPartitionInfo> partitions = new TreeMap<>(Ledger.BY_NAME);
@@ -218,13 +235,32 @@ final class Cluster implements AutoCloseable {
 
   /** Until every replica on a running broker is in the ISR, and has its directory. */
   void awaitInSync() throws Exception {
+    awaitInSync((name, partition) -> true);
+  }
+
+  /**
+   * As {@link #awaitInSync()}, except for partitions that have no leader and a replica on a stopped
+   * broker. The named partitions must be in sync in any case.
+   */
+  void awaitCaughtUp(List<String> named) throws Exception {
+    List<Integer> runningIds = running().stream().map(server -> server.id).toList();
+    awaitInSync(
+        (name, partition) ->
+            named.contains(name.toString())
+                || leader(partition) >= 0
+                || runningIds.containsAll(ids(partition.replicas())));
+  }
+
+  private void awaitInSync(BiPredicate<TopicPartition, TopicPartitionInfo> isAwaited)
+      throws Exception {
     await(
         "the replicas on the running brokers are in sync",
         () -> {
           for (Map.Entry<TopicPartition, TopicPartitionInfo> each : partitions().entrySet()) {
             TopicPartitionInfo partition = each.getValue();
             for (Server server : running()) {
-              if (ids(partition.replicas()).contains(server.id)
+              if (isAwaited.test(each.getKey(), partition)
+                  && ids(partition.replicas()).contains(server.id)
                   && !(ids(partition.isr()).contains(server.id)
                       && leader(partition) >= 0
                       && LogFiles.directory(server, each.getKey()).isPresent())) {
