@@ -1,6 +1,7 @@
 package org.logdiff.oracle;
 
 import java.io.File;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -209,6 +210,14 @@ public final class KafkaStart {
               segment ->
                   org.apache.kafka.common.utils.Utils.closeQuietly(
                       (LogSegment) segment, "segment"));
+    }
+    if (manager != null) {
+      // LogManager.shutdown would release the locks too, but it also writes to the log dir.
+      Field locks = manager.getClass().getDeclaredField("dirLocks");
+      locks.setAccessible(true);
+      for (Object lock : all(locks.get(manager))) {
+        call(lock, "destroy");
+      }
     }
   }
 
