@@ -82,6 +82,14 @@ public final class Salvage {
       List<String> failures)
       throws IOException {
     List<NotExamined> notes = new ArrayList<>();
+    for (Path empty : request.emptyLogDirs()) {
+      notes.add(
+          new NotExamined(
+              null,
+              empty.toString(),
+              "it is empty, and is taken for a new disk. If the old disk is only unmounted, mount it first",
+              false));
+    }
     Optional<GivenReplica> opened =
         GivenReplica.open(
             view,

@@ -12,6 +12,7 @@ import org.logdiff.format.KafkaUuid;
  * What to salvage.
  *
  * @param directories log dirs of one broker, a partition directory or a segment
+ * @param emptyLogDirs of that broker too; they are only named in the report
  * @param partition as in {@code foo-0}; empty for the only one
  * @param out where the new directory will be
  * @param beside other brokers, whose replicas may fill holes
@@ -21,6 +22,7 @@ import org.logdiff.format.KafkaUuid;
  */
 public record SalvageRequest(
     List<Path> directories,
+    List<Path> emptyLogDirs,
     Optional<String> partition,
     Path out,
     List<List<Path>> beside,
@@ -33,6 +35,7 @@ public record SalvageRequest(
 
   public SalvageRequest {
     directories = List.copyOf(directories);
+    emptyLogDirs = List.copyOf(emptyLogDirs);
     beside = List.copyOf(beside);
     outcomes = Map.copyOf(outcomes);
   }

@@ -426,6 +426,7 @@ class SalvageOracleTest {
         EvidenceView.shared(),
         new SalvageRequest(
             List.of(replica),
+            List.of(),
             Optional.empty(),
             out,
             beside,

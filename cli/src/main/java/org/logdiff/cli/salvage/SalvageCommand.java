@@ -124,6 +124,7 @@ public final class SalvageCommand extends ConsoleCommand {
     SalvageRequest request = request();
     List<List<Path>> all = new ArrayList<>(request.beside());
     all.add(request.directories());
+    all.add(request.emptyLogDirs());
     List<String> failures = new ArrayList<>();
     Optional<SalvageReport> report = Optional.empty();
     try (SalvagedDirectory output = new SalvagedDirectory(out);
@@ -165,23 +166,14 @@ public final class SalvageCommand extends ConsoleCommand {
         .and(isTold ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
   }
 
-  /** The log dir of a replaced disk has no records, and nothing that says whose it is. */
-  private List<List<Path>> withoutEmpty(List<List<Path>> given) {
-    List<Path> empty = given.stream().flatMap(List::stream).filter(this::isEmpty).toList();
-    List<List<Path>> others =
-        given.stream()
-            .map(paths -> paths.stream().filter(path -> !empty.contains(path)).toList())
-            .filter(paths -> !paths.isEmpty())
-            .toList();
-    if (others.isEmpty()) {
-      return given;
-    }
-    empty.forEach(
-        path ->
-            console.complain(
-                path
-                    + " is empty, and is left out. If its disk is only unmounted, mount it first"));
-    return others;
+  /**
+   * The log dir of a replaced disk has no records, and nothing that says whose it is. If nothing
+   * else is given, the empty directories are read, which fails with the reason.
+   */
+  private List<Path> emptyLogDirs(List<List<Path>> given) {
+    List<Path> all = given.stream().flatMap(List::stream).toList();
+    List<Path> empty = all.stream().filter(this::isEmpty).toList();
+    return empty.size() == all.size() ? List.of() : empty;
   }
 
   private boolean isEmpty(Path directory) {
@@ -194,8 +186,12 @@ public final class SalvageCommand extends ConsoleCommand {
     }
   }
 
-  private List<Path> ofOneBroker() {
-    List<List<Path>> given = withoutEmpty(brokers(directories));
+  private List<Path> ofOneBroker(List<List<Path>> all, List<Path> empty) {
+    List<List<Path>> given =
+        all.stream()
+            .map(paths -> paths.stream().filter(path -> !empty.contains(path)).toList())
+            .filter(paths -> !paths.isEmpty())
+            .toList();
     if (given.size() > 1 && Intake.of(console.view(), given).brokers().size() != 1) {
       throw problem(
           "these are not the log dirs of one broker; give the other brokers after --beside");
@@ -222,8 +218,11 @@ public final class SalvageCommand extends ConsoleCommand {
       throw problem(
           "--topic-id: '" + topicId + "' is not a topic id, as in c0qhth5BTCiYb1kfZt6KVw");
     }
+    List<List<Path>> given = brokers(directories);
+    List<Path> empty = emptyLogDirs(given);
     return new SalvageRequest(
-        ofOneBroker(),
+        ofOneBroker(given, empty),
+        empty,
         partition.given(spec.commandLine()),
         out,
         brokers(beside),

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -264,7 +266,8 @@ class InvariantTest {
     take("not-compacted");
     Path empty = Files.createDirectory(folder.resolve("replaced"));
     says(0, "No records were lost", "salvage", own, empty, "-p", FOO, into());
-    says(0, "replaced is empty", "salvage", own + "," + empty, "-p", FOO, into());
+    says(0, "replaced: it is empty", "salvage", own + "," + empty, "-p", FOO, into());
+    says(0, "taken for a new disk", "salvage", own, empty, "-p", FOO, into(), "--json", "-");
     says(
         2, "not the log dirs of one broker", "salvage", sample.brokers(), empty, "-p", FOO, into());
   }
@@ -672,6 +675,30 @@ class InvariantTest {
     says(1, "LOST", "salvage", own, "-p", FOO, "--out", salvaged);
     Mishap.replaceFiles(own.resolve(FOO), salvaged);
     assertEquals(0, run("start", own, AT), () -> out);
+  }
+
+  @Test
+  void twoSalvagesOfOnePartitionWriteToDifferentFolders() throws Exception {
+    take("not-compacted");
+    for (Path logDir : sample.brokers()) {
+      Path damaged = logDir.resolve(FOO).resolve(segment(16));
+      byte[] bytes = Files.readAllBytes(damaged);
+      bytes[bytes.length - 2] ^= 1;
+      Files.write(damaged, bytes);
+    }
+    says(1, "Several replicas are damaged", sample.brokers(), "-p", FOO, "--plan");
+    List<String> printed =
+        Pattern.compile("logdiff salvage .* --out (.*/foo-0)")
+            .matcher(out)
+            .results()
+            .map(found -> "printf '%s\\n' " + found.group(1))
+            .toList();
+    assertTrue(printed.size() > 1, out);
+    ProcessBuilder shell = new ProcessBuilder("sh", "-ec", String.join("\n", printed));
+    shell.environment().put("BACKUP_DIR", folder.toString());
+    try (BufferedReader folders = shell.start().inputReader()) {
+      assertEquals(printed.size(), folders.lines().distinct().count());
+    }
   }
 
   @Test
