@@ -9,7 +9,7 @@ images:
   # The image that you have built from the Containerfile.
   - name: logdiff
     newName: registry.example.com/logdiff
-    newTag: 0.2.0
+    newTag: 0.3.0
 configMapGenerator:
   - name: logdiff
     literals:
