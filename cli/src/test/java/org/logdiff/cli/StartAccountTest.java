@@ -200,6 +200,11 @@ class StartAccountTest {
     assertEquals("undetermined", answer("start", logDir, empty, "--config", properties));
     assertEquals(
         "not-safe", answer("start", logDir, empty, "--config", properties, "--config", topics));
+    String notes =
+        JsonRun.of("start", logDir, empty, "--config", properties, "--config", topics)
+            .findValuesAsText("why")
+            .toString();
+    assertTrue(notes.contains("ZooKeeper mode") && !notes.contains("--config"), notes);
   }
 
   @Test

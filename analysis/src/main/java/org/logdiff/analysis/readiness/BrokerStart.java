@@ -446,17 +446,24 @@ final class BrokerStart {
    */
   private void comeFromZooKeeper() throws IOException {
     if (!request.startsInKRaftMode(nodeId())) {
-      boolean hasFile = request.config().nodeFile(nodeId()).isPresent();
+      boolean isDescribed = !request.config().describedPartitions().isEmpty();
+      List<String> wanted = new ArrayList<>();
+      if (request.config().nodeFile(nodeId()).isEmpty()) {
+        wanted.add("its server.properties");
+      }
+      if (!isDescribed) {
+        wanted.add("the output of kafka-topics.sh --describe");
+      }
       notes.add(
           new NotExamined(
               name,
               "a start in KRaft mode"
-                  + (request.config().describedPartitions().isEmpty()
-                      ? ", and whether it lacks a partition altogether"
-                      : ""),
-              "its log dirs are those of ZooKeeper mode; give "
-                  + (hasFile ? "" : "its server.properties and ")
-                  + "the output of kafka-topics.sh --describe with --config",
+                  + (isDescribed ? "" : ", and whether it lacks a partition altogether"),
+              wanted.isEmpty()
+                  ? "its log dirs and its properties file are those of ZooKeeper mode"
+                  : "its log dirs are those of ZooKeeper mode; give "
+                      + String.join(" and ", wanted)
+                      + " with --config",
               false));
       return;
     }
