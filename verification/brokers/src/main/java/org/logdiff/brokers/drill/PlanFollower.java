@@ -113,7 +113,8 @@ final class PlanFollower {
               brokers); // the plan has examined them, and must not be refused
         }
       }
-      case "wait-until-in-isr", "wait-until-observer" -> cluster.awaitCaughtUp(step.partitions());
+      case "wait-until-in-isr", "wait-until-observer" ->
+          cluster.awaitCaughtUp(step.type().equals("start-broker") ? List.of() : step.partitions());
       case "wait-until-out-of-isr-and-elr" -> {
         awaitOutOfIsr(step, brokers.get(0));
         if (cluster.setup.zooKeeper()) {
