@@ -6,7 +6,7 @@ resources:
   - state.yaml
   - watch.yaml
 images:
-  # The image that you have built from the Containerfile.
+  # The image that you have built with bin/build-image.
   - name: logdiff
     newName: registry.example.com/logdiff
     newTag: 0.3.0
