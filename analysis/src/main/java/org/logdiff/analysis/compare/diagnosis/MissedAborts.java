@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.Outages;
@@ -39,6 +40,8 @@ import org.logdiff.analysis.transaction.TransactionPart;
 final class MissedAborts {
 
   private static final Story.AbortMissed UNSEEN = new Story.AbortMissed(List.of());
+  private static final Predicate<TransactionPart> IS_PROVEN_ABORTED =
+      part -> part.outcome() == Outcomes.Outcome.ABORTED;
 
   private final PartitionTransactions transactions;
   private final UnseenRecords unseen;
@@ -62,6 +65,11 @@ final class MissedAborts {
 
   /** Empty if the replica has received everything, or there is no room for it. */
   Optional<Story.AbortMissed> on(Difference difference, int loser) {
+    return on(difference, loser, IS_PROVEN_ABORTED);
+  }
+
+  private Optional<Story.AbortMissed> on(
+      Difference difference, int loser, Predicate<TransactionPart> isAborted) {
     KeyEvaluation key = difference.key();
     List<MissedEnd> aborts =
         key.missedAborts(loser, difference.offset(), KeyEvaluation.MISSED_ENDS).stream()
@@ -72,7 +80,8 @@ final class MissedAborts {
             || key.history.records().stream()
                 .anyMatch(
                     record ->
-                        record.offset() > difference.offset() && canHaveMisled(key, record, loser));
+                        record.offset() > difference.offset()
+                            && canHaveMisled(key, record, loser, isAborted));
     return isPossible
             && use != TransactionUse.NO_TOMBSTONES
             && key.mayHaveBeenMisled(loser, difference.offset(), outages.above(difference.offset()))
@@ -121,9 +130,20 @@ final class MissedAborts {
    * unseen outages than a missed tombstone does.
    */
   boolean isAsLikely(Difference difference) {
+    return isAsLikely(difference, IS_PROVEN_ABORTED);
+  }
+
+  private boolean isAsLikely(Difference difference, Predicate<TransactionPart> isAborted) {
     return !difference.key().witnesses(difference.offset(), reading).isEmpty()
-        && difference.losers().stream().anyMatch(loser -> on(difference, loser).isPresent())
+        && difference.losers().stream()
+            .anyMatch(loser -> on(difference, loser, isAborted).isPresent())
         && surplus(difference, outages.above(difference.offset())) <= 0;
+  }
+
+  /** The same under a reading in which a transaction without a proven outcome was aborted. */
+  boolean isAsLikelyUnder(Difference difference, TransactionPart open, OutcomeReading tried) {
+    return isAsLikely(
+        difference, IS_PROVEN_ABORTED.or(part -> part.equals(open) && !tried.isCommitted(part)));
   }
 
   /** How many more outages that nothing shows a missed ABORT takes than a missed tombstone. */
@@ -185,11 +205,10 @@ final class MissedAborts {
   }
 
   /** Whether a replica may have taken an aborted record of which it has nothing for committed. */
-  private boolean canHaveMisled(KeyEvaluation key, KeyRecord record, int replica) {
+  private boolean canHaveMisled(
+      KeyEvaluation key, KeyRecord record, int replica, Predicate<TransactionPart> isAborted) {
     TransactionPart part = key.partOf(record);
-    if (part == null
-        || part.outcome() != Outcomes.Outcome.ABORTED
-        || (part.holders() & 1 << replica) != 0) {
+    if (part == null || !isAborted.test(part) || (part.holders() & 1 << replica) != 0) {
       return false;
     }
     boolean hasAbort =

@@ -146,7 +146,7 @@ final class OpenOutcomes {
     Map<Integer, Story.Harmless> replicas = new LinkedHashMap<>();
     tails.likelyAmong(difference).forEach(r -> replicas.put(r, Story.Harmless.OUTCOME_OPEN));
     if (difference.judgement().row() == KeyCase.D) {
-      if (aborts.isAsLikely(difference)) {
+      if (aborts.isAsLikelyUnder(difference, tried.part, tried.reading)) {
         difference.losers().forEach(r -> replicas.put(r, Story.Harmless.OUTCOME_OPEN));
       } else if (isEndTold(tried.part) && tails.sign(difference) != CutOffTails.Sign.NONE) {
         difference.losers().forEach(r -> replicas.putIfAbsent(r, Story.Harmless.MAY_BE_CUT_OFF));

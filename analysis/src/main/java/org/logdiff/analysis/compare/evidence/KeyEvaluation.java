@@ -223,7 +223,8 @@ public final class KeyEvaluation {
 
   /**
    * Whether the outages allow that a replica lacks a value because it missed a marker. Then so did
-   * all that have nothing of the key from there on, and none whose last record is that value.
+   * all that have nothing of the key from there on, and none whose last record is that value. A
+   * replica whose log ends before the key's next record shows nothing about that marker.
    */
   public boolean mayHaveBeenMisled(int replica, long offset, Outages.Miss marker) {
     List<Integer> lacking =
@@ -236,7 +237,17 @@ public final class KeyEvaluation {
     List<Integer> suspects = lacking.contains(replica) ? lacking : List.of(replica);
     KeyRecord value = history.at(offset);
     return !marker.rulesOut(suspects, replicas(r -> value != null && value.isOn(r)))
-        && marker.mayBeLackedBy(suspects, replicas(r -> lastOffsetOn(r) == offset));
+        && marker.mayBeLackedBy(
+            suspects, replicas(r -> lastOffsetOn(r) == offset && !endsBeforeNextRecord(r, offset)));
+  }
+
+  private boolean endsBeforeNextRecord(int replica, long offset) {
+    return history.records().stream()
+        .mapToLong(KeyRecord::offset)
+        .filter(later -> later > offset)
+        .min()
+        .stream()
+        .anyMatch(next -> !ranges.get(replica).covers(next));
   }
 
   private long lastOffsetOn(int replica) {
