@@ -69,7 +69,9 @@ class RepairsTest {
         // Beside the one that is rebuilt, another is behind and can no longer get a marker.
         55096,
         71832,
-        89632
+        89632,
+        // Only a replica that was away has the value, and the tombstone is gone from the leader.
+        16322707
       })
   void rareLivesAreRepaired(long seed) {
     assertEquals(Map.of(), RepairsCampaign.of(seed, 1).failures());

@@ -76,6 +76,7 @@ final class OpenOutcomes {
       }
     }
     details.keys().forEach(key -> doubts.addAll(beyondCleaners(key, named)));
+    details.keys().forEach(key -> doubts.addAll(onlyOnThoseAway(key, named)));
     return doubts;
   }
 
@@ -92,8 +93,7 @@ final class OpenOutcomes {
       if (judgement.row() == KeyCase.D
           && !named.contains(holder)
           && key.witnesses(judgement.offset(), reading).isEmpty()
-          && details.unseen().hidesTombstone(judgement.offset())
-          && details.outages().above(judgement.offset()).presence(holder) == Presence.AWAY) {
+          && mayHaveMissedTombstone(holder, judgement.offset())) {
         Difference difference = Difference.of(key, judgement, reading);
         named.add(holder);
         doubts.add(
@@ -102,6 +102,32 @@ final class OpenOutcomes {
       }
     }
     return doubts;
+  }
+
+  /**
+   * Row c' also excuses a missing value by a gap in an aborted transaction. If only replicas that
+   * were away have the value, a tombstone that they missed explains it as well.
+   */
+  private List<Explanation> onlyOnThoseAway(KeyEvaluation key, Set<Integer> named) {
+    List<Explanation> doubts = new ArrayList<>();
+    OutcomeReading reading = decisions.reading();
+    for (KeyJudgement judgement : key.judgeIfGapsHideNoAbortedRecord(reading)) {
+      Difference difference = Difference.of(key, judgement, reading);
+      if (judgement.row() == KeyCase.D
+          && key.witnesses(judgement.offset(), reading).isEmpty()
+          && difference.holders().allMatch(r -> mayHaveMissedTombstone(r, judgement.offset()))
+          && named.add(judgement.replica())) {
+        doubts.add(
+            new Explanation(
+                difference, Story.only(difference, Story.Harmless.MAY_BE_DELETED_LATER), -1));
+      }
+    }
+    return doubts;
+  }
+
+  private boolean mayHaveMissedTombstone(int replica, long valueOffset) {
+    return details.unseen().hidesTombstone(valueOffset)
+        && details.outages().above(valueOffset).presence(replica) == Presence.AWAY;
   }
 
   private long cleanedTo(int r) {

@@ -125,6 +125,7 @@ public record Story(int replica, Support support, Cause cause) {
     MAY_BE_AHEAD,
     MAY_BE_CUT_OFF,
     MAY_BE_DELETED_EARLIER,
+    MAY_BE_DELETED_LATER,
     HIDDEN_BY_DAMAGE
   }
 

@@ -163,6 +163,16 @@ public final class KeyEvaluation {
                         .anyMatch(part -> part.firstOffset() < cleanedTo.applyAsLong(replica)));
   }
 
+  /** What the table says under a reading if only an aborted record that a log shows excuses. */
+  public List<KeyJudgement> judgeIfGapsHideNoAbortedRecord(OutcomeReading reading) {
+    return new KeyJudge(ranges)
+        .judge(
+            states(reading),
+            (replica, offset) ->
+                ranges.get(replica).partsAtEnd()
+                    || taken.on(replica, reading).anyMatch(part -> hasRecordAbove(part, offset)));
+  }
+
   /** The replicas that show a value gone under a reading, and so that it was deleted. */
   public List<Integer> witnesses(long offset, OutcomeReading reading) {
     KeyJudge judge = new KeyJudge(ranges);
