@@ -17,11 +17,13 @@ import org.logdiff.analysis.model.History;
  * <pre>RepairsCampaign FIRST_SEED COUNT [--no-shrinking]</pre>
  *
  * <p>Prints each kind of failure with its count, its first seeds and its shortest history. Exit
- * status 1 if any failed.
+ * status 1 if any failed, except after a false statement of the operator, which no rule can make
+ * harmless.
  */
 final class RepairsCampaign {
   private static final int LIVES_PER_STEP = 5000;
   private static final int SEEDS_SHOWN = 6;
+  private static final String FALSE_STATEMENT = ", after a false statement";
   private static final List<Operator.Mishap> MISHAPS =
       List.copyOf(
           EnumSet.complementOf(EnumSet.of(Operator.Mishap.NONE, Operator.Mishap.CONSUMERS_LAG)));
@@ -46,7 +48,7 @@ final class RepairsCampaign {
                     history ->
                         new RepairsCampaign()
                             .problems(new RealLife(history, seed), seed)
-                            .contains(kind));
+                            .contains(kind.replace(FALSE_STATEMENT, "")));
             System.out.println(
                 "         seed " + seed + ", " + knowledge(seed) + ": " + shortest.text());
             System.out.println(
@@ -56,7 +58,10 @@ final class RepairsCampaign {
                         .actions());
           }
         });
-    System.exit(campaign.failures.isEmpty() ? 0 : 1);
+    System.exit(
+        campaign.failures.keySet().stream().allMatch(kind -> kind.endsWith(FALSE_STATEMENT))
+            ? 0
+            : 1);
   }
 
   static RepairsCampaign of(long firstSeed, int count) {
@@ -64,7 +69,9 @@ final class RepairsCampaign {
     for (int done = 1; done <= count; done++) {
       long seed = firstSeed + done - 1;
       for (String problem : campaign.problems(RealLife.of(seed), seed)) {
-        campaign.failures.computeIfAbsent(problem, any -> new ArrayList<>()).add(seed);
+        String kind =
+            knowledge(seed) == Knowledge.ONE_FORGOTTEN ? problem + FALSE_STATEMENT : problem;
+        campaign.failures.computeIfAbsent(kind, any -> new ArrayList<>()).add(seed);
       }
       if (done % LIVES_PER_STEP == 0) {
         System.out.println("up to seed " + seed + ": " + campaign);
