@@ -38,6 +38,7 @@ final class RepairCheck {
       Set.of(
           Note.CHECK_LATER_MARKER,
           Note.FIND_OUTCOME,
+          Note.RELEASE_CONSUMERS,
           Note.KEEP_COMMITTED_TRANSACTION,
           ClusterAction.COPY_AGAIN,
           ClusterAction.COMPLETE_EVIDENCE,

@@ -102,7 +102,8 @@ class MarkerLackedByAllTest {
     Run run = expect(1, cluster.compare());
     assertFalse(actions(run).contains("commit-transaction"), run.out());
     assertFalse(actions(run).contains("choose-values"), run.out());
-    assertEquals(leavesEmptyBatch, actions(run).contains("list-transactions"), run.out());
+    assertEquals(leavesEmptyBatch, actions(run).contains("release-consumers"), run.out());
+    assertEquals(leavesEmptyBatch, run.out().contains("write the ABORT marker again"), run.out());
   }
 
   @Test

@@ -172,7 +172,7 @@ final class FindingActions {
     // txns gets the proof that an abort needs.
     return List.of(
         ofProducer.stream().allMatch(FindingActions::isAborted)
-            ? Note.LIST_TRANSACTIONS
+            ? Note.RELEASE_CONSUMERS
             : Note.FIND_OUTCOME);
   }
 

@@ -93,6 +93,7 @@ record NoteWords(Subject subject) {
       case ASK_COORDINATOR -> new TransactionWords(subject).askCoordinator();
       case STOP_PRODUCER -> new TransactionWords(subject).stopProducer();
       case CHECK_LATER_MARKER -> new TransactionWords(subject).checkLaterMarker();
+      case RELEASE_CONSUMERS -> new TransactionWords(subject).releaseConsumers();
       case FIND_OUTCOME -> new TransactionWords(subject).findOutcome();
       case CHECK_COORDINATOR ->
           new AdviceBuilder(

@@ -126,6 +126,19 @@ record TransactionWords(Subject subject) {
         .build();
   }
 
+  Advice releaseConsumers() {
+    return new AdviceBuilder(
+            "Run logdiff txns on "
+                + subject.partitions()
+                + ", and follow its plan to write the ABORT marker again; no rebuild helps")
+        .say(
+            "Every replica lacks the marker. Give the log dirs of all brokers, because txns first checks with the coordinator's log that the producer has no transaction running.",
+            subject.directories().stream()
+                .map(name -> Command.of("logdiff txns DIR DIR...", "-p " + Shell.word(name)))
+                .toList())
+        .build();
+  }
+
   Advice findOutcome() {
     return new AdviceBuilder(
             "Find out whether the open transaction in "
