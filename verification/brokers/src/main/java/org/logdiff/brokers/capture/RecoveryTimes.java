@@ -52,6 +52,7 @@ final class RecoveryTimes {
             node.recoveryWaitMs();
             return first(LOADED, Files.readString(node.output())) != null;
           });
+      long waitMs = node.recoveryWaitMs();
       node.kill();
       System.out.printf(
           "  %s: %d bytes, %d batches, %d segments: %s ms, of which %d ms waiting for a processor; estimated %s ms%n",
@@ -60,7 +61,7 @@ final class RecoveryTimes {
           shape.segments() * shape.batchesPerSegment(),
           shape.segments(),
           first(LOADED, Files.readString(node.output())),
-          node.recoveryWaitMs(),
+          waitMs,
           estimatedMs);
     }
     clear(node.partition());
