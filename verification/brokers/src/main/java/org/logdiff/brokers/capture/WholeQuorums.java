@@ -2,6 +2,7 @@ package org.logdiff.brokers.capture;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -180,7 +181,11 @@ public final class WholeQuorums {
     copyMetadata(broker, controller);
     SampleStore.delete(broker.metadata()); // a broker fetches it anew
     // No quorum-state is left to name the voters.
-    seeAllRecords("--config", controller.settingsFile().toString());
+    seeAllRecords(
+        "--config",
+        controller.settingsFile().toString(),
+        "--config",
+        broker.settingsFile().toString());
   }
 
   private void dynamicQuorum() throws Exception {
@@ -460,13 +465,29 @@ public final class WholeQuorums {
   }
 
   /** The way back for a directory whose topic the metadata does not have. */
-  private void putUnderTheNewId(KraftNode node, Path old) throws IOException {
+  private void putUnderTheNewId(KraftNode node, Path old) throws IOException, InterruptedException {
     Path current = node.partition();
-    Path empty = Files.move(current, Files.createTempDirectory(work, "backup").resolve("empty"));
-    EvidenceCopy.copyTree(old, current);
-    Files.write(
-        current.resolve("partition.metadata"),
-        Files.readAllBytes(empty.resolve("partition.metadata")));
+    String name = current.getFileName().toString();
+    String topicId =
+        Files.readString(current.resolve("partition.metadata")).split("topic_id: ", -1)[1].strip();
+    Path backup = Files.createTempDirectory(work, "backup");
+    Path salvaged = backup.resolve(name);
+    Process salvage =
+        new ProcessBuilder(
+                System.getProperty("logdiff.launcher"),
+                "salvage",
+                old.toString(),
+                "--partition=" + name,
+                "--topic-id=" + topicId,
+                "--out=" + salvaged)
+            .redirectErrorStream(true)
+            .start();
+    String answer = new String(salvage.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (salvage.waitFor() == 2) {
+      throw new IllegalStateException(answer);
+    }
+    Files.move(current, backup.resolve("empty"));
+    Files.move(salvaged, current);
   }
 
   /** Starts the nodes, and sees that the first ends. */
