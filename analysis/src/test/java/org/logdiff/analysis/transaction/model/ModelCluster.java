@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
 import org.logdiff.analysis.transaction.model.ModelLog.Batch;
 import org.logdiff.analysis.transaction.model.ModelLog.Kind;
 import org.logdiff.analysis.transaction.model.ModelLog.Transaction;
@@ -105,14 +106,24 @@ final class ModelCluster {
       states.add(create("__transaction_state", i));
     }
     for (int i = 0; i < 3; i++) {
+      ModelLog state = pick(states);
       ids.add(
           new Id(
-              "id-" + i,
-              pick(states),
+              nameIn(state, "id-" + i),
+              state,
               (int) (long) pick(List.of(MINUTE, 15 * MINUTE, 2 * HOUR)),
               transactionVersion == 2 && random.nextBoolean(),
               pick(List.of(0L, 0L, -90_000L, -10 * MINUTE, -24 * HOUR, 24 * HOUR))));
     }
+  }
+
+  /** A name that Kafka's {@code TransactionStateManager.partitionFor} maps to a partition. */
+  private String nameIn(ModelLog state, String prefix) {
+    return Stream.of("a", "b", "c", "d", "e", "f")
+        .map(prefix::concat)
+        .filter(name -> Utils.abs(name.hashCode()) % states.size() == state.name.partition())
+        .findFirst()
+        .orElseThrow();
   }
 
   private ModelLog create(String topic, int number) {

@@ -47,5 +47,9 @@ class TransactionLifeTest {
     assertTrue(
         totals.get(Count.HANGING_IN_COPIES_UNDECIDED) < totals.get(Count.HANGING_IN_COPIES) * 0.7,
         totals.toString());
+    assertTrue(
+        totals.getOrDefault(Count.HEALTHY_IN_CLUSTER_UNDECIDED, 0)
+            < totals.get(Count.HEALTHY_IN_CLUSTER) * 0.15,
+        totals.toString());
   }
 }
