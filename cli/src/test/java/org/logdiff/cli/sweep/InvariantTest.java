@@ -702,6 +702,16 @@ class InvariantTest {
   }
 
   @Test
+  void aRecordOfAnotherTopicsSegmentBlamesNoOtherReplica() throws IOException {
+    take("healthy");
+    new Mishap("healthy", "kafka3", FOO, segment(19), Mishap.Kind.OF_OTHER_PARTITION)
+        .happenTo(sample);
+
+    says(1, "only a damaged segment of another replica", sample.brokers(), "-p", FOO);
+    assertTrue(out.contains("damaged-batch") && !out.contains("unexplained-loss"), out);
+  }
+
+  @Test
   void aSegmentThatAllReplicasLackIsLostAndNoReplicaIsBlamed() throws IOException {
     take("not-compacted");
     for (Path logDir : sample.brokers()) {

@@ -126,6 +126,7 @@ public record Story(int replica, Support support, Cause cause) {
     MAY_BE_CUT_OFF,
     MAY_BE_DELETED_EARLIER,
     MAY_BE_DELETED_LATER,
+    ONLY_IN_DAMAGED_SEGMENT,
     HIDDEN_BY_DAMAGE
   }
 

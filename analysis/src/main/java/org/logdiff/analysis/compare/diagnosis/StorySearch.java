@@ -12,6 +12,7 @@ import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
 import org.logdiff.analysis.report.FindingKind;
@@ -83,7 +84,31 @@ final class StorySearch {
           case C, D ->
               ofVanishedKey(difference, inSync >= 0 && difference.judgement().row() == KeyCase.D);
         };
+    if (stories.stream().allMatch(story -> story.cause() instanceof Story.Lost)
+        && difference.holders().allMatch(r -> isInDamagedSegment(r, difference.offset()))) {
+      stories =
+          difference.losers().stream()
+              .map(loser -> new Story(loser, ORDINARY, Story.Harmless.ONLY_IN_DAMAGED_SEGMENT))
+              .toList();
+    }
     return new Explanation(difference, withDoubtedLosers(difference, stories), inSync);
+  }
+
+  /**
+   * A segment file that was copied from another log can have batches that fit between its
+   * neighbours. Its other batches then lie outside its offsets, or overlap the next segment.
+   */
+  private boolean isInDamagedSegment(int holder, long offset) {
+    Replica replica = context.replicas().get(holder);
+    int segment = replica.segmentOf(offset);
+    long nextBaseOffset =
+        segment + 1 < replica.segments().size()
+            ? replica.segments().get(segment + 1).baseOffset()
+            : replica.logEndOffset();
+    return context
+        .ranges()
+        .get(holder)
+        .mayHide(replica.segments().get(segment).baseOffset(), nextBaseOffset);
   }
 
   /**

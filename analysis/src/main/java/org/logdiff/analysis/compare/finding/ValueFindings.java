@@ -35,6 +35,9 @@ final class ValueFindings {
           Story.Harmless.MAY_BE_CUT_OFF,
           "it lacks the value, and its cleaner may have gone by a record that was truncated"
               + " after an unclean election",
+          Story.Harmless.ONLY_IN_DAMAGED_SEGMENT,
+          "it lacks the value, but only a damaged segment of another replica has that value, and the"
+              + " segment may come from another log",
           Story.Harmless.MAY_BE_DELETED_LATER,
           "it may have missed a tombstone: another replica lacks the value, and"
               + " no log shows the aborted record that would explain that",
