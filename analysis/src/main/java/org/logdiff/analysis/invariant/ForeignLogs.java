@@ -30,15 +30,19 @@ import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.index.TimeIndexEntry;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
 /**
- * Finds directories that hold segments of another partition of the same topic. All partitions of a
- * topic have the same topic id, so neither the broker nor {@code partition.metadata} notices such a
- * copy. Threads may share it.
+ * Finds directories that hold segments of another partition. A segment does not name its partition,
+ * and all partitions of a topic have the same topic id, so neither the broker nor {@code
+ * partition.metadata} notices such a copy. Threads may share it.
+ *
+ * <p>An application can write the same batches to two topics. So the other topics are searched only
+ * for a segment whose time index was written for other batches.
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
@@ -55,6 +59,9 @@ public final class ForeignLogs {
   /** So many batches of a segment are looked up on the other replicas. */
   private static final int SAMPLED_BATCHES = 8;
 
+  /** In place of a topic's name, which is never empty. */
+  private static final String ALL_TOPICS = "";
+
   private final EvidenceView view;
 
   /** By their absolute paths. Listings are kept under the paths that were given. */
@@ -62,7 +69,7 @@ public final class ForeignLogs {
 
   private final ClusterMetadataLog metadata;
   private final LeadershipClaims leaders;
-  private final Map<String, List<Log>> byTopic = new HashMap<>();
+  private final Map<String, List<Log>> byTopic = new LinkedHashMap<>();
 
   /** By topic and base offset, the logs that have such a segment. */
   private final Map<String, Map<Long, List<Log>>> byBaseOffset = new HashMap<>();
@@ -120,8 +127,12 @@ public final class ForeignLogs {
       return Optional.empty();
     }
     Set<Log> twins = new LinkedHashSet<>();
+    BatchLocator locator = new BatchLocator();
     for (Segment segment : replica.segments()) {
-      twins.addAll(candidates(own, segment));
+      twins.addAll(candidates(own, segment, partition.topic()));
+      if (!fitsTimeIndex(replica, segment, locator)) {
+        twins.addAll(candidates(own, segment, ALL_TOPICS));
+      }
     }
     for (Log twin : twins) {
       try (Replica other = open(view, twin).orElse(null)) {
@@ -174,9 +185,23 @@ public final class ForeignLogs {
             hasOwnTail ? Optional.empty() : Optional.of(twin.partition())));
   }
 
+  /**
+   * The last entry of a closed segment's time index names the batch with the largest timestamp
+   * ({@code LogSegment.onBecomeInactiveSegment}, Kafka 4.4.0).
+   */
+  private static boolean fitsTimeIndex(Replica replica, Segment segment, BatchLocator locator)
+      throws IOException {
+    TimeIndexEntry last = segment.extent().lastTimed().orElse(null);
+    return last == null
+        || locator
+            .holding(replica, last.offset(segment.baseOffset()))
+            .filter(batch -> batch.header().maxTimestamp() == last.timestamp())
+            .isPresent();
+  }
+
   /** A producer that sends every record to all partitions makes more than two logs alike. */
-  private List<Log> candidates(Log own, Segment segment) {
-    Map<ByteBuffer, List<Log>> headers = firstBatchesBeside(own, segment);
+  private List<Log> candidates(Log own, Segment segment, String topic) {
+    Map<ByteBuffer, List<Log>> headers = firstBatchesBeside(own, segment, topic);
     if (headers.isEmpty()) {
       return List.of();
     }
@@ -190,8 +215,8 @@ public final class ForeignLogs {
   }
 
   /** Empty unless another partition of the topic has a segment with the same base offset. */
-  private synchronized Map<ByteBuffer, List<Log>> firstBatchesBeside(Log own, Segment segment) {
-    String topic = own.partition().topic();
+  private synchronized Map<ByteBuffer, List<Log>> firstBatchesBeside(
+      Log own, Segment segment, String topic) {
     List<Log> sameName =
         byBaseOffset
             .computeIfAbsent(topic, this::segmentsOf)
@@ -247,7 +272,9 @@ public final class ForeignLogs {
       }
     }
     isListed = true;
-    return byTopic.getOrDefault(topic, List.of());
+    return topic.equals(ALL_TOPICS)
+        ? byTopic.values().stream().flatMap(List::stream).toList()
+        : byTopic.getOrDefault(topic, List.of());
   }
 
   /** The header of a segment's first batch, which has its offset and its checksum. */

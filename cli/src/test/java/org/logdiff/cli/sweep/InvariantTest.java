@@ -550,6 +550,32 @@ class InvariantTest {
     says(3, "foo-1: the log may have another partition's records", "start", own, AT, beside());
   }
 
+  /** The copy's offsets fit before the next segment, which leaves a gap like compaction's. */
+  @Test
+  void aSegmentOfAnotherTopicIsFoundByItsTimeIndexAndItsOriginal() throws IOException {
+    take("healthy-transactions-tv2");
+    Path original = own.resolve("__transaction_state-0");
+    Files.write(
+        own.resolve(FOO).resolve(segment(0)), Files.readAllBytes(original.resolve(segment(0))));
+
+    assertNotEquals(0, run("start", own, AT, "--verbose"), () -> out);
+    assertFalse(out.contains("byte for byte those of foo-0"), out);
+    for (String command : List.of("export", "salvage")) {
+      says(3, "byte for byte those of __transaction_state-0", command, own, "-p", FOO, into());
+    }
+  }
+
+  @Test
+  void aTimeIndexOfAnotherTopicLeavesNoRecordInDoubt() throws IOException {
+    take("healthy-transactions-tv2");
+    String index = segment(0).replace(".log", ".timeindex");
+    Files.write(
+        own.resolve(FOO).resolve(index),
+        Files.readAllBytes(own.resolve("__transaction_state-0").resolve(index)));
+
+    assertEquals(0, run("export", own, "-p", FOO, into()), () -> out);
+  }
+
   @Test
   void activeSegmentsThatAreOneFileAreSeparatedByThePlan() throws Exception {
     take("not-compacted");
