@@ -42,7 +42,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  * partition.metadata} notices such a copy. Threads may share it.
  *
  * <p>An application can write the same batches to two topics. So the other topics are searched only
- * for a segment whose time index was written for other batches.
+ * for a segment that contradicts its time index, and that no other replica confirms.
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
@@ -130,7 +130,8 @@ public final class ForeignLogs {
     BatchLocator locator = new BatchLocator();
     for (Segment segment : replica.segments()) {
       twins.addAll(candidates(own, segment, partition.topic()));
-      if (!fitsTimeIndex(replica, segment, locator)) {
+      if (!fitsTimeIndex(replica, segment, locator)
+          && standing(own, replica, segment) != Standing.CONFIRMED) {
         twins.addAll(candidates(own, segment, ALL_TOPICS));
       }
     }

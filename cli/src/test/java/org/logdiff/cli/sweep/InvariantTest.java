@@ -566,6 +566,23 @@ class InvariantTest {
   }
 
   @Test
+  void anApplicationMayWriteTheSameBatchesToTwoTopics() throws IOException {
+    take("not-compacted");
+    for (Path logDir : sample.brokers()) {
+      copy(logDir.resolve(FOO), logDir.resolve("bar-0"));
+    }
+    assertEquals(0, run("export", own, "-p", FOO, into()), () -> out);
+
+    Path index = own.resolve(FOO).resolve(segment(0).replace(".log", ".timeindex"));
+    ByteBuffer entries = ByteBuffer.wrap(Files.readAllBytes(index));
+    int last = entries.limit() - Long.BYTES - Integer.BYTES;
+    Files.write(index, entries.putLong(last, entries.getLong(last) - 1).array());
+
+    says(3, "byte for byte those of bar-0", "export", own, "-p", FOO, into());
+    assertEquals(0, run("salvage", own, "-p", FOO, into(), beside()), () -> out);
+  }
+
+  @Test
   void aTimeIndexOfAnotherTopicLeavesNoRecordInDoubt() throws IOException {
     take("healthy-transactions-tv2");
     String index = segment(0).replace(".log", ".timeindex");
