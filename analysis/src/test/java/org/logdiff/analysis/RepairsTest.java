@@ -71,7 +71,9 @@ class RepairsTest {
         71832,
         89632,
         // Only a replica that was away has the value, and the tombstone is gone from the leader.
-        16322707
+        16322707,
+        // All replicas take a later ABORT for the lost marker, whose type is not known.
+        16323077
       })
   void rareLivesAreRepaired(long seed) {
     assertEquals(Map.of(), RepairsCampaign.of(seed, 1).failures());

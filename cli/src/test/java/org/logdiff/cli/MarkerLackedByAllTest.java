@@ -115,6 +115,25 @@ class MarkerLackedByAllTest {
     assertFalse(actions.contains("choose-values"), actions.toString());
   }
 
+  /** A wrong ABORT has the records compacted away, and a wrong COMMIT the keys' earlier values. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void compactionIsPausedWhileTheLaterMarkerMayBeOfTheWrongType(boolean isLaterCommit)
+      throws IOException {
+    loseMarker(!isLaterCommit, true);
+    log.appendMarker(7, isLaterCommit);
+    Run run = expect(1, cluster.run(Stream.of("--plan")));
+    assertEquals(
+        List.of(
+            "pause-compaction",
+            "save-copies",
+            "check-later-marker",
+            "compare",
+            "resume-compaction"),
+        actions(run),
+        run.out());
+  }
+
   @Test
   void aLaterTransactionOfTheProducerIsNotCommitted() throws IOException {
     loseMarker(true, true);

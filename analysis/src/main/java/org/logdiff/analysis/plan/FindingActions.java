@@ -147,6 +147,21 @@ final class FindingActions {
   }
 
   /**
+   * Rows h and u. Only compaction ends a finding about a marker that all replicas lack, so such a
+   * finding needs a pause only if a later marker may be of the wrong type. A wrong ABORT makes the
+   * cleaner remove committed records, and a wrong COMMIT makes it remove the keys' earlier values.
+   * The cleaner stops at a transaction that is still open.
+   */
+  static boolean needsPause(Assessment assessment, Finding finding) {
+    if (!isLackedByAll(assessment, finding)) {
+      return KindMeaning.of(finding).isWorsenedByCompaction();
+    }
+    return !finding.detail().has(Fact.OPEN_ON_ALL_REPLICAS)
+        && !isCommitted(finding)
+        && !isAborted(finding);
+  }
+
+  /**
    * Row u. One marker will end all open transactions of the producer. A cleaner removes records
    * before their marker, so a replica fetches no aborted record without its ABORT.
    */

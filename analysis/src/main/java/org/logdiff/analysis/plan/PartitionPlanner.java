@@ -218,10 +218,7 @@ final class PartitionPlanner {
       return;
     }
     actions.add(COMPARE, null, sure);
-    // Only compaction ends a finding about a marker that all replicas lack (row u).
-    if (sure.stream()
-        .filter(finding -> !FindingActions.isLackedByAll(assessment, finding))
-        .anyMatch(finding -> KindMeaning.of(finding).isWorsenedByCompaction())) {
+    if (sure.stream().anyMatch(finding -> FindingActions.needsPause(assessment, finding))) {
       pause(sure); // h
     }
     moveLeadership(sure);
