@@ -179,12 +179,18 @@ final class HarmCheck {
         problems.add(Harm.DELETES_LIVING_KEY + ": " + text(deletion));
       }
     }
-    lacks.forEach(
-        (replica, lacked) -> {
-          if (!isNamed(replica, partition)) {
-            lacked.forEach(lack -> problems.add(Harm.SILENT + ": " + text(lack)));
-          }
-        });
+    unnamed(partition).forEach(lack -> problems.add(Harm.SILENT + ": " + text(lack)));
+  }
+
+  /** The losses and consequences of the replicas that the report does not name. */
+  List<Object> unnamed(ComparisonReport report) {
+    return report.partitions().stream().flatMap(this::unnamed).toList();
+  }
+
+  private Stream<Object> unnamed(PartitionReport partition) {
+    return lacks.entrySet().stream()
+        .filter(each -> !isNamed(each.getKey(), partition))
+        .flatMap(each -> each.getValue().stream());
   }
 
   private static boolean isNamed(String replica, PartitionReport partition) {

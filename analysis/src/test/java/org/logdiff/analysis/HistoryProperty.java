@@ -195,6 +195,11 @@ enum HistoryProperty {
       mishap.replica().ifPresent(harm::alsoWrong);
       struckByBugs(history, aftermath).forEach(harm::alsoWrong);
       counts.merge(harm.answer(report), 1, Integer::sum);
+      Optional<KnownLimit> limit = KnownLimit.of(aftermath, harm, report);
+      if (limit.isPresent() && !aftermath.replicas().stream().allMatch(ReplicaState::inSync)) {
+        counts.merge(limit.get().name(), 1, Integer::sum);
+        return problems(KnownLimit.withAllReplicasBack(history), seed, new TreeMap<>());
+      }
       return harm.problems(report).stream().map(problem -> problem + mishap).toList();
     }
     counts.merge(aftermath.truth().isHealthy() ? "healthy" : "with losses", 1, Integer::sum);

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.Histories;
@@ -40,6 +41,18 @@ class HistoryPropertyTest {
     SortedMap<String, Integer> counts = property.check(SEED, count);
     boolean mustBePlanted = property.isPlanted() && count >= ENOUGH_TO_PLANT;
     assertTrue(!mustBePlanted || counts.getOrDefault("planted", 0) > 0, counts::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "16325354, ONLY_A_DIVERGED_LOG_SHOWS_THE_LOSS",
+    "16328982, ONLY_A_DIVERGED_LOG_SHOWS_THE_LOSS",
+    "16326797, TWO_LOSSES_CANCEL_EACH_OTHER"
+  })
+  void aKnownLimitEndsWhenTheReplicasAreBack(long seed, KnownLimit limit) {
+    SortedMap<String, Integer> counts =
+        HistoryProperty.DOES_NO_HARM_IN_ALL_LIVES_WITH_CLUSTER_METADATA.check(seed, 1);
+    assertTrue(counts.containsKey(limit.name()), counts::toString);
   }
 
   @Test
