@@ -115,6 +115,14 @@ class LauncherIT {
   }
 
   @Test
+  void theReadmeUnpacksThisArchiveAndEntersItsDirectory() throws IOException {
+    String line =
+        "tar xzf %s && cd %s "
+            .formatted(built(".tar.gz").getFileName(), distribution.getFileName());
+    assertTrue(Files.readString(distribution.resolve("README.md")).contains(line), line);
+  }
+
+  @Test
   void theBillOfMaterialsAndTheNoticeNameEveryLibrary() throws IOException {
     List<String> billed = new ArrayList<>(List.of("logdiff-cli.jar"));
     String notice = Files.readString(distribution.resolve("NOTICE"));
