@@ -91,10 +91,10 @@ record TransactionWords(Subject subject) {
         .say(
             "Every replica lacks the transaction's own marker, and takes the producer's next marker for it. If you wrote that marker by hand, or it has the type of the lost one, consumers read the right records, and nothing is left to repair.")
         .say(
-            "Otherwise save the records, and have the application write or delete their keys again. If compaction has removed records since the comparison, export them from the backup.",
+            "Otherwise save the records, and have the application write or delete their keys again. If compaction has removed records, look for them in the backup and in any earlier copy.",
             exports())
         .say(
-            "The finding ends when compaction has removed the transaction's records. Until then, give its fingerprints to --known, also when you compare again in the last step.")
+            "The finding ends when compaction has removed the transaction's records. Once the keys are right, give its fingerprints to --known, also when you compare again in the last step.")
         .build();
   }
 
