@@ -80,7 +80,11 @@ final class RealLife {
     }
   }
 
+  /** The lives of negative seeds have their retention only in the brokers' properties files. */
   static RealLife of(long seed) {
+    if (seed < 0) {
+      return of(seed, List.of(Life.HIDDEN_RETENTION));
+    }
     SplittableRandom random = new SplittableRandom(~seed ^ SALT);
     return of(seed, LIVES_OF_PIPELINES.stream().filter(life -> random.nextInt(5) == 0).toList());
   }

@@ -26,6 +26,7 @@ import org.logdiff.format.TopicPartition;
  */
 public final class BrokerLogs {
   static final String STARTS = " starts";
+  static final String BROKER_SETTINGS = " broker settings";
 
   /** Of one partition, the latest are used. A partition's ISR changes a few times in a week. */
   public static final int MOST_LINES = 20_000;
@@ -63,6 +64,12 @@ public final class BrokerLogs {
   /** For each node, and under -1 for all: by local time, how far local time is ahead of UTC. */
   private Map<Integer, TreeMap<Long, Long>> zones;
 
+  /** Of the file that is being read. */
+  private SettingsList settingsList;
+
+  /** Every partition asks for these lines. */
+  private List<LogLine> brokerSettings;
+
   public BrokerLogs(Store store) {
     this.store = store;
   }
@@ -83,6 +90,8 @@ public final class BrokerLogs {
    */
   public long read(String name, String folder, Reader text) throws IOException {
     zones = null;
+    brokerSettings = null;
+    settingsList = new SettingsList();
     int file = files.size();
     files.add(name);
     folders.add(folder);
@@ -116,7 +125,7 @@ public final class BrokerLogs {
   }
 
   private int take(int file, long number, String line) throws IOException {
-    Optional<Layouts.Found> found = Layouts.read(line);
+    Optional<Layouts.Found> found = Layouts.read(line).flatMap(settingsList::join);
     if (found.isEmpty()) {
       return 0;
     }
@@ -152,6 +161,14 @@ public final class BrokerLogs {
     return about(settingsOf(topic));
   }
 
+  /** The lines that show the brokers' log.cleaner.delete.retention.ms, in order. */
+  public synchronized List<LogLine> brokerSettings() throws IOException {
+    if (brokerSettings == null) {
+      brokerSettings = about(BROKER_SETTINGS);
+    }
+    return brokerSettings;
+  }
+
   /** The passes of the cleaners over a partition, in order. */
   public List<LogLine> passes(TopicPartition partition) throws IOException {
     return about(passesOf(partition.toString()));
@@ -167,7 +184,11 @@ public final class BrokerLogs {
           .ifPresent(
               partition ->
                   subjects.addAll(
-                      List.of(subject, passesOf(subject), settingsOf(partition.topic()))));
+                      List.of(
+                          subject,
+                          passesOf(subject),
+                          settingsOf(partition.topic()),
+                          BROKER_SETTINGS)));
     }
     for (String subject : subjects) {
       about(subject).forEach(action);

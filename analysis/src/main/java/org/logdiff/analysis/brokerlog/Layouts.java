@@ -60,7 +60,7 @@ final class Layouts {
                     LogTime.in(line.substring(0, message.start()))
                         .or(
                             () ->
-                                message.pattern() == LinePattern.PROCESS_STARTS
+                                message.pattern().hasNumbersLikeTimes()
                                     ? Optional.empty()
                                     : LogTime.in(line.substring(message.start())))
                         .orElse(null)));

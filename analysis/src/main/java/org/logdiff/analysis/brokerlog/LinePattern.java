@@ -72,6 +72,20 @@ public enum LinePattern {
   CLEANER_PASS(
       "Building offset map for log ",
       "{broker?}Building offset map for log {partition} for \\d+ segments in offset range \\[{#offset}, {#endOffset}\\)"),
+  /**
+   * The one value that is taken from the settings that {@code AbstractConfig.logAll} lists at each
+   * start and after each dynamic change. A layout for JSON has the whole list in one line. For
+   * other layouts, {@link SettingsList} adds the time and the node from the next two patterns.
+   */
+  BROKER_RETENTION(
+      "log.cleaner.delete.retention.ms = ",
+      "{broker?}(?:KafkaConfig values:(?s:.*?)(?:\\s|\\\\t|#011)broker\\.id = (?<brokerId>-?\\d{1,9})(?s:.*?))?"
+          + "log\\.cleaner\\.delete\\.retention\\.ms = {#retentionMs}"),
+
+  SETTINGS_BEGIN("KafkaConfig values:", "\\bKafkaConfig values:"),
+
+  SETTINGS_NODE("broker.id = ", "(?<!\\.)broker\\.id = (?<brokerId>-?\\d{1,9})"),
+
   /** {@code AppInfoParser}. The time of this line shows the time zone of the log. */
   PROCESS_STARTS("Kafka startTimeMs: ", "{broker?}Kafka startTimeMs: {#startTimeMs}");
 
@@ -106,6 +120,11 @@ public enum LinePattern {
    */
   String marker() {
     return marker;
+  }
+
+  /** Whether the message has numbers that could be mistaken for the time of the line. */
+  boolean hasNumbersLikeTimes() {
+    return this == PROCESS_STARTS || this == BROKER_RETENTION;
   }
 
   Matcher matcher(String line) {

@@ -16,6 +16,7 @@ public final class LogMessage {
   private static final Pattern BROKER_ID = Pattern.compile("brokerId=(\\d{1,9})");
   private static final Pattern NUMBER = Pattern.compile("(\\d{1,9})");
   private static final Pattern FIELD = Pattern.compile("(\\w+)=(\\[[^\\]]*\\]|-?\\w{1,18})");
+  private static final List<String> RARELY_SET = List.of("preallocate", "segment.jitter.ms");
   private static final List<LinePattern> PATTERNS = List.of(LinePattern.values());
 
   private final LinePattern pattern;
@@ -74,6 +75,11 @@ public final class LogMessage {
    */
   public String text(int node) {
     int known = node().orElse(node);
+    if (pattern == LinePattern.BROKER_RETENTION) {
+      return (known < 0 ? "" : "[Broker id=" + known + "] ")
+          + pattern.marker()
+          + fields.get("retentionMs");
+    }
     if (fields.containsKey("settings")) {
       return (known < 0 ? "" : "[Broker id=" + known + "] ")
           + "Updating topic "
@@ -81,13 +87,17 @@ public final class LogMessage {
           + " with new configuration :"
           + (deleteRetentionMs().isPresent()
               ? " delete.retention.ms -> " + deleteRetentionMs().getAsLong()
-              : "");
+              : "")
+          + (listsBrokerDefaults() ? ", " + String.join(", ", RARELY_SET) : "");
     }
     return (node().isEmpty() && known >= 0 ? "[Broker id=" + known + "] " : "") + matched;
   }
 
   /** The key under which {@link BrokerLogs} keeps it. */
   String subject() {
+    if (pattern == LinePattern.BROKER_RETENTION) {
+      return BrokerLogs.BROKER_SETTINGS;
+    }
     return fields.containsKey("topic")
         ? BrokerLogs.settingsOf(fields.get("topic"))
         : pattern == LinePattern.CLEANER_PASS
@@ -130,6 +140,14 @@ public final class LogMessage {
                     .map(id -> Integer.valueOf(id.group(1)))
                     .sorted()
                     .toList());
+  }
+
+  /**
+   * Whether a list of a topic's settings also has the values that the topic takes from the broker,
+   * as when Kafka 2.8 creates a log.
+   */
+  public boolean listsBrokerDefaults() {
+    return text("settings").filter(all -> RARELY_SET.stream().allMatch(all::contains)).isPresent();
   }
 
   /** Empty if the topic does not set it. */

@@ -60,7 +60,7 @@ public final class HistoryGenerator {
         happen(new Event.Speak(producer, ProducerKind.PROTOCOL_1));
       }
     }
-    if (lives(Life.PROPERTIES_FILES) && chance(50)) {
+    if (lives(Life.HIDDEN_RETENTION) || (lives(Life.PROPERTIES_FILES) && chance(50))) {
       happen(new Event.UsePropertiesFiles());
     }
     if (lives(Life.OLD_TIMESTAMPS)) {
@@ -72,6 +72,12 @@ public final class HistoryGenerator {
         goOnUntil(random.nextInt(length + 1));
         haveLongOutage();
       }
+    }
+    if (lives(Life.HIDDEN_RETENTION)) {
+      if (chance(50)) {
+        spreadMissedAbort();
+      }
+      stayAwayForDays();
     }
     goOnUntil(length);
     if (options.settled()) {
@@ -291,6 +297,39 @@ public final class HistoryGenerator {
     happen(new Event.Elect(late));
     for (int copies = random.nextInt(1, options.replicas()); copies > 0; copies--) {
       makeAnew(cluster.inSync());
+    }
+  }
+
+  /** One replica misses the ABORT of a tombstone, loses the key, and is copied by another. */
+  private void spreadMissedAbort() {
+    if (cluster.inSync().size() < 2 || transactional.isEmpty()) {
+      return;
+    }
+    String producer = pick(transactional);
+    happen(new Event.Append("", List.of(new Write("kept", "v")), Codec.NONE));
+    if (!cluster.inTransaction(producer)) {
+      happen(new Event.Begin(producer));
+    }
+    happen(new Event.Append(producer, List.of(Write.tombstone("kept")), Codec.NONE));
+    int late = pick(cluster.inSync()).nodeId();
+    happen(new Event.Leave(late, pick(List.of(Event.Absence.values()))));
+    happen(new Event.End(producer, Outcome.ABORT));
+    cleanThoroughly();
+    happen(new Event.Return(late, Event.ALL));
+    decide(producer);
+    cleanThoroughly();
+    happen(new Event.Elect(late));
+    makeAnew(cluster.inSync());
+  }
+
+  private void stayAwayForDays() {
+    if (cluster.inSync().size() > 1) {
+      int late = pick(cluster.inSync()).nodeId();
+      happen(new Event.Leave(late, pick(List.of(Event.Absence.values()))));
+      writeSome();
+      happen(new Event.Wait(2 * DAY_MS));
+      happen(new Event.Return(late, Event.ALL));
+      cleanThoroughly();
     }
   }
 

@@ -32,6 +32,11 @@ public enum Life {
    */
   HOT_KEYS,
 
+  /**
+   * Only the properties files set delete.retention.ms. An outage that is shorter than Kafka's
+   * default costs a marker, others copy the loss, and a later outage outlasts that default.
+   */
+  HIDDEN_RETENTION,
   /** delete.retention.ms is lowered and raised, also during an outage. */
   CHANGING_SETTINGS,
 
