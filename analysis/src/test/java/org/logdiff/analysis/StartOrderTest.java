@@ -51,7 +51,8 @@ class StartOrderTest {
       List<Action> starts =
           Planner.resultOf(facts(FIRST_IS_WRONG, placement)).plan().actions().stream()
               .filter(
-                  action -> PlanWords.of(action).title().startsWith("Start each stopped broker"))
+                  action ->
+                      PlanWords.of(action).title().startsWith("Start kafka2 and kafka3, and move"))
               .filter(
                   action ->
                       action.operations().stream()
@@ -59,6 +60,40 @@ class StartOrderTest {
               .toList();
 
       assertEquals(leader < 0 ? 1 : 0, starts.size());
+    }
+  }
+
+  /** Whichever replicas can be elected, and whether or not somebody asks about the wrong one. */
+  @Test
+  void aPlanStartsABrokerThatCanLeadAndReassignsOnlyBrokersThatItHasStarted() {
+    for (int set = 1; set < 8; set++) {
+      int bits = set;
+      List<Integer> electable =
+          Stream.of(1, 2, 3).filter(node -> ((bits >> (node - 1)) & 1) == 1).toList();
+      PartitionFacts facts = facts(FIRST_IS_WRONG, offline(electable.toArray(Integer[]::new)));
+      for (List<Broker> asked : List.of(List.<Broker>of(), List.of(facts.firstBroker()))) {
+        List<Action> actions = Planner.resultOf(facts.withAboutToStart(asked)).plan().actions();
+        List<Integer> started =
+            actions.stream()
+                .filter(action -> action.phase().isUrgent())
+                .flatMap(action -> action.operations().stream())
+                .filter(
+                    each ->
+                        each.type() == Operation.Type.START_WHEN_SAFE
+                            || each.type() == Operation.Type.START_IN_ORDER)
+                .flatMap(each -> each.nodes().brokers().stream())
+                .map(Broker::nodeId)
+                .toList();
+        List<?> types = actions.stream().map(Action::type).toList();
+        String plan = electable + " " + actions;
+        assertTrue(
+            started.containsAll(List.of(2, 3)) && electable.stream().anyMatch(started::contains),
+            plan);
+        assertEquals(
+            started.contains(1), types.contains(ClusterAction.REBUILD_BY_REASSIGNMENT), plan);
+        assertEquals(!started.contains(1), types.contains(ClusterAction.REBUILD_ON_DISK), plan);
+        assertTrue(!started.contains(1) || !types.contains(ClusterAction.KEEP_STOPPED), plan);
+      }
     }
   }
 

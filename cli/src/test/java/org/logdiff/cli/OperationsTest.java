@@ -27,7 +27,7 @@ class OperationsTest {
               "(^|[.:] )(Stop (kafka\\d|broker|every broker|the broker|all )|Check that [^(.]* is stopped)"),
           "start",
           Pattern.compile(
-              "((^|\\. )Start|[Tt]hen start|, and start) (kafka\\d|broker \\d|it\\b(?! as it is)|the broker|the stopped|the voters)"),
+              "((^|\\. )Start|[Tt]hen start|, and start) (kafka\\d|brokers? \\d|it\\b(?! as it is)|the broker|the stopped|the voters)"),
           "wait-until-in-isr",
           Pattern.compile("[Ww]ait until [^.]*(in the ISR|caught up)"),
           "wait-until-out-of-isr-and-elr",

@@ -199,6 +199,11 @@ public record Placement(
         : replicas.stream().filter(node -> isr.contains(node) || elr.contains(node)).toList();
   }
 
+  /** Whether the partition is known to have no leader. */
+  public boolean isOffline() {
+    return isKnown() && leader < 0;
+  }
+
   public boolean isLeader(Broker broker) {
     return broker.nodeId() != null && broker.nodeId() == leader;
   }

@@ -14,8 +14,22 @@ public final class Action {
   private final Phase phase;
   private final Broker broker;
   private final List<Target> targets;
+  private final List<Broker> started;
+  private final List<Broker> leftStopped;
 
   Action(ActionType type, Phase phase, Broker broker, List<Target> targets) {
+    this(type, phase, broker, targets, List.of(), List.of());
+  }
+
+  private Action(
+      ActionType type,
+      Phase phase,
+      Broker broker,
+      List<Target> targets,
+      List<Broker> started,
+      List<Broker> leftStopped) {
+    this.started = started;
+    this.leftStopped = leftStopped;
     this.type = type;
     this.phase = phase;
     this.broker = broker;
@@ -38,6 +52,21 @@ public final class Action {
   /** At least one, and at most one for a partition. */
   public List<Target> targets() {
     return targets;
+  }
+
+  /** The same action, beginning with the start of some brokers and not of others. */
+  Action after(List<Broker> toStart, List<Broker> notToStart) {
+    return new Action(type, phase, broker, targets, toStart, notToStart);
+  }
+
+  /** The brokers that a move of the leadership starts first. */
+  public List<Broker> started() {
+    return started;
+  }
+
+  /** The brokers that a move of the leadership leaves stopped for a later step. */
+  public List<Broker> leftStopped() {
+    return leftStopped;
   }
 
   /** What a rebuild copies, by the largest source of each partition; empty if that is unknown. */

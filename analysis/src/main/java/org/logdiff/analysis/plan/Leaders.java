@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Objects;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.replica.BrokerId;
 
 /**
  * Who is to lead a partition until it is repaired, and the order of replicas that brings it about.
@@ -45,9 +47,28 @@ public record Leaders(Assessment assessment) {
    * PartitionChangeBuilder.build}, Kafka 3.9.1).
    */
   public List<AssessedReplica> awaited() {
+    return hasCandidateInIsr() && !assessment.placement().isOffline() ? List.of() : next();
+  }
+
+  /** The brokers of which one has to lead first; empty if the partition has a leader. */
+  public List<Broker> electable() {
+    return assessment.placement().awaitedLeaders().stream().map(this::broker).toList();
+  }
+
+  /** All brokers of a partition without a leader; otherwise the candidates outside the ISR. */
+  List<Broker> stopped() {
     Placement placement = assessment.placement();
-    boolean isOffline = placement.isKnown() && placement.leader() < 0;
-    return hasCandidateInIsr() && !isOffline ? List.of() : next();
+    return placement.isOffline()
+        ? placement.replicas().stream().map(this::broker).toList()
+        : candidates().stream().map(AssessedReplica::broker).filter(placement::isOutOfIsr).toList();
+  }
+
+  private Broker broker(Integer node) {
+    return assessment.replicas().stream()
+        .map(AssessedReplica::broker)
+        .filter(broker -> node.equals(broker.nodeId()))
+        .findFirst()
+        .orElseGet(() -> new Broker(new BrokerId.Node(node, true).text(), node));
   }
 
   /** Whether a replica that is not a candidate leads, or can come to lead by preference. */

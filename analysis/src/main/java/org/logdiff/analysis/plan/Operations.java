@@ -42,9 +42,9 @@ final class Operations {
           action.isForQuorum() ? List.of(KEEP_STOPPED.of(Nodes.ALL)) : own(KEEP_STOPPED);
       case START_IN_ORDER -> startInOrder();
       case MOVE_LEADERSHIP ->
-          action.targets().stream().anyMatch(target -> !target.leaders().awaited().isEmpty())
-              ? List.of(START_WHEN_SAFE.of(Nodes.STOPPED_AND_NOT_KEPT))
-              : List.of();
+          action.started().isEmpty()
+              ? List.of()
+              : List.of(START_WHEN_SAFE.of(Nodes.of(action.started())));
       case CATCH_UP -> own(SIMULATE_START, START, WAIT_UNTIL_IN_ISR);
       case REBUILD_BY_REASSIGNMENT -> own(WAIT_UNTIL_DIRECTORY_DROPPED, WAIT_UNTIL_IN_ISR);
       case REBUILD_ON_DISK ->

@@ -8,7 +8,6 @@ import static org.logdiff.analysis.plan.ClusterAction.WRITE_TOMBSTONES;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,19 +27,11 @@ import org.logdiff.analysis.report.Finding;
 public final class Planner {
   private final List<Action> actions;
 
-  /** By name, the brokers that are stopped, or have to be for some of their files. */
-  private final Set<String> stopped = new HashSet<>();
+  private final FirstStarts starts;
 
   private Planner(List<Action> ofPartitions) {
     actions = merged(ofPartitions);
-    for (Action action : actions) {
-      if (action.type() == START_BROKER
-          || (action.type() == REBUILD_BY_REASSIGNMENT
-              && action.targets().stream()
-                  .anyMatch(target -> target.assessment().isStopped(target.replica())))) {
-        stopped.add(action.broker().name());
-      }
-    }
+    starts = new FirstStarts(actions);
   }
 
   /** Assesses a partition, and decides what it needs. */
@@ -90,7 +81,15 @@ public final class Planner {
     List<Action> sorted = new ArrayList<>(actions);
     sorted.removeIf(action -> action.type() == START_BROKER && isRebuilt(action.broker()));
     // A broker starts with all its partitions, and so only once they are all ready for that.
-    sorted.removeIf(action -> action.type() == CATCH_UP && stopped.contains(nameOf(action)));
+    sorted.removeIf(action -> action.type() == CATCH_UP && starts.staysStopped(action.broker()));
+    sorted.removeIf(
+        action ->
+            action.type() == ClusterAction.KEEP_STOPPED && !starts.staysStopped(action.broker()));
+    sorted.replaceAll(
+        action ->
+            action.type() == ClusterAction.MOVE_LEADERSHIP
+                ? action.after(starts.started(), starts.leftStopped())
+                : action);
     // A step that forbids an abort comes before the step that aborts.
     if (sorted.stream().anyMatch(action -> action.type() == ClusterAction.ABORT_TRANSACTION)) {
       sorted.replaceAll(
@@ -104,7 +103,7 @@ public final class Planner {
             .thenComparing(action -> action.type().getClass().getName())
             .thenComparingInt(action -> ((Enum<?>) action.type()).ordinal())
             // A stopped broker that is back lets the ISR do without the next one.
-            .thenComparing(action -> !stopped.contains(nameOf(action)))
+            .thenComparing(action -> !starts.staysStopped(action.broker()))
             .thenComparing(Planner::nameOf));
     List<Plan.Step> steps = new ArrayList<>();
     for (int i = 0; i < sorted.size(); ) {
@@ -143,13 +142,11 @@ public final class Planner {
 
   /** A reassignment while the broker is stopped repairs nothing: it starts on its old directory. */
   private Plan.Step rebuild(Action byReassignment) {
-    boolean isStopped = stopped.contains(nameOf(byReassignment));
+    Broker broker = byReassignment.broker();
     List<Action> ways = new ArrayList<>();
-    if (!isStopped) {
-      ways.add(byReassignment);
-    }
     addAs(ways, byReassignment, REBUILD_ON_DISK, target -> true);
-    if (!isStopped) {
+    if (starts.mayRun(broker)) {
+      ways.add(starts.staysStopped(broker) ? 1 : 0, byReassignment);
       addAs(ways, byReassignment, WRITE_TOMBSTONES, Planner::isRepairedByTombstones);
     }
     addAs(ways, byReassignment, FileAction.SALVAGE, Planner::mayBeTheOnlyReplica);

@@ -54,6 +54,11 @@ public enum Provision {
   ORDER_AVOIDS_WRONG_LEADER(START_IN_ORDER),
   ORDER_ALLOWS_WRONG_LEADER(START_IN_ORDER),
   FOLLOWS_LIKELIEST_CAUSE(MOVE_LEADERSHIP),
+  WRONG_REPLICA_LEADS_FIRST(MOVE_LEADERSHIP),
+
+  /** The partition cannot get its next leader without a broker that a later step starts. */
+  MOVE_AFTER_REPAIR(MOVE_LEADERSHIP),
+  BROKER_STILL_STOPPED(ClusterAction.REBUILD_ON_DISK),
   LIST_REPLICAS_BY_HAND(MOVE_LEADERSHIP, REBUILD_BY_REASSIGNMENT),
   CORRECT_REPLICA_ORDER(RESTORE_PREFERRED_LEADERS),
   RESTS_ON_STATEMENT(
@@ -140,6 +145,22 @@ public enum Provision {
                         == (this == ORDER_ALLOWS_WRONG_LEADER));
       }
       case FOLLOWS_LIKELIEST_CAUSE -> target -> target.sources().isEmpty();
+      case WRONG_REPLICA_LEADS_FIRST ->
+          target ->
+              electsOnly(
+                  target,
+                  target.assessment().lacking().stream().map(AssessedReplica::broker).toList());
+      case MOVE_AFTER_REPAIR ->
+          target ->
+              electsOnly(target, action.leftStopped())
+                  || target.leaders().awaited().stream()
+                      .anyMatch(next -> action.leftStopped().contains(next.broker()));
+      case BROKER_STILL_STOPPED ->
+          partition(
+              each ->
+                  each.isCompared()
+                      && each.placement().isOffline()
+                      && !StartOrder.dependsOnOrder(each));
       case LIST_REPLICAS_BY_HAND -> target -> target.leaders().assigned().isEmpty();
       case CORRECT_REPLICA_ORDER -> partition(each -> !each.placement().isKnown());
       case PAUSE_AT_ONCE ->
@@ -177,6 +198,11 @@ public enum Provision {
       case CHECK_RETENTION_IS_UNCHANGED -> target -> target.relief().records() > 0;
       case SET_LOCAL_RETENTION -> target -> target.relief().settings().size() <= 1;
     };
+  }
+
+  private static boolean electsOnly(Target target, List<Broker> brokers) {
+    List<Broker> electable = target.leaders().electable();
+    return !electable.isEmpty() && brokers.containsAll(electable);
   }
 
   private static Predicate<Target> all(boolean applies) {

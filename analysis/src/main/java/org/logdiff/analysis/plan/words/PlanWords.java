@@ -87,6 +87,12 @@ public final class PlanWords {
         + Words.and(clauses.subList(1, clauses.size()));
   }
 
+  /** The title of a rebuild, without the way in which it is done. */
+  public static String rebuildTitle(Action rebuild) {
+    Subject subject = new Subject(rebuild);
+    return new RebuildWords(subject).title() + subject.reservation();
+  }
+
   /** That the pause of an earlier plan is still in force, with the commands that end it. */
   public static Optional<Advice.Instruction> pauseInForce(Plan plan) {
     return plan.actions().stream()

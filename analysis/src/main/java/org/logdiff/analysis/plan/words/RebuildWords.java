@@ -51,15 +51,14 @@ record RebuildWords(Subject subject) {
     boolean isKnown = subject.targets().stream().allMatch(RebuildWords::isPlaced);
     String file = "leaders.json";
     boolean isToOne = next.size() == 1 && isKnown;
-    List<String> away = Subject.names(subject.brokers(target -> target.leaders().awaited()));
+    List<Broker> started = subject.action().started();
+    List<Broker> left = subject.action().leftStopped();
     // A broker can be wrong in one partition and the only correct one in another.
     boolean hasSameWrong =
         subject.targets().stream()
             .allMatch(target -> target.assessment().lacking().size() == wrong.size());
     String title =
-        (away.isEmpty()
-                ? "Move"
-                : "Start each stopped broker that this plan and logdiff start allow, and move")
+        (started.isEmpty() ? "Move" : "Start " + Subject.together(started) + ", and move")
             + " the leadership of "
             + subject.partitionsByName()
             + (isToOne
@@ -68,22 +67,29 @@ record RebuildWords(Subject subject) {
                     ? " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there")
                     : " away from the wrong replica of each partition"
                         + (isKnown ? "" : ", if it is there"));
-    if (!away.isEmpty()) {
-      title +=
-          " once "
-              + (isToOne ? "it" : Words.and(away))
-              + (away.size() == 1 ? " is" : " are")
-              + " in the ISR";
-    }
     return new AdviceBuilder(title)
         .say(present())
         .sayIf(
-            !away.isEmpty(),
-            (subject.targets().stream().allMatch(target -> target.leaders().hasCandidateInIsr())
-                    ? "There is no leader."
-                    : "No correct replica is in the ISR.")
-                + " Start the stopped brokers, but none that this plan keeps stopped, and each only when logdiff start finds no fault in it. Copy a broker's replicas before it starts, unless you have a whole copy. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
+            !started.isEmpty(),
+            "Start "
+                + Subject.together(started)
+                + ", after any separate controllers or ZooKeeper. Before a broker starts, copy its replicas unless you have a whole copy, and check it with logdiff start. If that reports a fault that this plan does not repair, follow its plan first. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
         .asking(START_WHEN_SAFE)
+        .sayIf(
+            !left.isEmpty(),
+            "Leave "
+                + Subject.together(left)
+                + " stopped until the repair below. If the controllers then have no majority, a broker that no step forbids to start may start last, and is then rebuilt by reassignment.")
+        .sayIf(
+            subject.has(Provision.WRONG_REPLICA_LEADS_FIRST),
+            "Only a wrong replica of "
+                + subject.partitions(Provision.WRONG_REPLICA_LEADS_FIRST)
+                + " is in the ISR or the ELR, so that replica has to lead until a correct one has joined the ISR. Keep the consumers stopped until then.")
+        .sayIf(
+            subject.has(Provision.MOVE_AFTER_REPAIR),
+            "Leave "
+                + subject.partitions(Provision.MOVE_AFTER_REPAIR)
+                + " out of this step and of the rebuilds, because the move needs a broker that must stay stopped for now. Compare again when that broker runs.")
         .say(
             subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
                 + " If the replicas are others, correct the lists in all steps.",
@@ -202,9 +208,11 @@ record RebuildWords(Subject subject) {
     String broker = subject.broker();
     return new AdviceBuilder(
             title()
-                + ": while it is stopped, move "
-                + subject.one("that partition's directory", "those partitions' directories")
-                + " out of the log dir, then start it"
+                + (subject.targets().size() == 1 && subject.has(Provision.BROKER_STILL_STOPPED)
+                    ? ": move directory " + subject.partitions() + " away, then start " + broker
+                    : ": while it is stopped, move "
+                        + subject.one("that partition's directory", "those partitions' directories")
+                        + " out of the log dir, then start it")
                 + subject.reservation())
         .say(
             subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
@@ -286,7 +294,7 @@ record RebuildWords(Subject subject) {
   }
 
   /** Where only this replica was examined, it may be the best one. */
-  private String title() {
+  String title() {
     return (subject.action().preconditions().contains(SOURCE_COMPARED)
             ? "If another replica is correct, rebuild "
             : "Rebuild ")

@@ -158,6 +158,19 @@ record Subject(Action action, List<Action> alike) {
     return brokers.stream().map(Broker::name).distinct().sorted().toList();
   }
 
+  /** As in {@code brokers 1 and 3}, if all are named by their node ids. */
+  static String together(List<Broker> brokers) {
+    boolean areNumbered =
+        brokers.stream()
+            .allMatch(
+                each -> BrokerId.of(each.name()) instanceof BrokerId.Node node && node.isBroker());
+    return areNumbered && brokers.size() > 1
+        ? "brokers "
+            + Words.and(
+                brokers.stream().map(Broker::nodeId).sorted().map(Object::toString).toList())
+        : Words.and(names(brokers));
+  }
+
   /** With the id by which Kafka's tools show it. */
   static String withId(Broker broker) {
     if (broker.nodeId() == null

@@ -20,12 +20,16 @@ final class OtherWays {
   /** Lines for people. */
   static List<String> of(Plan plan) {
     List<String> lines = new ArrayList<>(List.of("Without reassignments, these ways are left:"));
-    Map<String, Long> rebuilds = count(plan.actions(), ClusterAction.REBUILD_BY_REASSIGNMENT);
+    Map<String, Long> rebuilds =
+        count(plan.actionsAndAlternatives(), ClusterAction.REBUILD_BY_REASSIGNMENT);
     Map<String, Long> tombstones =
         count(plan.actionsAndAlternatives(), ClusterAction.WRITE_TOMBSTONES);
     // Tombstones must be an alternative to each of the partition's rebuilds.
     rebuilds.entrySet().retainAll(tombstones.entrySet());
-    targets(plan.actions(), ClusterAction.MOVE_LEADERSHIP, ClusterAction.REBUILD_BY_REASSIGNMENT)
+    targets(
+            plan.actionsAndAlternatives(),
+            ClusterAction.MOVE_LEADERSHIP,
+            ClusterAction.REBUILD_BY_REASSIGNMENT)
         .map(
             target ->
                 "  "

@@ -161,16 +161,35 @@ public final class PlanScript {
                   : "Keep compaction paused",
               ofTopics("pause_compaction", paused, partition -> ""));
         }
-        Optional<Call> runnable = onCluster(action, script);
+        Optional<Action> ifRunning = reassignmentInsteadOf(action);
+        Optional<Call> runnable = onCluster(ifRunning.orElse(action), script);
+        if (ifRunning.isPresent() && runnable.isPresent()) {
+          note(ifRunning.get());
+          write(
+              PlanWords.rebuildTitle(action) + bytes(action),
+              new Call("rebuild " + action.broker().nodeId(), runnable.get().rows()));
+          continue;
+        }
         if (runnable.isPresent()) {
           note(action);
         }
         if (action.type() != ClusterAction.PAUSE_COMPACTION || runnable.isEmpty()) {
-          write(title(action), runnable.orElseGet(() -> byHand(action, script)));
+          write(
+              PlanWords.of(action).title() + bytes(action),
+              runnable.orElseGet(() -> byHand(action, script)));
         }
       }
       script.line("  return 0");
       script.line("}");
+    }
+
+    /** A broker that was stopped in the evidence may have been started when the script runs. */
+    private Optional<Action> reassignmentInsteadOf(Action action) {
+      return plan.steps().stream()
+          .filter(step -> step.actions().contains(action))
+          .flatMap(step -> step.alternatives().stream())
+          .filter(other -> other.type() == ClusterAction.REBUILD_BY_REASSIGNMENT)
+          .findFirst();
     }
 
     private void note(Action action) {
@@ -197,10 +216,9 @@ public final class PlanScript {
           && action.phase().compareTo(Phase.FINISH) < 0;
     }
 
-    private static String title(Action action) {
+    private static String bytes(Action action) {
       OptionalLong bytes = action.bytesToCopy();
-      return PlanWords.of(action).title()
-          + (bytes.isEmpty() ? "" : " (about " + Figures.bytes(bytes.getAsLong()) + " to copy)");
+      return bytes.isEmpty() ? "" : " (about " + Figures.bytes(bytes.getAsLong()) + " to copy)";
     }
   }
 

@@ -355,6 +355,18 @@ rebuild_on_disk() {
   await_start "$broker"
 }
 
+# rebuild BROKER, with the rows of rebuild_by_reassignment. The broker was stopped when the evidence
+# was taken. If it has been started since, a reassignment saves a restart.
+rebuild() {
+  local is_reached=true
+  is_running "$1"
+  if "$is_reached" && ! is_done "$step moved"; then
+    rebuild_by_reassignment "$1"
+  else
+    rebuild_on_disk "$1"
+  fi
+}
+
 # is_moved LOG_DIRS: whether none of these log dirs has a partition of $work/rows.
 is_moved() {
   local topic partition directory directories

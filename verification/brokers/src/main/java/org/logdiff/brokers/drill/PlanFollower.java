@@ -106,7 +106,7 @@ final class PlanFollower {
         }
       }
       case "start-when-safe" -> {
-        if (operation.nodes().has("listed")) {
+        if (operation.nodes().has("listed") && !step.type().equals("move-leadership")) {
           operator.mayIStart(brokers.get(0));
         } else {
           operator.startUnlessRefused(
