@@ -17,6 +17,9 @@
         <include>deploy/**</include>
         <include>samples/README.md</include>
         <include>samples/captured/lost-tombstone/**</include>
+        <include>samples/captured/lost-abort-marker-librdkafka/**</include>
+        <include>samples/captured/lost-commit-marker-gravestone-tv2-killed/**</include>
+        <include>samples/captured/stuck-lso-tv2-killed/**</include>
       </includes>
       <excludes>
         <!-- The archive has the assembled schemas instead, from target/documents. -->

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.model.ModelRecord;
 import org.logdiff.analysis.model.ModelTransaction;
 import org.logdiff.analysis.model.Outcome;
@@ -88,9 +89,7 @@ final class ClaimCheck {
   private Optional<Flaw> flaw(Finding finding) {
     List<Fault> faults = Stream.ofNullable(finding.fault()).toList();
     Set<Long> offsets = missed(finding, new Claim(finding.kind(), finding.replica(), faults));
-    if (offsets.stream().anyMatch(offset -> isAmong(offset, finding.candidateOffsets()))
-        || (!offsets.isEmpty()
-            && (finding.hasAssumedPlace() || finding.candidateOffsets().isEmpty()))) {
+    if (offsets.stream().anyMatch(offset -> isPossible(offset, finding))) {
       return Optional.empty();
     }
     List<Claim> alternatives =
@@ -108,6 +107,17 @@ final class ClaimCheck {
         !alternatives.isEmpty()
             ? Flaw.ONLY_AN_ALTERNATIVE_IS_TRUE
             : offsets.isEmpty() ? Flaw.NOT_MISSED : Flaw.WRONG_OFFSET);
+  }
+
+  /** An assumption may narrow the finding's candidates, but not the range on the screen. */
+  private static boolean isPossible(long offset, Finding finding) {
+    LossDetail.Offsets shown = finding.detail().loss().possible();
+    if (shown != null && !shown.span().contains(offset)) {
+      return false;
+    }
+    return isAmong(offset, finding.candidateOffsets())
+        || finding.candidateOffsets().isEmpty()
+        || (shown != null && finding.hasAssumedPlace());
   }
 
   private static boolean isOwn(Finding finding, Claim claim) {

@@ -98,7 +98,7 @@ class BrokerNamesTest {
     String words =
         LOST + " --redact " + Files.writeString(folder.resolve("secret"), "0123456789abcdef");
     String text = run(words);
-    assertTrue(text.contains("Broker 2 missed") && !text.contains("kafka2"), text);
+    assertTrue(text.contains("Broker 2 is wrong") && !text.contains("kafka2"), text);
     assertTrue(run(words + " --json -").contains("\"replica\" : \"node-2\""));
   }
 }

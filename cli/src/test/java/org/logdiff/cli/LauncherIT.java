@@ -201,7 +201,7 @@ class LauncherIT {
             environment,
             current);
     assertEquals(1, job.status(), job.err());
-    assertTrue(job.out().contains("Broker 2 missed a tombstone"), job.out());
+    assertTrue(job.out().contains("Broker 2 is wrong"), job.out());
   }
 
   @Test

@@ -50,8 +50,13 @@ class OneScreenTest {
     // A plan that ends with a question also says how to find the answer, and gives the command.
     // That command counts as one line, since its length depends on where the samples lie.
     long lines = text.lines().filter(line -> !line.endsWith(" \\")).count();
-    int question = text.contains("--cannot-answer") ? 13 : 0;
-    assertTrue(lines <= (findings == 0 ? 5 : findings == 1 ? 30 + question : 60), text);
+    int question = text.contains("--cannot-answer") ? 17 : 0;
+    assertTrue(
+        lines
+            <= (findings == 0
+                ? 5
+                : findings == 1 ? (text.contains("  at offset  ") ? 24 : 30) + question : 60),
+        text);
   }
 
   @ParameterizedTest
@@ -126,10 +131,11 @@ class OneScreenTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"two-late-replicas", "lost-in-streams-changelog"})
-  void severalFindingsAreMutedByTheFileThatTheScreenNames(String sample) throws IOException {
+  void severalFindingsAreMutedByTheFileThatTheProofNames(String sample) throws IOException {
     Path known = folder.resolve("known");
     String screen = run(TestConsole.pipe(), "", sample, "--json", known.toString());
-    assertTrue(screen.contains("save them with --json FILE"), screen);
+    String proof = run(TestConsole.pipe(), "", sample, "--verbose");
+    assertTrue(proof.contains("save them with --json FILE"), proof);
     assertFalse(screen.matches("(?s).*\\b[0-9a-f]{24}\\b.*"), screen);
     String text = run(TestConsole.pipe(), "", sample, "--known", known.toString());
     assertTrue(text.startsWith("Verdict: no new findings."), text);

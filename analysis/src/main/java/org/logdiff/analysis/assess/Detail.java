@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a finding knows beyond its kind and its place, as far as the plan depends on it. Slim copies
- * store it by these names.
+ * What a finding knows beyond its kind and its place, as far as the plan or the summary depends on
+ * it. Slim copies store it by these names.
  *
  * @param hazard what the same file does to a start; null for nothing
  */
-public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations) {
-  public static final Detail NONE = new Detail(null, Set.of(), List.of());
+public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations, LossDetail loss) {
+  public static final Detail NONE = new Detail(null, Set.of(), List.of(), null);
 
   /**
    * A line of a broker's text log.
@@ -23,12 +23,17 @@ public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations) {
 
   public Detail {
     facts = facts == null || facts.isEmpty() ? Set.of() : EnumSet.copyOf(facts);
+    loss = loss == null ? LossDetail.NONE : loss;
   }
 
   /** Something that is so. */
   public enum Fact {
     /** The coordinator's log and the other partitions were asked how an open transaction ended. */
     OUTCOME_WAS_SOUGHT,
+    /** The partition of {@code __transaction_state} that has the producer may not be given. */
+    COORDINATOR_LOG_NOT_GIVEN,
+    /** The replica's cleaner has removed the records of the transaction whose marker is lost. */
+    TRANSACTION_IS_GONE,
     /** The marker of the open transaction was written. */
     MARKER_WAS_WRITTEN,
     /** The open transaction was committed, or probably was. */
@@ -91,11 +96,15 @@ public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations) {
   }
 
   public static Detail of(Fact... facts) {
-    return new Detail(null, Set.copyOf(List.of(facts)), List.of());
+    return new Detail(null, Set.copyOf(List.of(facts)), List.of(), null);
   }
 
   public static Detail of(Hazard hazard) {
-    return new Detail(hazard, Set.of(), List.of());
+    return new Detail(hazard, Set.of(), List.of(), null);
+  }
+
+  public static Detail of(LossDetail loss) {
+    return NONE.with(loss);
   }
 
   public boolean has(Fact fact) {
@@ -109,20 +118,24 @@ public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations) {
     }
     Set<Fact> all = EnumSet.of(fact);
     all.addAll(facts);
-    return new Detail(hazard, all, citations);
+    return new Detail(hazard, all, citations, loss);
   }
 
   public Detail without(Fact fact) {
     return new Detail(
-        hazard, Set.copyOf(facts.stream().filter(each -> each != fact).toList()), citations);
+        hazard, Set.copyOf(facts.stream().filter(each -> each != fact).toList()), citations, loss);
   }
 
   /** The same with another hazard. */
   public Detail with(Hazard other) {
-    return new Detail(other, facts, citations);
+    return new Detail(other, facts, citations, loss);
+  }
+
+  public Detail with(LossDetail other) {
+    return new Detail(hazard, facts, citations, other);
   }
 
   public Detail citing(List<Citation> lines) {
-    return new Detail(hazard, facts, List.copyOf(lines));
+    return new Detail(hazard, facts, List.copyOf(lines), loss);
   }
 }

@@ -10,6 +10,7 @@ import org.logdiff.analysis.compare.evidence.EvidenceScan;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
+import org.logdiff.analysis.compare.finding.LostTransactions;
 import org.logdiff.analysis.compare.finding.ObservationCheck;
 import org.logdiff.analysis.compare.finding.OpenQuestion;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
@@ -65,6 +66,8 @@ public final class PartitionComparison implements AutoCloseable {
         && !isAnyHeldBack()) {
       return draft; // a healthy partition is not read again
     }
+    draft.setFindings(
+        new LostTransactions(evidence.context(), scan.coordinator()).addedTo(draft.findings()));
     DifferingKeys keys =
         new KeyComparison(request, walk, evidence.context().ranges(), evidence.survey().byProducer)
             .run();

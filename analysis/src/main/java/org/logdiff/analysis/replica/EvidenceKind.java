@@ -1,5 +1,7 @@
 package org.logdiff.analysis.replica;
 
+import java.util.Locale;
+
 /** What a replica or its broker may have beside the records. */
 public enum EvidenceKind {
   SEGMENT_BORDERS("segment borders"),
@@ -31,5 +33,10 @@ public enum EvidenceKind {
 
   public String words() {
     return words;
+  }
+
+  /** As in {@code producer-snapshots}. */
+  public String id() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -40,7 +40,9 @@ public record NotExamined(
     OTHER_PARTITIONS,
     OTHER,
     /** The replicas agree, but two files violate an invariant. */
-    FILES_DISAGREE
+    FILES_DISAGREE,
+    /** Some replicas were not compared. The subject of the note only counts them. */
+    MISSING_REPLICAS
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */

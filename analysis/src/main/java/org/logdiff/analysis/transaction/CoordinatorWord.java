@@ -30,6 +30,16 @@ public interface CoordinatorWord {
     return Optional.empty();
   }
 
+  /** The transactional id of a producer; empty if no entry about the producer is left. */
+  default Optional<String> transactionalId(long producerId) {
+    return Optional.empty();
+  }
+
+  /** Whether a partition of {@code __transaction_state} that may have the producer is not given. */
+  default boolean mayBeElsewhere(long producerId) {
+    return false;
+  }
+
   /**
    * @param text what the coordinator's log has, for the reader
    * @param byMs when all markers had been written, by the coordinator's clock

@@ -46,7 +46,7 @@ public final class CheckRenderer {
     CheckReport report = result.report();
     Page page = new Page(out, paint, printable);
     SummaryText screen = new SummaryText(page, detail);
-    screen.render(summary(report), result.plan(), false);
+    screen.render(summary(report), result.plan());
     if (detail == Detail.VERBOSE) {
       page.blank();
       proof(report, page);

@@ -43,7 +43,7 @@ public final class RiskRenderer {
     RiskReport report = result.report();
     Page page = new Page(out, paint, printable);
     SummaryText screen = new SummaryText(page, detail);
-    screen.render(RiskSummary.of(result, detail), result.plan(), false);
+    screen.render(RiskSummary.of(result, detail), result.plan());
     if (detail != Detail.VERBOSE) {
       return;
     }

@@ -81,7 +81,7 @@ public final class StartRenderer {
       Summary summary = allSafe(report, gaps);
       screen.head(summary);
       new PlanSection(page).render(result.plan(), detail);
-      screen.foot(summary, NOT_EXAMINED_LINES, Optional.empty());
+      screen.foot(summary, NOT_EXAMINED_LINES);
       return;
     }
     List<PlacedFinding> all = new ArrayList<>();
@@ -118,8 +118,7 @@ public final class StartRenderer {
     } else {
       screen.foot(
           new Summary(style, "", List.of(), List.of(), new Causes(all), report.failures(), gaps),
-          NOT_EXAMINED_LINES,
-          Optional.empty());
+          NOT_EXAMINED_LINES);
     }
   }
 

@@ -38,7 +38,7 @@ class JsonFactsTest {
           clean @lost-tombstone/kafka1 -p foo-0 --explain 2 | clean | whole log                 | /explanation/passNumber | null
           @lost-abort-marker-tv2-killed -p foo-0     | evidence     | was out of the ISR        | /partitions/0/findings/0/timeline/0/outOfIsr | true
           @stuck-lso-tv2-killed -p foo-0             | evidence     | do not see the key        | /partitions/0/findings/0/effects/0/seen/kind | nothing
-          @stuck-lso-tv2-killed -p foo-0             | evidence     | show no leader            | /partitions/0/placement/leader | null
+          @stuck-lso-tv2-killed -p foo-0             | evidence     | brokers are stopped       | /partitions/0/placement/leader | null
           start @lost-tombstone/kafka2 --beside @lost-tombstone/kafka1 | start | has errors in foo-0 | /replicaErrors/0/partition | foo-0
           key /./ @stuck-lso-tv2-killed/kafka1 -t __transaction_state -k | key | transactional id | /histories/0/key/decoded | the state of transactional id payments
           """)

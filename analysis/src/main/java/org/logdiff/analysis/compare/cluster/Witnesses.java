@@ -38,6 +38,7 @@ import org.logdiff.analysis.transaction.health.OutlookSource;
 import org.logdiff.analysis.transaction.health.ReplicaAge;
 import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
 import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.analysis.witness.MarkerTime;
@@ -219,7 +220,7 @@ public final class Witnesses {
    * the first question, which a healthy partition without open transactions never asks.
    */
   public CoordinatorWord coordinatorOf(TopicPartition partition, ProducerProtocols protocols) {
-    return new CoordinatorOfPartition(new LogOfTask(), partition, protocols);
+    return new CoordinatorOfPartition(new LogOfTask(), partition, protocols, coordinators);
   }
 
   private final class LogOfTask {
@@ -258,8 +259,21 @@ public final class Witnesses {
   }
 
   private record CoordinatorOfPartition(
-      LogOfTask log, TopicPartition partition, ProducerProtocols protocols)
+      LogOfTask log,
+      TopicPartition partition,
+      ProducerProtocols protocols,
+      Coordinators coordinators)
       implements CoordinatorWord {
+    @Override
+    public Optional<String> transactionalId(long producerId) {
+      return log.get().of(producerId).stream().findFirst().map(CoordinatorEntry::transactionalId);
+    }
+
+    @Override
+    public boolean mayBeElsewhere(long producerId) {
+      return !coordinators.hasAllPossibleOwners(log.get(), producerId);
+    }
+
     @Override
     public Optional<Decision> decision(
         long producerId, short dataEpoch, long firstMs, long lastMs) {

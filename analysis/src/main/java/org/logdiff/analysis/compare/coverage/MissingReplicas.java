@@ -79,10 +79,11 @@ public final class MissingReplicas {
     if (!unread.isEmpty()) {
       return Optional.of(
           new NotExamined(
-              null,
-              (assigned - count) + " of " + assigned + " replicas read",
-              FetchManifest.Partition.inWords(unread),
-              true));
+                  null,
+                  (assigned - count) + " of " + assigned + " replicas read",
+                  FetchManifest.Partition.inWords(unread),
+                  true)
+              .withCause(NotExamined.Cause.MISSING_REPLICAS));
     }
     boolean isLeftOut = nodes.stream().anyMatch(given.nodeIds()::contains);
     String which =
@@ -99,9 +100,10 @@ public final class MissingReplicas {
                 : " should be in this folder too; to compare only some brokers, name their directories one by one";
     return Optional.of(
         new NotExamined(
-            null,
-            (assigned - count) + " of " + assigned + " replicas given",
-            which + why,
-            isLeftOut || !given.areNamedOneByOne() || !given.areAllRead()));
+                null,
+                (assigned - count) + " of " + assigned + " replicas given",
+                which + why,
+                isLeftOut || !given.areNamedOneByOne() || !given.areAllRead())
+            .withCause(NotExamined.Cause.MISSING_REPLICAS));
   }
 }

@@ -3,7 +3,6 @@ package org.logdiff.analysis.compare.coverage;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
@@ -54,10 +53,7 @@ public final class PartitionCoverage {
       if (!names.isEmpty()) {
         unknown.add(
             new Coverage.UnknownEvidence(
-                kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                kind.words(),
-                MAY_HIDE_FAULT.contains(kind),
-                names));
+                kind.id(), kind.words(), MAY_HIDE_FAULT.contains(kind), names));
       }
     }
     return new Coverage(

@@ -86,6 +86,7 @@ public final class LostEnds {
             loss.isExact() && loss.row() != MarkerCase.K_REMOVED
                 ? new MarkerPlace(
                     loss.candidates(),
+                    loss.candidates(),
                     loss.candidates().ranges().get(0).first(),
                     List.of(),
                     List.of(),
@@ -151,11 +152,9 @@ public final class LostEnds {
             end ->
                 MarkerPlace.at(
                     end.offset(),
-                    new Candidates(List.of(new OffsetRange(end.offset(), end.offset())), false),
                     "the control batch at offset "
                         + end.offset()
-                        + " was written while the coordinator ended this transaction",
-                    null));
+                        + " was written while the coordinator ended this transaction"));
   }
 
   /**
@@ -182,13 +181,13 @@ public final class LostEnds {
         endOfEpoch(end)
             .map(
                 own ->
-                    MarkerPlace.at(
-                        own.offset(),
-                        end.place().candidates(),
-                        "the control batch at offset "
-                            + own.offset()
-                            + " ends the producer epoch of the data",
-                        "the producer began no further transaction in that epoch"))
+                    end.place()
+                        .guessedAt(
+                            own.offset(),
+                            "the control batch at offset "
+                                + own.offset()
+                                + " ends the producer epoch of the data",
+                            "the producer began no further transaction in that epoch"))
             .orElse(isFirst ? end.place() : end.place().withoutGuess());
     return new LostEnd(end.replica(), end.part(), end.loss(), place);
   }

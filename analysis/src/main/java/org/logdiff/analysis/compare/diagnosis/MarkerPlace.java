@@ -7,6 +7,7 @@ import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.format.snapshot.ProducerEntry;
@@ -38,10 +39,12 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * <p>What is left of a marker takes precedence over the second guess if it was written while the
  * coordinator ended this transaction. No offset is given to two markers.
  *
+ * @param possible all candidates, before an assumption narrows them
  * @param offset the only one, or the likeliest under the assumptions; null if several remain
  * @param showsOpen the snapshot that shows the transaction open; null without one
  */
 public record MarkerPlace(
+    Candidates possible,
     Candidates candidates,
     Long offset,
     List<String> assumptions,
@@ -107,15 +110,28 @@ public record MarkerPlace(
         assumptions.add("the marker was the one offset that is missing " + where);
       }
     }
-    return new MarkerPlace(remaining, offset, assumptions, steps, open);
+    return new MarkerPlace(candidates, remaining, offset, assumptions, steps, open);
   }
 
   /** At an empty control batch, or at a marker, which is taken for the transaction's own. */
-  static MarkerPlace at(long offset, Candidates candidates, String why, String assumption) {
+  static MarkerPlace at(long offset, String why) {
+    Candidates candidates = new Candidates(List.of(new OffsetRange(offset, offset)), false);
     return new MarkerPlace(
         candidates,
+        candidates,
         offset,
-        assumption == null ? List.of() : List.of(assumption),
+        List.of(),
+        List.of(new Step(Confidence.INFERRED, why, "section 6")),
+        null);
+  }
+
+  /** The same candidates with another guess. */
+  MarkerPlace guessedAt(long guess, String why, String assumption) {
+    return new MarkerPlace(
+        possible,
+        candidates,
+        guess,
+        List.of(assumption),
         List.of(new Step(Confidence.INFERRED, why, "section 6")),
         null);
   }
@@ -128,6 +144,7 @@ public record MarkerPlace(
   /** The same without the guess, which is the last step and the last assumption. */
   MarkerPlace withoutGuess() {
     return new MarkerPlace(
+        possible,
         candidates,
         null,
         assumptions.subList(0, assumptions.size() - 1),

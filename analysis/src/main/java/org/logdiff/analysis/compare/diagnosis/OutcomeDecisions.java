@@ -77,6 +77,19 @@ public final class OutcomeDecisions {
       return new Decision(part, true, false, false, false, faultsIfCommitted, faultsIfAborted);
     }
 
+    /**
+     * Whether the coordinator's log or a sibling has this outcome, matched by timestamps, and the
+     * keys do not speak against it. That decides the kind of a lost marker, but clears no other
+     * replica.
+     */
+    public boolean isConfirmed() {
+      return isSettled()
+          && part.decision().filter(logged -> logged.isCommit() == isCommit).isPresent()
+          && (isCommit
+              ? faultsIfCommitted <= faultsIfAborted
+              : faultsIfAborted <= faultsIfCommitted);
+    }
+
     /** Whether anything but the replica's own marker speaks for the outcome. */
     public boolean isSettled() {
       return isByKeys || isByCoordinator;
@@ -184,6 +197,10 @@ public final class OutcomeDecisions {
         && part.decision().map(hint -> hint.isCommit() == other).orElse(true)
         && !isAgainstIsr(part, other)
         && !leavesLossUnexplained(part, other);
+  }
+
+  public boolean isConfirmed(TransactionPart part) {
+    return of(part).filter(Decision::isConfirmed).isPresent();
   }
 
   public List<Decision> all() {

@@ -39,12 +39,14 @@ import org.logdiff.analysis.report.Step;
  * the last covers all others if there are more. Then the finding says so, and no offset is taken
  * for exact ({@code Candidates}).
  *
+ * @param possible all candidates, before an assumption narrows them
  * @param within candidates within the log of the replica that lost it
  * @param beyond candidates at or past its log end
  * @param offset the only one, or the only one under the assumptions; empty if several remain
  * @param assumptions that narrowed the candidates or chose among them
  */
 public record TombstonePlace(
+    Candidates possible,
     Candidates within,
     Candidates beyond,
     OptionalLong offset,
@@ -90,6 +92,7 @@ public record TombstonePlace(
     List<String> assumptions = new ArrayList<>();
     long from = above + 1;
     Candidates all = gaps.within(from, end - 1);
+    Candidates possible = all;
     if (!all.isEmpty()) {
       steps.add(
           new Step(
@@ -182,7 +185,7 @@ public record TombstonePlace(
       }
     }
     if (undecided.isEmpty()) {
-      return new TombstonePlace(within, beyond, offset, assumptions, steps, cutOff);
+      return new TombstonePlace(possible, within, beyond, offset, assumptions, steps, cutOff);
     }
     steps.add(
         new Step(
@@ -193,6 +196,7 @@ public record TombstonePlace(
                 + " missed tombstone",
             "5.1 f, section 6"));
     return new TombstonePlace(
+        withEach(possible, undecided),
         withEach(within, undecided.stream().filter(u -> u < replicaEnd).toList()),
         withEach(beyond, undecided.stream().filter(u -> u >= replicaEnd).toList()),
         offset.isPresent() || !all.isEmpty()

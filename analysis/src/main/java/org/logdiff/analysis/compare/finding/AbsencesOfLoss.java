@@ -95,6 +95,9 @@ public final class AbsencesOfLoss {
             .with(
                 Detail.Fact.MAY_BE_COPIED,
                 r >= 0 && (absences.isEmpty() || mayBeCopied(finding, r)));
+    if (!finding.timeline().isEmpty()) {
+      detail = detail.with(detail.loss().writtenAt(finding.timeline().get(0)));
+    }
     return (isInherited ? finding.by(LifeEvent.MADE_ANEW) : finding)
         .with(timeline, exhibits)
         .withDetail(detail);

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -144,6 +146,7 @@ public final class InheritedOpenFindings {
                 ? Confidence.INFERRED
                 : Confidence.DERIVED)
         .among(offset, loss.candidates().ranges())
+        .detail(Detail.of(LossDetail.among(loss.candidates())))
         .producerId(loss.open().producerId())
         .reasoning(steps(loss, replica, reopened))
         .assumptions(assumptions(loss, replica, reopened))

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.diagnosis.Story;
 import org.logdiff.analysis.compare.diagnosis.TombstonePlace;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
@@ -214,6 +215,7 @@ public final class KeyFindings {
                     + ")")
         .confidence(Confidence.INFERRED)
         .among(offset, place.candidates())
+        .detail(detail(key, judgement).with(LossDetail.among(place.possible())))
         .reasoning(steps)
         .assumptions(assumptions)
         .effects(effects(key))
@@ -292,11 +294,13 @@ public final class KeyFindings {
             summary)
         .key(new KeyEvidence(key.history.key()))
         .records(judgement.offset())
-        .detail(
-            Detail.NONE.with(
-                Detail.Fact.KEY_IN_UNDECIDED_TRANSACTION,
-                hasUndecidedValueAbove(key, judgement.offset())))
+        .detail(detail(key, judgement))
         .producerId(key.producerAt(judgement.offset()));
+  }
+
+  private static Detail detail(KeyEvaluation key, KeyJudgement judgement) {
+    return Detail.NONE.with(
+        Detail.Fact.KEY_IN_UNDECIDED_TRANSACTION, hasUndecidedValueAbove(key, judgement.offset()));
   }
 
   /** Once its transaction turns out committed, such a value is the key's good one. */

@@ -94,7 +94,7 @@ final class MarkerEffects {
   private String ofOutcomes(TransactionPart part, int r, boolean isCommit) {
     ProducerEvent deciding = transactions.ledger().decidingOn(r, part).orElseThrow();
     boolean isServed = deciding.kind() == ProducerEvent.Kind.COMMIT;
-    if (decisions.of(part).filter(OutcomeDecisions.Decision::isInDoubt).isPresent()) {
+    if (isInDoubt(part)) {
       return isServed
           ? "data of the transaction is served as committed"
           : "data of the transaction is hidden as aborted";
@@ -207,11 +207,15 @@ final class MarkerEffects {
   }
 
   private Effect.Seen dataSeen(TransactionPart part, ProducerEvent.Kind own) {
-    boolean isInDoubt = decisions.of(part).filter(OutcomeDecisions.Decision::isInDoubt).isPresent();
+
     return new Effect.Seen(
         own == ProducerEvent.Kind.COMMIT ? Effect.Kind.DATA_SERVED : Effect.Kind.DATA_HIDDEN,
         -1,
-        isInDoubt ? null : decisions.settled(part).orElseThrow(),
+        isInDoubt(part) ? null : decisions.settled(part).orElseThrow(),
         null);
+  }
+
+  private boolean isInDoubt(TransactionPart part) {
+    return decisions.of(part).filter(each -> each.isInDoubt() && !each.isConfirmed()).isPresent();
   }
 }

@@ -13,6 +13,7 @@ import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.LostEnds;
 import org.logdiff.analysis.compare.diagnosis.MarkerPlace;
@@ -185,7 +186,7 @@ public final class MarkerFindings {
         .picture(picture(part, loss.transaction().end().orElse(null), place.candidates().ranges()))
         .timeline(new Timeline(context).ofMarker(loss, place.offset()))
         .detail(
-            Detail.NONE
+            Detail.of(LossDetail.among(place.possible()))
                 .with(Fact.REPLACED_BY_COMMIT, isReplacedOnAll(part, ProducerEvent.Kind.COMMIT))
                 .with(Fact.REPLACED_BY_ABORT, isReplacedOnAll(part, ProducerEvent.Kind.ABORT)))
         .build();
@@ -279,7 +280,14 @@ public final class MarkerFindings {
                 FindingKind.MARKER_GONE_BEFORE_CATCH_UP,
                 List.of("the marker lay past " + replica.name() + "'s log end")));
       }
-      readings.addAll(kinds.tombstoneReadings(part, r, !isCommit));
+      List<Reading> otherwise = kinds.tombstoneReadings(part, r, !isCommit);
+      if (!decisions.isConfirmed(part)
+          || otherwise.stream()
+              .anyMatch(each -> each.replica() != null && !each.replica().equals(replica.name()))) {
+        readings.addAll(otherwise);
+      } else if (readings.size() == 1) {
+        readings.clear(); // a cause without an alternative is the finding itself
+      }
     }
     return new FindingBuilder(
             kind,
@@ -299,6 +307,7 @@ public final class MarkerFindings {
         .readings(withSuspicions(readings, suspicions, kind, replica.name()))
         .picture(picture(part, null, place.candidates().ranges()))
         .timeline(part.decision().map(Timeline::ofDecision).orElse(List.of()))
+        .detail(Detail.of(LossDetail.among(place.possible())))
         .build();
   }
 

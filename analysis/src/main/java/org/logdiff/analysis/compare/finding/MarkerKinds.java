@@ -92,7 +92,7 @@ final class MarkerKinds {
     if (decision.isEmpty() || !decision.get().isSettled()) {
       return Optional.empty();
     }
-    if (decision.get().isByCoordinator()) {
+    if (isByCoordinator(decision.get())) {
       return Optional.of(
           new Kind(
               lost(decision.get().isCommit()),
@@ -131,6 +131,11 @@ final class MarkerKinds {
                     "5.1 f"))));
   }
 
+  private static boolean isByCoordinator(OutcomeDecisions.Decision decision) {
+    return decision.isByCoordinator()
+        || (decision.isConfirmed() && !decision.isProvenByOlderRecord());
+  }
+
   /** What a finding of a kind calls the end that is missing. */
   static String marker(FindingKind kind) {
     Lack lack = KindTable.of(kind).lack();
@@ -150,8 +155,7 @@ final class MarkerKinds {
   /** The coordinator's decision, if it is what settles the outcome. */
   Optional<CoordinatorWord.Decision> speaking(TransactionPart part) {
     boolean isHint = part.outcome() == Outcomes.Outcome.UNPROVEN;
-    boolean isTaken =
-        decisions.of(part).map(OutcomeDecisions.Decision::isByCoordinator).orElse(false);
+    boolean isTaken = decisions.of(part).map(MarkerKinds::isByCoordinator).orElse(false);
     return isHint && !isTaken ? Optional.empty() : part.decision();
   }
 
@@ -185,6 +189,7 @@ final class MarkerKinds {
       return List.copyOf(readings);
     }
     if (kind.confidence() != Confidence.INFERRED
+        || decisions.isConfirmed(loss.part())
         || kind.kind() == FindingKind.MARKER_GONE_BEFORE_CATCH_UP) {
       return List.of();
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -92,6 +93,7 @@ public final class MisledCleanerFindings {
         .effects(effects)
         .exhibits(exhibits.toList())
         .event(LifeEvent.MISLED_CLEANER)
+        .detail(LostTransactions.withoutRecords(LossDetail.among(places), lost.values()))
         .records(lost.keySet().stream().map(at -> new OffsetRange(at, at)).toList())
         .picture(picture.toPicture())
         .build();

@@ -2,6 +2,8 @@ package org.logdiff.analysis.compare.finding;
 
 import java.io.IOException;
 import java.util.List;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.diagnosis.TakenForAborted;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.Offsets;
@@ -103,6 +105,7 @@ final class TakenForAbortedFindings {
             candidates.only().isPresent() ? candidates.only().getAsLong() : null,
             candidates.ranges())
         .producerId(part.producerId())
+        .detail(Detail.of(LossDetail.among(candidates)))
         .reasoning(steps)
         .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
         .effects(new KeyView(key, context, transactions).effects())

@@ -88,7 +88,8 @@ final class Timeline {
         locator.holding(context.replicas().get(replica), before).map(Located::header);
     Optional<RecordBatchHeader> later = Optional.empty();
     for (Replica each : context.replicas()) {
-      Optional<RecordBatchHeader> next = locator.firstAbove(each, last).map(Located::header);
+      Optional<RecordBatchHeader> next =
+          locator.firstEndingAtOrAbove(each, last + 1).map(Located::header);
       if (next.isPresent()
           && (later.isEmpty() || next.get().baseOffset() < later.get().baseOffset())) {
         later = next;
@@ -106,7 +107,12 @@ final class Timeline {
         new TimelineEntry(
             Confidence.INFERRED,
             "%s was written between %s and %s, by the timestamps at offsets %d and %d"
-                .formatted(what, time(fromMs), time(untilMs), before, later.get().baseOffset()),
+                .formatted(
+                    what,
+                    time(fromMs),
+                    time(untilMs),
+                    before,
+                    Math.max(last + 1, later.get().baseOffset())),
             null,
             fromMs,
             untilMs));

@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Story;
 import org.logdiff.analysis.compare.evidence.Offsets;
@@ -93,6 +94,7 @@ public final class VanishedFindings {
         .confidence(Confidence.INFERRED)
         .among(places.only().isPresent() ? places.only().getAsLong() : null, places.ranges())
         .records(own.firstOffset())
+        .detail(LostTransactions.withoutRecords(LossDetail.among(places), keys))
         .reasoning(
             List.of(
                 new Step(
@@ -210,6 +212,7 @@ public final class VanishedFindings {
             missed.firstOffset() + " (marker at offset " + missed.endOffset() + ")")
         .confidence(Confidence.DERIVED)
         .at(missed.endOffset())
+        .detail(LostTransactions.withoutRecords(LossDetail.NONE, keys))
         .reasoning(steps)
         .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
         .effects(effects)
@@ -304,6 +307,7 @@ public final class VanishedFindings {
         .exhibits(exhibits.toList())
         .records(List.of(data))
         .assumedPlace(isFirstGapSingle)
+        .detail(LostTransactions.withoutRecords(LossDetail.among(candidates), keys))
         .timeline(Timeline.ofDecision(decision));
   }
 }

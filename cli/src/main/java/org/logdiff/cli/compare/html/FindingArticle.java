@@ -12,6 +12,8 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.cli.compare.summary.Loss;
+import org.logdiff.cli.compare.summary.LossWords;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.text.EffectLines;
@@ -53,6 +55,12 @@ final class FindingArticle {
     html.element("p", finding.summary(), "class", "summary");
     if (finding.key() != null) {
       html.element("p", "Key: " + keys.of(finding), "class", "key");
+    }
+    if (placed.isLoss() && finding.key() == null) {
+      LossWords words = new LossWords(new Loss(List.of(placed)), keys);
+      for (String sentence : words.names()) {
+        html.element("p", sentence, "class", "key");
+      }
     }
     list("What consumers see", "ul", EffectLines.of(finding));
     html.begin("details").element("summary", "Evidence and reasoning");

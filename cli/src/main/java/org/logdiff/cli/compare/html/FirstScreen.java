@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.cli.compare.summary.LossRows;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.html.PlanList;
@@ -26,10 +27,21 @@ final class FirstScreen {
    *
    * @param pictured the first partition of the page; null for no picture
    */
-  void write(Summary summary, PartitionSummary pictured, FindingsByCause findings, Plan plan)
+  void write(
+      Summary summary,
+      LossRows losses,
+      PartitionSummary pictured,
+      FindingsByCause findings,
+      Plan plan)
       throws IOException {
     html.begin("section", "class", plan.steps().isEmpty() ? "opening" : "opening with-plan");
     html.begin("div", "class", "present");
+    for (LossRows.Table table : losses.tables()) {
+      table(table);
+    }
+    if (losses.rest().isPresent()) {
+      html.note(losses.rest().get());
+    }
     List<Summary.Paragraph> paragraphs = summary.paragraphs();
     // The first cause, and the single sentences after it, such as who has read it.
     int above = Math.min(1, paragraphs.size());
@@ -59,6 +71,32 @@ final class FirstScreen {
       html.element("p", notes, "class", "note");
     }
     html.endLine().endLine();
+  }
+
+  private void table(LossRows.Table table) throws IOException {
+    html.begin("table", "class", "losses");
+    if (table.title().isPresent()) {
+      html.element("caption", table.title().get());
+    }
+    html.begin("thead").begin("tr");
+    for (String heading : table.headings()) {
+      html.element("th", heading);
+    }
+    html.end().end();
+    for (LossRows.Row row : table.rows()) {
+      html.begin("tbody").begin("tr");
+      for (String cell : row.cells()) {
+        html.element("td", cell);
+      }
+      html.end();
+      if (!row.notes().isEmpty()) {
+        html.begin("tr")
+            .element("td", String.join(" ", row.notes()), "colspan", row.cells().size())
+            .end();
+      }
+      html.end();
+    }
+    html.endLine();
   }
 
   private void paragraphs(List<Summary.Paragraph> paragraphs) throws IOException {

@@ -87,7 +87,12 @@ public final class HtmlReport {
         new FindingsByCause(comparison.causes(), ordered.subList(0, sections), provesAll);
     failures(html, report.failures());
     new FirstScreen(html)
-        .write(summary, sections == 0 ? null : ordered.get(0), findings, result.plan());
+        .write(
+            summary,
+            comparison.rows(keyLine),
+            sections == 0 ? null : ordered.get(0),
+            findings,
+            result.plan());
     NotesSection.write(html, notes);
     if (unwell.size() > 1) {
       FleetSection.write(html, reports(unwell));

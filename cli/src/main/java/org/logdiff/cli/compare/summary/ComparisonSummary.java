@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Impact;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -92,9 +93,21 @@ public final class ComparisonSummary {
   }
 
   /**
+   * The rows that stand between the verdict and the paragraphs of {@link #screen}; none for many
+   * partitions.
+   */
+  public LossRows rows(KeyLine keys) {
+    return LossRows.of(
+        table().isPresent() ? List.of() : causes.losses(),
+        namesPartitions || unwell.size() > 1,
+        keys);
+  }
+
+  /**
    * The first screen.
    *
-   * @param keys for names that were read from keys; null to leave out the sentences that have any
+   * @param keys for names that were read from keys; null for a screen that stands without {@link
+   *     #rows}, and has no such names
    */
   public Summary screen(KeyLine keys) {
     return screen(keys, false);
@@ -106,11 +119,17 @@ public final class ComparisonSummary {
   }
 
   private Summary screen(KeyLine keys, boolean isAboveProof) {
+    if (keys == null) {
+      return screen(
+          causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()), Optional.empty());
+    }
     // Each cause takes the room of one impact.
     int most = namesPartitions ? Math.max(1, MOST_IMPACTS - causes.paragraphCount()) : 1;
     return screen(
-        causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()),
-        keys == null ? Optional.empty() : impacts(keys, most, isAboveProof));
+        table().isPresent()
+            ? causes.paragraphs(namesPartitions, failingCoordinator().isEmpty())
+            : causes.paragraphsBelowRows(namesPartitions, failingCoordinator().isEmpty()),
+        impacts(keys, most, isAboveProof));
   }
 
   /** For many findings; empty if {@link #screen} is short enough. */
@@ -127,13 +146,19 @@ public final class ComparisonSummary {
     List<Paragraph> paragraphs = new ArrayList<>(ofCauses);
     ReaderLines.inShort(unwell).map(Paragraph::new).ifPresent(paragraphs::add);
     impacts.ifPresent(paragraphs::add);
-    Stream.of(quorum(), brokerLogs(), premises(), known(), lagging())
+    Stream.of(
+            quorum(),
+            brokerLogs(),
+            premises(),
+            MoreEvidence.about(causes.losses()),
+            known(),
+            lagging())
         .flatMap(Optional::stream)
         .map(Paragraph::new)
         .forEach(paragraphs::add);
     NotExaminedLines gaps = new NotExaminedLines().add(report.notExamined());
     partitions.forEach(
-        each -> gaps.add(partitions.size() > 1 ? each.partition() : null, each.notExamined()));
+        each -> gaps.add(partitions.size() > 1 ? each.partition() : null, gaps(each)));
     return new Summary(
         Phrases.style(report.verdict()),
         verdict(),
@@ -142,6 +167,19 @@ public final class ComparisonSummary {
         causes,
         report.failures(),
         gaps);
+  }
+
+  /** The verdict has counted the missing replicas. Beside an error, that says enough. */
+  private List<NotExamined> gaps(PartitionReport partition) {
+    List<NotExamined> gaps = new ArrayList<>();
+    for (NotExamined gap : partition.notExamined()) {
+      if (!gap.has(NotExamined.Cause.MISSING_REPLICAS)) {
+        gaps.add(gap);
+      } else if (gap.leavesVerdictOpen() || causes.errors() == 0) {
+        gaps.add(new NotExamined(null, "", gap.why(), gap.leavesVerdictOpen()));
+      }
+    }
+    return gaps;
   }
 
   private List<String> coverage() {

@@ -65,6 +65,11 @@ public final class PartitionSummary {
     return findings;
   }
 
+  /** The tombstones and markers that replicas lack. */
+  public List<Loss> losses() {
+    return Loss.of(findings);
+  }
+
   /** Orders partitions by their gravest causes. A lower number is graver. */
   public int gravity() {
     return gravity.orElse(Integer.MAX_VALUE);

@@ -34,14 +34,16 @@ public final class ReaderLines {
         + reader.group();
   }
 
-  /** Of a whole run, in a sentence or two; empty if no committed offsets were given. */
+  /**
+   * Of a whole run, in a sentence or two; empty if no group is known to have committed an offset.
+   */
   static Optional<String> inShort(List<PartitionReport> partitions) {
     Map<String, GroupStanding.Standing> gravest = new TreeMap<>();
     boolean isKnown = false;
     for (PartitionReport partition : partitions) {
       List<GroupStanding> readers = partition.background().readers();
       if (readers != null && !partition.findings().isEmpty()) {
-        isKnown = true;
+        isKnown |= !readers.isEmpty();
         readers.forEach(
             reader ->
                 gravest.merge(

@@ -16,6 +16,7 @@ import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.CoverageLines;
+import org.logdiff.cli.compare.summary.LossRows;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.compare.summary.Tallies;
 import org.logdiff.cli.console.Detail;
@@ -28,6 +29,8 @@ import org.logdiff.cli.output.text.LossTable;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.PlanSection;
+import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.SummaryText;
 
 /** A comparison for people: one screen, or that and the proof. */
@@ -74,10 +77,14 @@ public final class TextRenderer {
       screen.render(summary.screenBesideTable(keyLine), table.get(), result.plan());
       return;
     }
-    screen.render(
-        detail == Detail.VERBOSE ? summary.screenAboveProof(keyLine) : summary.screen(keyLine),
-        result.plan(),
-        true);
+    Summary words =
+        detail == Detail.VERBOSE ? summary.screenAboveProof(keyLine) : summary.screen(keyLine);
+    LossRows rows = summary.rows(keyLine);
+    screen.verdict(words);
+    if (detail != Detail.QUIET) {
+      new LossRowsText(page).render(rows);
+    }
+    screen.belowRows(words, result.plan(), rows.hidesKeys() ? "Keys: -k. " : "");
     if (detail != Detail.VERBOSE) {
       return;
     }
@@ -101,6 +108,8 @@ public final class TextRenderer {
       healthy(summary.healthy(), sections, page);
     }
     new NotExaminedSection(page).render(report.notExamined());
+    new PlanSection(page).render(result.plan(), detail);
+    screen.tips(summary.causes());
     conclude(report, summary, page);
     screen.failures(report.failures());
   }

@@ -53,7 +53,12 @@ public record KeyDisclosure(
     if (shows(name)) {
       return name.role() == NamedText.Role.PARTITION ? name.value() : quoted.apply(name.value());
     }
-    String digest = digest(Bytes.ofUtf8(name.value()));
+    return shortDigest(Bytes.ofUtf8(name.value()));
+  }
+
+  /** The shortest beginning of a key's hash by which the key can be revealed. */
+  public String shortDigest(Bytes key) {
+    String digest = digest(key);
     return digest.substring(0, digest.indexOf(':') + 1 + LEAST_DIGITS);
   }
 

@@ -447,7 +447,12 @@ public final class Redaction {
         of(finding.detail()));
   }
 
-  private Detail of(Detail detail) {
+  private Detail of(Detail plain) {
+    String id = plain.loss().transactionalId();
+    Detail detail =
+        id == null
+            ? plain
+            : plain.with(plain.loss().withTransactionalId(names.transactionalId(id)));
     Hazard hazard = detail.hazard();
     if (hazard == null) {
       return detail;

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.MissedKinds;
-import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
@@ -97,6 +96,27 @@ public final class Causes {
     return paragraphs;
   }
 
+  /** The findings about tombstones and markers that have a paragraph, the gravest first. */
+  public List<PlacedFinding> losses() {
+    return told().stream()
+        .filter(MissedRecords.class::isInstance)
+        .flatMap(cause -> cause.findings().stream())
+        .toList();
+  }
+
+  /** As {@link #paragraphs}, below rows that identify the {@link #losses}. */
+  public List<Paragraph> paragraphsBelowRows(boolean namesPartitions, boolean isConsequenceTold) {
+    List<Paragraph> paragraphs = new ArrayList<>();
+    for (Cause cause : told()) {
+      boolean isFirst = isConsequenceTold && paragraphs.isEmpty();
+      paragraphs.add(
+          cause instanceof MissedRecords missed
+              ? missed.paragraphBelowRows(namesPartitions, isFirst)
+              : cause.paragraph(namesPartitions, isFirst));
+    }
+    return paragraphs;
+  }
+
   /** Empty if the findings are few enough for paragraphs. */
   public Optional<LossTable> table() {
     return LossTable.of(causes);
@@ -176,6 +196,26 @@ public final class Causes {
 
   /** Of the errors and what leaves the verdict open, in a sentence; empty if there are none. */
   public Optional<String> certainty() {
+    return doubt()
+        .or(
+            () ->
+                causes.stream()
+                    .filter(Causes::isGrave)
+                    .flatMap(cause -> cause.findings().stream())
+                    .map(placed -> placed.finding().confidence())
+                    .max(Comparator.naturalOrder())
+                    .map(
+                        least ->
+                            switch (least) {
+                              case OBSERVED -> "read directly from the files";
+                              case DERIVED -> "follows from the files by Kafka's rules";
+                              case INFERRED ->
+                                  "follows from the files, under assumptions that the proof lists";
+                            }));
+  }
+
+  /** The {@link #certainty}, if the files fit more than one cause. */
+  Optional<String> doubt() {
     List<Finding> grave =
         causes.stream()
             .filter(Causes::isGrave)
@@ -213,9 +253,8 @@ public final class Causes {
     }
     if (open.isEmpty() && choice.isPresent()) {
       return Optional.of(
-          "the files show which replica is wrong, but not "
-              + (grave.size() > 1 ? "in every case " : "")
-              + "what it missed: a "
+          (grave.size() > 1 ? "a missing record" : "the missing record")
+              + " may be a "
               + choice.get());
     }
     if (open.isEmpty() && grave.stream().anyMatch(MissedKinds::isMissedOrReopened)) {
@@ -224,17 +263,13 @@ public final class Causes {
               + (grave.size() > 1 ? "in every case " : "")
               + "why");
     }
-    Confidence least =
-        grave.stream().map(Finding::confidence).max(Comparator.naturalOrder()).orElseThrow();
-    return Optional.of(
-        !open.isEmpty()
-            ? "the files fit more than one cause"
-                + (where.isEmpty() || isInOnePartition() ? "" : " in " + Phrases.partitions(where))
-            : switch (least) {
-              case OBSERVED -> "read directly from the files";
-              case DERIVED -> "follows from the files by Kafka's rules";
-              case INFERRED -> "follows from the files, under assumptions that the proof lists";
-            });
+    return open.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the files fit more than one cause"
+                + (where.isEmpty() || isInOnePartition()
+                    ? ""
+                    : " in " + Phrases.partitions(where)));
   }
 
   /** Of the errors, or else of the warnings; the most urgent first. */

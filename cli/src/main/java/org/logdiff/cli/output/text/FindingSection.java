@@ -3,6 +3,7 @@ package org.logdiff.cli.output.text;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -44,6 +45,20 @@ public final class FindingSection {
     }
     if (finding.producerId() != null) {
       page.paragraph(2, "Producer id: " + finding.producerId());
+    }
+    LossDetail loss = finding.detail().loss();
+    if (loss.transactionalId() != null) {
+      page.spaced(2, "Transactional id: ", keys.quoted(loss.transactionalId()));
+    }
+    if (loss.keys() != null && loss.keys().count() > 0) {
+      List<String> examples =
+          loss.keys().examples().stream()
+              .map(key -> keys.inShort("", key, finding.exhibits()))
+              .toList();
+      page.spaced(
+          2,
+          "Keys: ",
+          String.join(", ", examples) + (loss.keys().count() > examples.size() ? " and more" : ""));
     }
     bullets("What consumers see", EffectLines.of(finding));
     timeline(finding.timeline());

@@ -24,6 +24,9 @@ public final class KeyLine {
 
   private static final int DIGITS_SHOWN = 16;
 
+  /** Of a key in a row of the first screen. */
+  private static final int LONGEST_IN_SHORT = 60;
+
   private final Printable printable;
   private final KeyDisclosure disclosure;
 
@@ -43,31 +46,54 @@ public final class KeyLine {
   }
 
   private String of(KeyEvidence evidence, List<Exhibit> exhibits) {
+    return of(evidence, decode(evidence, "", exhibits));
+  }
+
+  /** The key alone, cut to fit a line, or the shortest hash that {@code --reveal} takes. */
+  public String inShort(String partition, KeyEvidence evidence, List<Exhibit> exhibits) {
+    KeyEvidence key = disclosure.inPartition(partition, evidence);
+    if (!disclosure.shows(key.bytes())) {
+      return disclosure.shortDigest(key.bytes());
+    }
+    return key.decoded() != null
+        ? "[" + disclosure.decoded(key, printable::quoted) + "]"
+        : content(key.bytes(), decode(key, topicOf(partition), exhibits), LONGEST_IN_SHORT);
+  }
+
+  /** A name from the evidence that is no key, such as a transactional id. */
+  public String quoted(String name) {
+    return disclosure.salt().isPresent() ? name : printable.quoted(name);
+  }
+
+  private Decoded decode(KeyEvidence evidence, String topic, List<Exhibit> exhibits) {
     Bytes key = evidence.bytes();
     if (disclosure.shows(key)) {
       for (Exhibit exhibit : exhibits) {
         Optional<Record> record =
             disclosure.decoder().recordIn(exhibit, each -> each.key().equals(Optional.of(key)));
         if (record.isPresent()) {
-          return of(evidence, RecordFilter.topicOf(exhibit.file()), record.get().headers());
+          return decodeWithHeaders(
+              evidence, RecordFilter.topicOf(exhibit.file()), record.get().headers());
         }
       }
     }
-    return of(evidence);
+    return decodeWithHeaders(evidence, topic, List.of());
+  }
+
+  private Decoded decodeWithHeaders(KeyEvidence key, String topic, List<RecordHeader> headers) {
+    return key.decoded() == null && disclosure.shows(key.bytes())
+        ? disclosure.decoder().decode(RecordDecoder.Part.KEY, topic, key.bytes(), headers)
+        : Decoded.NOTHING;
   }
 
   public String of(KeyEvidence key) {
-    return of(key, "", List.of());
+    return of(key, List.of());
   }
 
-  private String of(KeyEvidence key, String topic, List<RecordHeader> headers) {
+  private String of(KeyEvidence key, Decoded bySchema) {
     boolean isShown = disclosure.shows(key.bytes());
     if (key.decoded() == null) {
-      return of(
-          key.bytes(),
-          isShown
-              ? disclosure.decoder().decode(RecordDecoder.Part.KEY, topic, key.bytes(), headers)
-              : Decoded.NOTHING);
+      return of(key.bytes(), bySchema);
     }
     String decoded = disclosure.decoded(key, printable::quoted);
     return isShown ? decoded : decoded + " (" + of(key.bytes(), Decoded.NOTHING) + ")";
@@ -80,10 +106,12 @@ public final class KeyLine {
 
   /** The same with the headers of a record that has the key. */
   public String of(String partition, KeyEvidence key, List<RecordHeader> headers) {
-    return of(
-        disclosure.inPartition(partition, key),
-        TopicPartition.parse(partition).map(TopicPartition::topic).orElse(""),
-        headers);
+    KeyEvidence named = disclosure.inPartition(partition, key);
+    return of(named, decodeWithHeaders(named, topicOf(partition), headers));
+  }
+
+  private static String topicOf(String partition) {
+    return TopicPartition.parse(partition).map(TopicPartition::topic).orElse("");
   }
 
   /** Words with names that were read from keys. */
@@ -101,7 +129,12 @@ public final class KeyLine {
    * shown, or must stay hidden because of {@code --redact}.
    */
   public String howToShow(Bytes key) {
-    return disclosure.salt().isEmpty() && !disclosure.shows(key) ? " (--show-keys shows it)" : "";
+    return hides(key) ? " (--show-keys shows it)" : "";
+  }
+
+  /** Whether only {@code --show-keys} is missing for the key to be shown. */
+  public boolean hides(Bytes key) {
+    return disclosure.salt().isEmpty() && !disclosure.shows(key);
   }
 
   /** The key in quotes, or the beginning of its hash. */
@@ -115,22 +148,25 @@ public final class KeyLine {
     if (!disclosure.shows(bytes)) {
       return size + ", " + shortened(disclosure.digest(bytes)) + "...";
     }
-    boolean whole = bytes.length() <= LONGEST_SHOWN;
-    Bytes shown = whole ? bytes : Bytes.copyOf(bytes.toArray(), 0, LONGEST_SHOWN);
-    Optional<String> text = whole ? WellFormedText.of(shown) : Optional.empty();
-    return decoded
-            .json()
-            .map(new ShownBytes(printable, LONGEST_SHOWN)::decoded)
-            .orElseGet(
-                () ->
-                    text.map(printable::quoted).orElseGet(() -> quoted(shown))
-                        + (whole ? "" : "..."))
+    return content(bytes, decoded, LONGEST_SHOWN)
         + " ("
         + size
         + printable.text(
             decoded.source().map(", "::concat).orElse("")
                 + decoded.note().map("; "::concat).orElse(""))
         + ")";
+  }
+
+  private String content(Bytes bytes, Decoded decoded, int longest) {
+    boolean whole = bytes.length() <= longest;
+    Bytes shown = whole ? bytes : Bytes.copyOf(bytes.toArray(), 0, longest);
+    Optional<String> text = whole ? WellFormedText.of(shown) : Optional.empty();
+    return decoded
+        .json()
+        .map(new ShownBytes(printable, longest)::decoded)
+        .orElseGet(
+            () ->
+                text.map(printable::quoted).orElseGet(() -> quoted(shown)) + (whole ? "" : "..."));
   }
 
   private static String shortened(String digest) {

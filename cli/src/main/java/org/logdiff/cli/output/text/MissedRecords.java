@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,10 +64,7 @@ final class MissedRecords implements Cause {
   static Optional<String> key(PlacedFinding placed) {
     Finding finding = placed.finding();
     KindMeaning meaning = KindMeaning.of(finding);
-    return (meaning == KindMeaning.MISSED || meaning.isOfReplicaBehind())
-            && finding.replica() != null
-            && placed.partition() != null
-            && !finding.mayBeOfIncompleteCopy()
+    return placed.isLoss()
         ? Optional.of(
             List.of(
                     meaning,
@@ -149,11 +144,56 @@ final class MissedRecords implements Cause {
     }
     return new Paragraph(
         Style.PLAIN,
-        Stream.of(
-                what(namesPartitions, isFirst), isPresent ? when() : untilReturn(), whoIsCorrect())
-            .filter(sentence -> !sentence.isEmpty())
-            .collect(Collectors.joining(" ")),
+        joined(what(namesPartitions, isFirst), isPresent ? when() : untilReturn(), whoIsCorrect()),
         points);
+  }
+
+  /** Without the facts that the rows of the losses have. */
+  Paragraph paragraphBelowRows(boolean namesPartitions, boolean isFirst) {
+    if (mayBeReopened()) {
+      return paragraph(namesPartitions, isFirst);
+    }
+    String where = namesPartitions ? " in " + Phrases.partitions(partitions) : "";
+    if (meaning != KindMeaning.MISSED) {
+      return new Paragraph(
+          joined(
+              broker
+                  + outages().map(" has been out of the ISR "::concat).orElse(" is behind")
+                  + where
+                  + (meaning == KindMeaning.AT_RISK ? ", and some" : ", and the other")
+                  + " replicas have compacted "
+                  + theRecords()
+                  + " away.",
+              whoIsCorrect()));
+    }
+    List<String> points = new ArrayList<>();
+    if (partitions.size() > 1) {
+      symptomsNow(points);
+    }
+    return new Paragraph(
+        Style.PLAIN,
+        joined(
+            broker + (isOnlyProbable ? " is probably wrong" : " is wrong") + where + ".",
+            whoIsCorrect(),
+            when(),
+            leadership(isFirst).orElse("")),
+        points);
+  }
+
+  private static String joined(String... sentences) {
+    return Stream.of(sentences)
+        .filter(sentence -> !sentence.isEmpty())
+        .collect(Collectors.joining(" "));
+  }
+
+  private String theRecords() {
+    String name =
+        findings.stream().allMatch(MissedRecords::isOfTombstone)
+            ? "the tombstone"
+            : findings.stream().noneMatch(MissedRecords::isOfTombstone)
+                ? "the marker"
+                : "the missing record";
+    return findings.size() > 1 ? name + "s" : name;
   }
 
   private String what(boolean namesPartitions, boolean isFirst) {
@@ -197,21 +237,13 @@ final class MissedRecords implements Cause {
     return MissedKinds.isReopened(first) || MissedKinds.isMissedOrReopened(first);
   }
 
+  /** Counts each record as its most likely kind, since "How sure" names the alternatives. */
   private String counts() {
     Map<String, Long> byName = new LinkedHashMap<>();
-    Map<String, Long> byChoice = new TreeMap<>();
-    Function<Finding, Optional<String>> choices =
-        MissedKinds.choiceAmong(findings.stream().map(PlacedFinding::finding).toList());
     findings.stream()
-        .map(PlacedFinding::finding)
-        .sorted(Comparator.comparing(Finding::kind))
-        .forEach(
-            finding ->
-                choices
-                    .apply(finding)
-                    .ifPresentOrElse(
-                        choice -> byChoice.merge(choice, 1L, Long::sum),
-                        () -> byName.merge(name(finding.kind()), 1L, Long::sum)));
+        .map(placed -> placed.finding().kind())
+        .sorted()
+        .forEach(kind -> byName.merge(name(kind), 1L, Long::sum));
     List<String> counts = new ArrayList<>();
     byName.forEach(
         (name, count) ->
@@ -220,16 +252,15 @@ final class MissedRecords implements Cause {
                     + (meaning == KindMeaning.MISSED && name.equals(ANY_MARKER_NAME)
                         ? " of unknown outcome"
                         : "")));
-    byChoice.forEach(
-        (choice, count) ->
-            counts.add(
-                count == 1
-                    ? "1 record (a " + choice + ")"
-                    : Phrases.count(count, "record", "records")
-                        + " ("
-                        + choice.replace("tombstone ", "tombstones ")
-                        + "s)"));
-    return (areUnlistedAmong(findings) ? "at least " : "") + Words.and(counts);
+    boolean isInDoubt =
+        findings.stream().anyMatch(placed -> MissedKinds.choice(placed.finding()).isPresent());
+    return (areUnlistedAmong(findings) ? "at least " : "")
+        + (isInDoubt
+            ? Phrases.count(findings.size(), "record", "records")
+                + " (most likely "
+                + Words.and(counts)
+                + ")"
+            : Words.and(counts));
   }
 
   /** Whether the partitions of these findings have more findings than the report lists. */
@@ -267,13 +298,11 @@ final class MissedRecords implements Cause {
       Fault fault = placed.finding().fault();
       events.add(fault == null || fault.event() == null ? LifeEvent.UNKNOWN : fault.event());
     }
-    String it =
-        findings.size() > 1
-            ? "them"
-            : isOfTombstone(findings.get(0)) ? "the tombstone" : "the marker";
+    String it = theRecords();
     Optional<String> outages = outages();
     if (events.equals(EnumSet.of(LifeEvent.MADE_ANEW))) {
-      return "It was reassigned or rebuilt, and fetched from a leader that already lacked "
+      return broker
+          + " was reassigned or rebuilt, and fetched from a leader that already lacked "
           + it
           + ".";
     }
@@ -481,9 +510,9 @@ final class MissedRecords implements Cause {
     if (assessments.stream()
         .allMatch(each -> each.placement().isKnown() && each.placement().leader() < 0)) {
       return Optional.of(
-          "The files show no leader"
+          "The brokers are stopped"
               + asOf
-              + ": the brokers were stopped."
+              + "."
               + (preferred == 0
                   ? ""
                   : " "

@@ -24,13 +24,15 @@ public final class NotExaminedLines {
     final Set<String> replicas = new TreeSet<>();
     final Set<String> items = new LinkedHashSet<>();
 
+    /** With its colon; empty if the reason says everything. */
     String subject() {
       String where =
           Phrases.partitions(partitions)
               + (partitions.isEmpty() || replicas.isEmpty() ? "" : " on ")
               + Words.some(List.copyOf(replicas), NAMES_SHOWN);
-      return Words.some(List.copyOf(items), NAMES_SHOWN)
-          + (where.isEmpty() ? "" : " (" + where + ")");
+      String what = Words.some(List.copyOf(items), NAMES_SHOWN);
+      String subject = what.isEmpty() || where.isEmpty() ? what + where : what + " (" + where + ")";
+      return subject.isEmpty() ? "" : subject + ": ";
     }
   }
 
@@ -130,7 +132,7 @@ public final class NotExaminedLines {
 
   private static List<String> lines(String lead, Map<String, Alike> byReason) {
     return byReason.entrySet().stream()
-        .map(each -> lead + each.getValue().subject() + ": " + each.getKey())
+        .map(each -> lead + each.getValue().subject() + each.getKey())
         .toList();
   }
 }

@@ -25,6 +25,7 @@ public final class Page {
   private final Printable printable;
   private final BrokerMentions brokers;
   private int linesOnTerminal;
+  private int blankLines;
   private boolean begun;
   private boolean blankDue;
 
@@ -112,6 +113,7 @@ public final class Page {
     if (blankDue) {
       out.append('\n');
       blankDue = false;
+      blankLines++;
     }
     linesOnTerminal += wraps() ? 1 : lines(0, line);
     out.append(line.stripTrailing()).append('\n');
@@ -126,6 +128,11 @@ public final class Page {
   /** About how many lines a usual terminal shows so far. */
   public int linesOnTerminal() {
     return linesOnTerminal;
+  }
+
+  /** The same with the blank lines. */
+  int heightOnTerminal() {
+    return linesOnTerminal + blankLines + (blankDue ? 1 : 0);
   }
 
   /** Whether long lines are broken. */

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 
@@ -41,6 +42,15 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
         .toList();
   }
 
+  /** Whether a replica lacks a tombstone or a transaction marker, or is about to miss one. */
+  public boolean isLoss() {
+    KindMeaning meaning = KindMeaning.of(finding);
+    return (meaning == KindMeaning.MISSED || meaning.isOfReplicaBehind())
+        && finding.replica() != null
+        && partition != null
+        && !finding.mayBeOfIncompleteCopy();
+  }
+
   /** The finding's own replica; empty if it has none, or that was not assessed. */
   Optional<AssessedReplica> replica() {
     return assessment == null ? Optional.empty() : assessment.replica(finding.replica());
@@ -59,7 +69,7 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
   }
 
   /** Whether another replica may be at fault instead. */
-  boolean isOnlyProbable() {
+  public boolean isOnlyProbable() {
     return replica().filter(own -> own.is(ReplicaState.WRONG)).isEmpty()
         && finding.readings().stream()
             .anyMatch(

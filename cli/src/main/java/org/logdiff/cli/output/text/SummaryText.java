@@ -22,8 +22,8 @@ public final class SummaryText {
   /** From so many lines on, what does not affect the verdict is only counted. */
   private static final int CROWDED_LINES = 40;
 
-  /** From so many lines of text on, a table's screen does without the tip on muting findings. */
-  private static final int SCREEN_LINES = 20;
+  /** A usual terminal. Where a loss fills it, "How sure" is said only if there is doubt. */
+  private static final int SCREEN_LINES = 24;
 
   private static final int MOST_FAILURES = 3;
 
@@ -36,24 +36,62 @@ public final class SummaryText {
   }
 
   /** All of it, unless it is verbose: then the proof and {@link #failures} are still to come. */
-  public void render(Summary summary, Plan plan, boolean isComparison) throws IOException {
+  public void render(Summary summary, Plan plan) throws IOException {
     head(summary);
-    Optional<PlacedFinding> gravest = summary.causes().gravest();
-    if (isComparison
-        && (detail == Detail.SUMMARY || detail == Detail.PLAN)
-        && gravest.isPresent()) {
-      new PictureDrawing(page).renderSmall(gravest.get(), summary.causes().isInOnePartition());
-    }
     new PlanSection(page).render(plan, detail);
     if (detail != Detail.VERBOSE) {
-      foot(
-          summary,
-          summary.style() == Style.GOOD && !summary.causes().hasErrorsOrWarnings()
-              ? HEALTHY_LINES
-                  - page.linesOnTerminal()
-                  - (summary.causes().rest().isPresent() ? 1 : 0)
-              : page.linesOnTerminal() < CROWDED_LINES ? NOT_EXAMINED_LINES : 0,
-          isComparison ? gravest.flatMap(NextCommand::after) : Optional.empty());
+      foot(summary, room(summary));
+    }
+  }
+
+  /** How many lines are left for what was not examined and does not affect the verdict. */
+  private int room(Summary summary) {
+    return summary.style() == Style.GOOD && !summary.causes().hasErrorsOrWarnings()
+        ? HEALTHY_LINES - page.linesOnTerminal() - (summary.causes().rest().isPresent() ? 1 : 0)
+        : page.linesOnTerminal() < CROWDED_LINES ? NOT_EXAMINED_LINES : 0;
+  }
+
+  /**
+   * The screen of a comparison below its verdict and its rows. A verbose one ends before the plan,
+   * because the proof comes first.
+   *
+   * @param tip short sentences for the last line, each followed by a space
+   */
+  public void belowRows(Summary summary, Plan plan, String tip) throws IOException {
+    if (detail != Detail.QUIET) {
+      paragraphs(summary, true);
+    }
+    if (detail == Detail.VERBOSE) {
+      return;
+    }
+    Causes causes = summary.causes();
+    Optional<PlacedFinding> pictured = causes.gravest().filter(gravest -> !gravest.isLoss());
+    if (detail != Detail.QUIET && pictured.isPresent()) {
+      new PictureDrawing(page).renderSmall(pictured.get(), causes.isInOnePartition());
+    }
+    new PlanSection(page).render(plan, detail);
+    boolean hasRows = !causes.losses().isEmpty();
+    int free = SCREEN_LINES - page.heightOnTerminal() - 1;
+    if (limits(summary, hasRows ? Math.max(1, free - 1) : room(summary))) {
+      howSure(
+          hasRows && page.heightOnTerminal() + 2 > SCREEN_LINES
+              ? causes.doubt()
+              : causes.certainty());
+      page.heading(
+          2, Style.FAINT, tip + "Proof: --verbose. See logdiff explain " + causes.ids().get(0));
+    }
+  }
+
+  /** The end of a verbose comparison: the commands that a reader may want next. */
+  public void tips(Causes causes) throws IOException {
+    if (causes.hasErrorsOrWarnings()) {
+      page.blank();
+      Optional<String> next = causes.gravest().flatMap(NextCommand::after);
+      if (next.isPresent()) {
+        page.heading(2, Style.FAINT, next.get());
+      }
+      page.heading(2, Style.FAINT, background(causes));
+      fingerprints(causes.fingerprints());
     }
   }
 
@@ -70,15 +108,9 @@ public final class SummaryText {
     new PlanSection(page).render(plan, detail);
     page.blank();
     unfinished(summary, 0);
-    Optional<String> certainty = summary.causes().certainty();
-    if (certainty.isPresent()) {
-      page.paragraph(2, "How sure: " + certainty.get() + ".");
-    }
+    howSure(summary.causes().certainty());
     if (page.linesOnTerminal() < CROWDED_LINES) {
       page.heading(2, Style.FAINT, "All causes, and the proof: --verbose.");
-    }
-    if (page.linesOnTerminal() < SCREEN_LINES) {
-      fingerprints(summary.causes().fingerprints());
     }
   }
 
@@ -90,7 +122,8 @@ public final class SummaryText {
     }
   }
 
-  private void verdict(Summary summary) throws IOException {
+  /** The first lines. */
+  public void verdict(Summary summary) throws IOException {
     page.heading(0, summary.style(), summary.verdict());
     if (detail != Detail.QUIET && !summary.coverage().isEmpty()) {
       page.paragraph(2, String.join(" ", summary.coverage()));
@@ -118,35 +151,36 @@ public final class SummaryText {
    * What comes after the plan.
    *
    * @param room lines for what was not examined and does not affect the verdict
-   * @param next a sentence that names the command to run next
    */
-  public void foot(Summary summary, int room, Optional<String> next) throws IOException {
-    Causes causes = summary.causes();
-    boolean isShort = !causes.hasErrorsOrWarnings();
-    if (!isShort && detail != Detail.QUIET) {
+  public void foot(Summary summary, int room) throws IOException {
+    if (limits(summary, room)) {
+      howSure(summary.causes().certainty());
+      page.heading(2, Style.FAINT, "Proof: --verbose. " + background(summary.causes()));
+      fingerprints(summary.causes().fingerprints());
+    }
+  }
+
+  /** Prints what was left out. Returns whether tips should follow. */
+  private boolean limits(Summary summary, int room) throws IOException {
+    boolean hasTips = summary.causes().hasErrorsOrWarnings() && detail != Detail.QUIET;
+    if (hasTips) {
       page.blank();
     }
     unfinished(summary, room);
-    if (!causes.hasErrorsOrWarnings() || detail == Detail.QUIET) {
-      return;
-    }
-    Optional<String> certainty = causes.certainty();
+    return hasTips;
+  }
+
+  private void howSure(Optional<String> certainty) throws IOException {
     if (certainty.isPresent()) {
       page.paragraph(2, "How sure: " + certainty.get() + ".");
     }
-    if (next.isPresent()) {
-      page.heading(2, Style.FAINT, next.get());
-    }
+  }
+
+  private static String background(Causes causes) {
     List<String> ids = causes.ids();
-    page.heading(
-        2,
-        Style.FAINT,
-        "Proof: --verbose. Background: logdiff explain "
-            + ids.get(0)
-            + (ids.size() == 1
-                ? ""
-                : " (also " + String.join(", ", ids.subList(1, ids.size())) + ")"));
-    fingerprints(causes.fingerprints());
+    return "Background: logdiff explain "
+        + ids.get(0)
+        + (ids.size() == 1 ? "" : " (also " + String.join(", ", ids.subList(1, ids.size())) + ")");
   }
 
   /** The findings without a paragraph, and what was not done or not examined. */

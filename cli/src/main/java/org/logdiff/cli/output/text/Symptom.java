@@ -72,7 +72,8 @@ public enum Symptom {
         : symptom;
   }
 
-  private static Symptom of(Finding finding) {
+  /** The same as if its partition were one of an ordinary topic. */
+  public static Symptom of(Finding finding) {
     if (finding.kind() == FindingKind.LOST_TOMBSTONE) {
       return KEYS_BACK;
     }
@@ -80,7 +81,7 @@ public enum Symptom {
   }
 
   /** Where the last stable offset of the finding's replica is stuck. */
-  static Optional<Long> stuckAt(Finding finding) {
+  public static Optional<Long> stuckAt(Finding finding) {
     return seen(finding)
         .filter(seen -> seen.kind() == Effect.Kind.STUCK)
         .map(Effect.Seen::offset)

@@ -373,8 +373,9 @@ class DecodingCommandsTest {
   @Test
   void oneKeyIsDecodedByItsHashButNotInARedactedReport() throws IOException {
     Bytes key = Bytes.copyOf(Serialized.bytes(ORDERS.get(0).get("key")));
+    // Once in its row, and once in its proof.
     assertEquals(
-        1,
+        2,
         count(out(1, cluster, "-p", "orders-0", "--verbose", "--reveal", KeyDigest.of(key)), KEY));
     Path secret = Files.writeString(results.resolve("secret"), "sixteen bytes or more");
     String hash = Salt.PREFIX + Salt.read(secret, any -> {}).digest(key.toArray());

@@ -34,6 +34,7 @@ final class Scenarios {
     all.add(new ReadWhileWrong());
     all.add(new TimedOutProducer());
     all.add(new LostAbortOfOlderClient());
+    all.add(new LostAbortOfLibrdkafka());
     all.add(new LostInStreams());
     all.add(new LostUnderFlink());
     all.add(new LostWithZooKeeper());

@@ -1,0 +1,83 @@
+package org.logdiff.analysis.assess;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.format.Bytes;
+
+/**
+ * What identifies the tombstone or transaction marker that a finding calls missing.
+ *
+ * @param possible the offsets that it can have had, before any assumption narrows them; null if
+ *     those are the finding's own candidates
+ * @param written when it was probably written; null if unknown
+ * @param transactionalId of the marker's producer; null for a tombstone, or if unknown
+ * @param keys those that a marker's transaction wrote or, if its records are gone, those that are
+ *     wrong because of the loss; null for a tombstone, or if unknown
+ */
+public record LossDetail(Offsets possible, Period written, String transactionalId, Keys keys) {
+  public static final LossDetail NONE = new LossDetail(null, null, null, null);
+
+  /**
+   * Candidate offsets.
+   *
+   * @param span from the lowest to the highest
+   * @param count how many offsets of the span are candidates
+   * @param isCountExact false if the count is only an upper bound
+   */
+  public record Offsets(OffsetRange span, long count, boolean isCountExact) {
+    /** Null if there are no candidates. */
+    public static Offsets of(Candidates candidates) {
+      List<OffsetRange> ranges = candidates.ranges();
+      return ranges.isEmpty()
+          ? null
+          : new Offsets(
+              new OffsetRange(ranges.get(0).first(), ranges.get(ranges.size() - 1).last()),
+              ranges.stream().mapToLong(OffsetRange::count).sum(),
+              !candidates.isCut());
+    }
+  }
+
+  /** Both ends are inclusive, and are milliseconds since the epoch. */
+  public record Period(long fromMs, long untilMs) {}
+
+  /**
+   * Distinct keys.
+   *
+   * @param examples the first few
+   * @param isCountExact false if the count is only a lower bound
+   */
+  public record Keys(List<KeyEvidence> examples, long count, boolean isCountExact) {
+    public static final int MOST_EXAMPLES = 3;
+
+    /** Counts the distinct keys, and keeps the first few. */
+    public static Keys of(Stream<Bytes> keys, boolean areAll) {
+      List<Bytes> distinct = keys.distinct().toList();
+      return new Keys(
+          distinct.stream().limit(MOST_EXAMPLES).map(KeyEvidence::new).toList(),
+          distinct.size(),
+          areAll);
+    }
+  }
+
+  public static LossDetail among(Candidates possible) {
+    return new LossDetail(Offsets.of(possible), null, null, null);
+  }
+
+  public LossDetail writtenAt(TimelineEntry time) {
+    long untilMs = Objects.requireNonNullElse(time.untilMs(), time.fromMs());
+    return new LossDetail(possible, new Period(time.fromMs(), untilMs), transactionalId, keys);
+  }
+
+  public LossDetail withTransactionalId(String id) {
+    return new LossDetail(possible, written, id, keys);
+  }
+
+  public LossDetail with(Keys others) {
+    return new LossDetail(possible, written, transactionalId, others);
+  }
+}

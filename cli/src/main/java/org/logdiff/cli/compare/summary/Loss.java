@@ -1,0 +1,203 @@
+package org.logdiff.cli.compare.summary;
+
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.assess.LossDetail.Keys;
+import org.logdiff.analysis.assess.LossDetail.Offsets;
+import org.logdiff.analysis.assess.LossDetail.Period;
+import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.cli.output.text.Symptom;
+
+/**
+ * What one replica of one partition lacks: a tombstone, a transaction marker, or several of one
+ * kind. The screen and the HTML page take a row's facts from here.
+ *
+ * @param findings the listed ones, which have the same partition, replica and kind; not empty
+ */
+public record Loss(List<PlacedFinding> findings) {
+  public Loss {
+    findings = List.copyOf(findings);
+  }
+
+  /**
+   * One loss for each marker, and one for the tombstones that share a cause.
+   *
+   * @param findings of one partition; those that are about no tombstone or marker are left out
+   */
+  public static List<Loss> of(List<PlacedFinding> findings) {
+    Map<Finding, PlacedFinding> placed = new IdentityHashMap<>();
+    findings.forEach(each -> placed.put(each.finding(), each));
+    return FindingGroup.of(
+            findings.stream().filter(PlacedFinding::isLoss).map(PlacedFinding::finding).toList())
+        .stream()
+        .map(group -> new Loss(group.findings().stream().map(placed::get).toList()))
+        .flatMap(loss -> loss.kind().isMarker() ? loss.oneByOne() : Stream.of(loss))
+        .toList();
+  }
+
+  /** A loss for each finding. */
+  Stream<Loss> oneByOne() {
+    return findings.stream().map(each -> new Loss(List.of(each)));
+  }
+
+  public PlacedFinding first() {
+    return findings.get(0);
+  }
+
+  public String partition() {
+    return first().partition();
+  }
+
+  /** The name of the replica that lacks the records. */
+  public String replica() {
+    return first().finding().replica();
+  }
+
+  /** The most likely kind of the missing records. */
+  public Lack kind() {
+    return KindTable.of(first().finding()).lack();
+  }
+
+  /** Whether the files fit another kind too. The other facts hold for {@link #kind}. */
+  public boolean isKindInDoubt() {
+    return all().anyMatch(finding -> MissedKinds.choice(finding).isPresent());
+  }
+
+  /** How many tombstones or markers are missing. */
+  public long count() {
+    return findings.size();
+  }
+
+  /** False if there are more than {@link #count}. The other facts then cover only those counted. */
+  public boolean isCountExact() {
+    return first().assessment() == null || !first().assessment().hasUnlistedFindings();
+  }
+
+  /** The offsets that the missing records can have had, without any guess. */
+  public Optional<Offsets> offsets() {
+    if (findings.size() == 1) {
+      return possible(first().finding());
+    }
+    return span(all().flatMap(finding -> possible(finding).stream()).map(Offsets::span))
+        .map(span -> new Offsets(span, span.count(), false));
+  }
+
+  private static Optional<Offsets> possible(Finding finding) {
+    return Optional.ofNullable(finding.detail().loss().possible())
+        .or(
+            () ->
+                Optional.ofNullable(Offsets.of(new Candidates(finding.candidateOffsets(), false))));
+  }
+
+  /** The part of {@link #offsets} that the assumptions leave; empty if they narrow nothing. */
+  public Optional<OffsetRange> likeliestOffsets() {
+    return span(all()
+            .flatMap(
+                finding ->
+                    finding.offset() == null
+                        ? finding.candidateOffsets().stream()
+                        : Stream.of(new OffsetRange(finding.offset(), finding.offset()))))
+        .filter(span -> !offsets().map(Offsets::span).equals(Optional.of(span)));
+  }
+
+  /** When the missing records were probably written; empty unless that is known of each. */
+  public Optional<Period> written() {
+    List<Period> periods = all().map(finding -> finding.detail().loss().written()).toList();
+    return periods.stream().anyMatch(Objects::isNull)
+        ? Optional.empty()
+        : periods.stream()
+            .reduce(
+                (one, other) ->
+                    new Period(
+                        Math.min(one.fromMs(), other.fromMs()),
+                        Math.max(one.untilMs(), other.untilMs())));
+  }
+
+  /** Of the markers, as far as they are known; empty for tombstones. */
+  public List<Long> producerIds() {
+    return all()
+        .filter(any -> kind().isMarker())
+        .map(Finding::producerId)
+        .filter(Objects::nonNull)
+        .distinct()
+        .toList();
+  }
+
+  /** Empty unless all markers are known to have the same one. */
+  public Optional<String> transactionalId() {
+    List<String> ids =
+        all().map(finding -> finding.detail().loss().transactionalId()).distinct().toList();
+    return Optional.ofNullable(ids.size() == 1 ? ids.get(0) : null);
+  }
+
+  /**
+   * From the first to the last of the deleted values, or of the transactions' records. Other
+   * records may lie between them. Empty if none is left.
+   */
+  public Optional<OffsetRange> records() {
+    return span(
+        all()
+            .filter(
+                finding ->
+                    finding.fault() != null
+                        && !finding.detail().has(Detail.Fact.TRANSACTION_IS_GONE))
+            .flatMap(finding -> finding.fault().records().stream()));
+  }
+
+  /** The deleted keys, or those of the transactions. */
+  public Keys keys() {
+    if (!kind().isMarker()) {
+      return new Keys(
+          all().map(Finding::key).filter(Objects::nonNull).limit(Keys.MOST_EXAMPLES).toList(),
+          count(),
+          isCountExact());
+    }
+    List<Keys> known =
+        all().map(finding -> finding.detail().loss().keys()).filter(Objects::nonNull).toList();
+    if (count() == 1 && known.size() == 1) {
+      return known.get(0);
+    }
+    // Transactions may share keys, so their counts cannot be added.
+    Keys seen =
+        Keys.of(
+            known.stream().flatMap(each -> each.examples().stream()).map(KeyEvidence::bytes),
+            false);
+    return new Keys(
+        seen.examples(),
+        known.stream().mapToLong(Keys::count).reduce(seen.count(), Math::max),
+        known.size() == count()
+            && isCountExact()
+            && known.stream()
+                .allMatch(each -> each.isCountExact() && each.count() == each.examples().size()));
+  }
+
+  /** The gravest effect on consumers while the replica is the leader. */
+  public Symptom symptom() {
+    return all().map(Symptom::of).min(Comparator.naturalOrder()).orElseThrow();
+  }
+
+  private Stream<Finding> all() {
+    return findings.stream().map(PlacedFinding::finding);
+  }
+
+  private static Optional<OffsetRange> span(Stream<OffsetRange> ranges) {
+    return ranges.reduce(
+        (one, other) ->
+            new OffsetRange(
+                Math.min(one.first(), other.first()), Math.max(one.last(), other.last())));
+  }
+}

@@ -1,0 +1,90 @@
+package org.logdiff.cli.compare.summary;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.PlacedFinding;
+
+/**
+ * The rows with which a report leads: one for each loss, as far as a screen goes.
+ *
+ * @param tables one for each replica of each partition
+ * @param rest a sentence that counts the losses without a row
+ * @param hidesKeys whether {@code --show-keys} would show more
+ */
+public record LossRows(List<Table> tables, Optional<String> rest, boolean hidesKeys) {
+  /** With more findings, those of one kind share a row. */
+  private static final int MOST_SINGLE_ROWS = 3;
+
+  private static final int MOST_ROWS = 5;
+
+  /**
+   * The losses of one replica.
+   *
+   * @param title names the partition, unless the verdict does
+   */
+  public record Table(Optional<String> title, List<String> headings, List<Row> rows) {}
+
+  /** A cell for each heading, and the sentences below the cells. */
+  public record Row(List<String> cells, List<String> notes) {}
+
+  /**
+   * @param findings about tombstones and markers, the gravest first
+   */
+  static LossRows of(List<PlacedFinding> findings, boolean namesPartitions, KeyLine keys) {
+    List<Loss> losses = byKind(findings);
+    if (findings.size() <= MOST_SINGLE_ROWS
+        && losses.stream()
+            .allMatch(loss -> loss.isCountExact() && loss.count() == loss.findings().size())) {
+      losses = losses.stream().flatMap(Loss::oneByOne).toList();
+    }
+    List<Loss> shown = losses.stream().limit(MOST_ROWS).toList();
+    Map<List<?>, Table> tables = new LinkedHashMap<>();
+    for (Loss loss : shown) {
+      LossWords words = new LossWords(loss, keys);
+      Optional<String> title =
+          Optional.of("In " + loss.partition() + ":").filter(any -> namesPartitions);
+      tables
+          .computeIfAbsent(
+              List.of(title, words.headings()),
+              any -> new Table(title, words.headings(), new ArrayList<>()))
+          .rows()
+          .add(new Row(words.cells(), words.notes()));
+    }
+    long others = losses.stream().skip(MOST_ROWS).mapToLong(Loss::count).sum();
+    return new LossRows(
+        List.copyOf(tables.values()),
+        Optional.of(
+                "The proof has "
+                    + Phrases.count(
+                        others, "more tombstone or marker.", "more tombstones or markers."))
+            .filter(any -> others > 0),
+        shown.stream()
+            .flatMap(loss -> loss.keys().examples().stream())
+            .anyMatch(key -> keys.hides(key.bytes())));
+  }
+
+  private static List<Loss> byKind(List<PlacedFinding> findings) {
+    Map<List<?>, List<PlacedFinding>> alike = new LinkedHashMap<>();
+    for (PlacedFinding placed : findings) {
+      Finding finding = placed.finding();
+      alike
+          .computeIfAbsent(
+              List.of(
+                  placed.partition(),
+                  finding.replica(),
+                  finding.kind(),
+                  placed.isOnlyProbable(),
+                  MissedKinds.choice(finding).isPresent()),
+              any -> new ArrayList<>())
+          .add(placed);
+    }
+    return alike.values().stream().map(Loss::new).toList();
+  }
+}

@@ -1,0 +1,72 @@
+package org.logdiff.cli.compare.summary;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.cli.output.text.PlacedFinding;
+
+/** Names the files that were not given, and that can sharpen the answer about some losses. */
+final class MoreEvidence {
+  private MoreEvidence() {}
+
+  /** A sentence; empty if no further file is known to help. */
+  static Optional<String> about(List<PlacedFinding> losses) {
+    List<String> files =
+        Stream.of(coordinatorLog(losses), history(losses)).flatMap(Optional::stream).toList();
+    return files.isEmpty()
+        ? Optional.empty()
+        : Optional.of("Add " + String.join(", and ", files) + ".");
+  }
+
+  private static Optional<String> coordinatorLog(List<PlacedFinding> losses) {
+    List<Finding> unnamed =
+        losses.stream()
+            .filter(placed -> !placed.assessment().isFetched())
+            .map(PlacedFinding::finding)
+            .filter(finding -> finding.detail().has(Detail.Fact.COORDINATOR_LOG_NOT_GIVEN))
+            .toList();
+    boolean isKindOpen =
+        unnamed.stream()
+            .anyMatch(
+                finding ->
+                    finding.kind() == FindingKind.LOST_END_MARKER
+                        || MissedKinds.choice(finding).isPresent());
+    return unnamed.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "all brokers' __transaction_state-* for the "
+                + (isKindOpen ? "transaction's outcome" : "transactional id"));
+  }
+
+  /** A plan that ends with a question says itself where the history is. */
+  private static Optional<String> history(List<PlacedFinding> losses) {
+    return losses.stream()
+        .filter(placed -> placed.assessment().question().isEmpty())
+        .filter(placed -> placed.finding().timeline().stream().noneMatch(TimelineEntry::isAbsence))
+        .map(PlacedFinding::assessment)
+        .filter(each -> each.facts().comparison().premises().brokerLogs() == null)
+        .findFirst()
+        .map(MoreEvidence::history);
+  }
+
+  private static String history(Assessment partition) {
+    boolean mayHaveMetadataLog =
+        partition.facts().comparison().coverage().unknown().stream()
+            .anyMatch(
+                each ->
+                    each.kind().equals(EvidenceKind.METADATA.id())
+                        && each.replicas().size() == partition.replicas().size());
+    if (!mayHaveMetadataLog) {
+      return "the brokers' text logs (--broker-logs) for the time of the outage";
+    }
+    return (partition.isFetched() ? "--bootstrap-controller" : "__cluster_metadata-0")
+        + " or --broker-logs for the time of the outage";
+  }
+}

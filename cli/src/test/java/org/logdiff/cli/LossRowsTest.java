@@ -1,0 +1,187 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.samples.Effort;
+import org.logdiff.samples.Samples;
+
+/** The first screen names the kind, the offset and the keys of what a replica really missed. */
+class LossRowsTest {
+  private static final Pattern ROW =
+      Pattern.compile(
+          "(?m)^  (?:\\d+ )?(tombstone|COMMIT or ABORT|COMMIT|ABORT|transaction).*?  +(?:one of \\d+ in |within )?(\\d+)(?:-(\\d+))?  ");
+
+  @TempDir Path folder;
+
+  /** The tombstones and markers that the capture program made a broker miss. */
+  static List<JsonNode> losses(String sample) throws IOException {
+    List<JsonNode> losses = new ArrayList<>();
+    new ObjectMapper()
+        .readTree(Samples.named(sample).directory().resolve("truth.json").toFile())
+        .get("findings")
+        .forEach(losses::add);
+    losses.removeIf(loss -> !loss.has("offset"));
+    return losses;
+  }
+
+  static List<String> samplesWithLosses() throws IOException {
+    List<String> samples = new ArrayList<>();
+    for (String sample : OneScreenTest.samples()) {
+      if (!losses(sample).isEmpty()) {
+        samples.add(sample);
+      }
+    }
+    return samples;
+  }
+
+  @ParameterizedTest
+  @MethodSource("samplesWithLosses")
+  @Tag(Effort.SLOW)
+  void aRowContainsTheTrueOffset(String sample) throws IOException {
+    Map<String, String> screens = new HashMap<>();
+    for (JsonNode loss : losses(sample)) {
+      String screen =
+          screens.computeIfAbsent(
+              loss.get("partition").asText(), name -> run(sample, "-p", name, "-k"));
+      long offset = loss.get("offset").asLong();
+      String kind = loss.get("kind").asText();
+      assertTrue(
+          ROW.matcher(screen)
+              .results()
+              .filter(row -> isOfKind(row.group(1), kind))
+              .anyMatch(
+                  row ->
+                      Long.parseLong(row.group(2)) <= offset
+                          && offset
+                              <= Long.parseLong(
+                                  Objects.requireNonNullElse(row.group(3), row.group(2)))),
+          loss + "\n" + screen);
+    }
+  }
+
+  private static boolean isOfKind(String word, String findingId) {
+    return findingId.contains(
+        word.contains(" or ") || word.equals("transaction")
+            ? "marker"
+            : word.toLowerCase(Locale.ROOT));
+  }
+
+  @Test
+  void aKeyIsAHashThatRevealsIt() {
+    String screen = run("lost-tombstone", "-p", "foo-0");
+    assertFalse(screen.contains("user-17"), screen);
+    String hash =
+        Pattern.compile("key (sha256:\\w+)")
+            .matcher(screen)
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
+    assertTrue(run("lost-tombstone", "--reveal", hash).contains("key \"user-17\""));
+    assertTrue(run("lost-tombstone", "-k").contains("key \"user-17\""));
+  }
+
+  @Test
+  void aMarkerHasItsTransactionalIdItsRecordsAndTheirKeys() throws IOException {
+    for (String form : textAndPage("-k")) {
+      assertTrue(form.contains("transaction \"payments\""), form);
+      assertTrue(form.contains("Records 2-4, keys \"ghost\", \"balance\" and \"address\"."), form);
+    }
+  }
+
+  @Test
+  void redactionHidesTheTransactionalIdAndTheKeys() throws IOException {
+    Path secret = Files.writeString(folder.resolve("secret"), "sixteen bytes or more");
+    for (String form : textAndPage("--redact=" + secret)) {
+      assertTrue(form.contains("Records 2-4, keys hmac-sha256:"), form);
+      assertFalse(form.matches("(?s).*(payments|ghost|ead6ef03).*"), form);
+    }
+  }
+
+  private List<String> textAndPage(String option) throws IOException {
+    Path page = folder.resolve("report.html");
+    String text =
+        run("lost-abort-marker-tv2-killed", option, "--verbose", "--report", page.toString());
+    return List.of(text, Files.readString(page).replace("&quot;", "\""));
+  }
+
+  @Test
+  void theCoordinatorDecidesTheKindWhereTransactionsShareAnEpoch() {
+    String screen = run("lost-abort-marker-librdkafka", "-p", "foo-0");
+    assertTrue(screen.matches("(?s).*\n  ABORT marker +1 .* serves aborted records\n.*"), screen);
+    assertFalse(screen.contains("tombstone") || screen.contains("__transaction_state"), screen);
+  }
+
+  @Test
+  void withoutTheCoordinatorTheKindStaysOpenAndItsFilesAreNamed() throws IOException {
+    List<String> brokers = new ArrayList<>();
+    for (Path broker :
+        Samples.named("lost-abort-marker-librdkafka").copyTo(folder.resolve("whole")).brokers()) {
+      Path alone = Files.createDirectory(folder.resolve(broker.getFileName()));
+      Files.move(broker.resolve("foo-0"), alone.resolve("foo-0"));
+      brokers.add(alone.toString());
+    }
+    String screen = run(brokers);
+    assertTrue(screen.contains("a tombstone or ABORT marker"), screen);
+    assertTrue(screen.contains("__transaction_state-* for the transaction's outcome"), screen);
+  }
+
+  @Test
+  void theScreenCountsTheReplicasOnceAndLeavesTheRestToTheProof() {
+    String broker = "samples/captured/lost-tombstone/kafka";
+    String screen = run(List.of(broker + 1, broker + 2, "-p", "foo-0"));
+    assertEquals(1, Pattern.compile("2 of 3").matcher(screen).results().count(), screen);
+    assertFalse(screen.contains("Fingerprint") || screen.contains("Tip:"), screen);
+    String proof = run("lost-tombstone", "--verbose");
+    assertTrue(proof.matches("(?s).*Reasoning.*Fingerprint.*What to do.*Tip:.*"), proof);
+  }
+
+  @Test
+  void nothingIsSaidOfGroupsWhereNoneHasCommitted() {
+    assertTrue(run("lost-tombstone").contains("no consumer group has read"));
+    assertFalse(run("lost-group-offsets").contains("no consumer group has read"));
+  }
+
+  @Test
+  void manyTombstonesAreOneRow() throws IOException {
+    ManyFindingsTest.write(folder, "foo-0", 300);
+    TestConsole test = TestConsole.screen();
+    assertEquals(1, Program.run(test.console, folder.toString()));
+    assertTrue(
+        test.out().matches("(?s).*\n  300 tombstones +within 301-899 +300 keys .*"), test::out);
+    assertTrue(test.out().lines().count() <= 24, test::out);
+  }
+
+  private static String run(String sample, String... options) {
+    return run(
+        Stream.concat(
+                Samples.named(sample).brokers().stream().map(Path::toString), Stream.of(options))
+            .toList());
+  }
+
+  private static String run(List<String> arguments) {
+    TestConsole test = TestConsole.pipe();
+    assertEquals(1, Program.run(test.console, arguments.toArray(String[]::new)), test::err);
+    return test.out();
+  }
+}
