@@ -1,5 +1,6 @@
 package org.logdiff.analysis;
 
+import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,6 +52,9 @@ public final class CleaningReplay {
   }
 
   private static final int MOST_ATTEMPTS = 5;
+
+/** The other obstacles explain why a pass is not due, or was not made although it is due. */
+private static final Set<Obstacle.Kind> BEYOND_SUPPOSITION = Set.of(Obstacle.Kind.CLEANER_DISABLED, Obstacle.Kind.OPEN_TRANSACTION, Obstacle.Kind.COMPACTION_LAG, Obstacle.Kind.OFFSET_MAP_FULL);
 
   private final EvidenceView view;
   private final CleaningRequest request;
@@ -159,6 +163,7 @@ public final class CleaningReplay {
     }
     LogState log = LogStateReader.read(replica, config, request.atMs());
     found = Optional.of(described(replica, log, config));
+if (request.supposesPass()) { log = LogStateReader.supposingPass(log); }
     List<Closeable> reopened = new ArrayList<>();
     try {
       for (int i = 0; i < request.passes(); i++) {
@@ -186,7 +191,7 @@ public final class CleaningReplay {
   private List<CleaningReport.Reason> obstacles(
       Replica replica, LogState log, ReplicaConfig settings) throws IOException {
     return new CleanerObstacles(replica, log, settings, request.atMs())
-        .all(Optional.of(passes.last())).stream()
+        .all(Optional.of(passes.last())).stream().filter(each -> !request.supposesPass() || BEYOND_SUPPOSITION.contains(each.kind()))
             .map(
                 each ->
                     new CleaningReport.Reason(

@@ -17,6 +17,7 @@ import org.logdiff.analysis.config.GivenConfig;
  * @param profile empty for that of the broker's release, as the cluster's metadata has it
  * @param listed how many records' decisions are listed at most; 0 for none
  * @param explained an offset to explain; empty for none
+ * @param supposesPass whether to suppose that the active segment has rolled and a pass is due
  */
 public record CleaningRequest(
     List<Path> directories,
@@ -26,12 +27,17 @@ public record CleaningRequest(
     Optional<CleanerProfile> profile,
     GivenConfig config,
     int listed,
-    OptionalLong explained) {
+    OptionalLong explained, boolean supposesPass) {
   public CleaningRequest {
     directories = List.copyOf(directories);
   }
 
-  /** Begins a request; what is not said is as on the command line. */
+  /** For the log as it is. */
+public CleaningRequest(List<Path> directories, Optional<String> partition, long atMs, int passes, Optional<CleanerProfile> profile, GivenConfig config, int listed, OptionalLong explained) {
+this(directories, partition, atMs, passes, profile, config, listed, explained, false);
+}
+
+/** Begins a request; what is not said is as on the command line. */
   public static Builder builder() {
     return new Builder();
   }
@@ -45,6 +51,7 @@ public record CleaningRequest(
     private Optional<CleanerProfile> profile = Optional.empty();
     private GivenConfig config = GivenConfig.NONE;
     private int listed;
+private boolean supposesPass;
     private OptionalLong explained = OptionalLong.empty();
 
     private Builder() {}
@@ -90,9 +97,9 @@ public record CleaningRequest(
       return this;
     }
 
-    public CleaningRequest build() {
-      return new CleaningRequest(
-          directories, partition, atMs, passes, profile, config, listed, explained);
+    public Builder supposesPass(boolean value) { supposesPass = value; return this; }
+
+public CleaningRequest build() { return new CleaningRequest(directories, partition, atMs, passes, profile, config, listed, explained, supposesPass);
     }
   }
 }

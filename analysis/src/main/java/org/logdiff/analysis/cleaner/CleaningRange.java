@@ -64,7 +64,9 @@ public record CleaningRange(
     /** Nothing lies between the first dirty and the first uncleanable offset. */
     NOTHING_DIRTY(false),
     /** The dirty ratio is not above {@code min.cleanable.dirty.ratio}. */
-    NOT_DIRTY_ENOUGH(false);
+    NOT_DIRTY_ENOUGH(false),
+/** The user supposes that a pass is due, whatever the dirty ratio is. */
+SUPPOSED(true);
 
     private final boolean isPass;
 
@@ -96,9 +98,9 @@ public record CleaningRange(
             : log.logStartOffset();
     Stop stop = Stop.LAST_STABLE_OFFSET;
     long stopOffset = log.lastStableOffset();
-    if (log.activeSegment().baseOffset() <= stopOffset) {
+    if (log.activeBaseOffset() <= stopOffset) {
       stop = Stop.ACTIVE_SEGMENT;
-      stopOffset = log.activeSegment().baseOffset();
+      stopOffset = log.activeBaseOffset();
     }
     Optional<LogSegment> young = firstYoung(log, config, firstDirty, nowMs);
     if (young.isPresent() && young.get().baseOffset() < stopOffset) {
@@ -108,7 +110,7 @@ public record CleaningRange(
     stopOffset = Math.max(firstDirty, stopOffset);
     List<LogSegment> closedFromStop = log.closedSegmentsFrom(stopOffset);
     long firstUncleanable =
-        (closedFromStop.isEmpty() ? log.activeSegment() : closedFromStop.get(0)).baseOffset();
+        closedFromStop.isEmpty() ? log.activeBaseOffset() : closedFromStop.get(0).baseOffset();
     long cleanBytes =
         log.segments().stream()
             .filter(segment -> segment.baseOffset() < firstDirty)
@@ -130,7 +132,9 @@ public record CleaningRange(
             dirtyBytes,
             overdueMs,
             Choice.NOTHING_DIRTY);
-    return range.withChoice(choice(config, range));
+    // New records would make a pass due, unless the LSO or the lag keeps the cleaner from them.
+boolean canBecomeDue = dirtyBytes > 0 || (stop == Stop.ACTIVE_SEGMENT && cleanBytes > 0);
+return range.withChoice(log.isPassSupposed() && config.compacted() && canBecomeDue ? Choice.SUPPOSED : choice(config, range));
   }
 
   private CleaningRange withChoice(Choice made) {

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.cleaner;
 
+import java.util.function.Consumer;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -27,12 +28,17 @@ final class KeyMap implements AutoCloseable {
 
   private final LatestOffsets offsets;
   private final long capacityKeys;
+
+/** Takes the records in place of the map; null if they are mapped. */
+private final Consumer<RecordCursor> visitor;
+
   private final CleanedTransactions transactions = new CleanedTransactions();
   private final RecordCursor records = new RecordCursor();
   private long latestOffset = NO_OFFSET;
   private boolean isFull;
 
-  private KeyMap(long capacityKeys) {
+  private KeyMap(long capacityKeys, Consumer<RecordCursor> visitor) {
+this.visitor = visitor;
     this.capacityKeys = capacityKeys;
     offsets = new LatestOffsets(new PagePool(Long.MAX_VALUE));
   }
@@ -46,7 +52,7 @@ final class KeyMap implements AutoCloseable {
    */
   static KeyMap of(LogState log, CleaningRange range, long capacityKeys, LongConsumer bytesRead)
       throws IOException, UncleanableLog {
-    KeyMap map = new KeyMap(capacityKeys);
+    KeyMap map = new KeyMap(capacityKeys, null);
     try {
       map.build(log, range.firstDirtyOffset(), range.firstUncleanableOffset(), bytesRead);
       return map;
@@ -56,7 +62,12 @@ final class KeyMap implements AutoCloseable {
     }
   }
 
-  /** Whether the map took all keys that it may hold, so that the pass ends early. */
+  /** Shows a visitor each record of a range that a pass would map, and stores none of them. */
+static void visit(LogState log, long from, long to, Consumer<RecordCursor> visitor, LongConsumer bytesRead) throws IOException, UncleanableLog {
+try (KeyMap map = new KeyMap(Long.MAX_VALUE, visitor)) { map.build(log, from, to, bytesRead); }
+}
+
+/** Whether the map took all keys that it may hold, so that the pass ends early. */
   boolean isFull() {
     return isFull;
   }
@@ -79,6 +90,9 @@ final class KeyMap implements AutoCloseable {
       throws IOException, UncleanableLog {
     transactions.expect(log.abortedTransactions(from, to));
     List<LogSegment> dirty = log.segments(from, to);
+if (dirty.isEmpty()) {
+latestOffset = from - 1; // a supposed pass still goes over the clean segments
+}
     SegmentCursor batches = new SegmentCursor();
     for (int i = 0; i < dirty.size() && !isFull; i++) {
       LogSegment segment = dirty.get(i);
@@ -123,7 +137,7 @@ final class KeyMap implements AutoCloseable {
         if (offsets.size() >= capacityKeys) {
           return false;
         }
-        offsets.put(records.array(), records.keyAt(), records.keyLength(), records.offset());
+        if (visitor == null) {offsets.put(records.array(), records.keyAt(), records.keyLength(), records.offset());} else { visitor.accept(records); }
         latestOffset = records.offset();
       }
     }

@@ -13,6 +13,7 @@ import org.logdiff.format.index.AbortedTxn;
  * @param highWatermark the log end, if the broker led alone
  * @param cleanerCheckpoint first dirty offset as stored; empty without an entry
  * @param producers what the broker knows of each
+ * @param isPassSupposed whether the last segment counts as rolled, and a pass as due
  */
 @Internal
 public record LogState(
@@ -22,12 +23,22 @@ public record LogState(
     long lastStableOffset,
     long highWatermark,
     OptionalLong cleanerCheckpoint,
-    ProducerStates producers) {
+    ProducerStates producers, boolean isPassSupposed) {
   public LogState {
     segments = List.copyOf(segments);
   }
 
-  LogSegment activeSegment() {
+  /** A log as it is on the disk. */
+public LogState(List<LogSegment> segments, long logStartOffset, long logEndOffset, long lastStableOffset, long highWatermark, OptionalLong cleanerCheckpoint, ProducerStates producers) {
+this(segments, logStartOffset, logEndOffset, lastStableOffset, highWatermark, cleanerCheckpoint, producers, false);
+}
+
+/** A roll begins an empty segment at the log end offset. */
+long activeBaseOffset() {
+return isPassSupposed ? logEndOffset : activeSegment().baseOffset();
+}
+
+LogSegment activeSegment() {
     return segments.get(segments.size() - 1);
   }
 
@@ -60,7 +71,7 @@ public record LogState(
 
   /** Source: {@code LogSegments.nonActiveLogSegmentsFrom}. */
   List<LogSegment> closedSegmentsFrom(long from) {
-    return segments(from, activeSegment().baseOffset());
+    return segments(from, activeBaseOffset());
   }
 
   /**
@@ -104,7 +115,6 @@ public record LogState(
         logEndOffset,
         lastStableOffset,
         highWatermark,
-        newCheckpoint,
-        producers);
+        newCheckpoint, producers, isPassSupposed);
   }
 }

@@ -1,5 +1,12 @@
 package org.logdiff.cli.clean;
 
+import org.logdiff.cli.option.CapacityOptions;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.HeldReplicas;
+import org.logdiff.analysis.replica.intake.Intake;
+import java.nio.file.Path;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.analysis.cleaner.table.TableRequest;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -31,30 +38,29 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** Replays the log cleaner over one replica. */
+/** Replays the log cleaner over one replica, or shows the cleaners of several side by side. */
 @Command(
     name = "clean",
     sortOptions = false,
     description = {
-      "Shows what the log cleaner would do to one replica.",
-      "Simulates its next pass, and gives the reason for each decision."
+      "Shows what the log cleaner has removed and will remove, and why.",
+"With several brokers, it shows their decisions on the records of a lost tombstone or marker side by side. With one, it simulates the next pass."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = {
-      "logdiff clean DIR [--partition T-P] [--at TIME] [--config K=V]...",
-      "                     [--profile VERSION] [--passes N] [--records] [--limit N]",
-      "                     [--explain N] [--write DIR] [--json FILE] [--color WHEN]",
-      "                     [--io-nice RATE]"
-    },
-    parameterListHeading = "%nDirectory:%n",
+    customSynopsis = "logdiff clean DIR... [--partition T-P] [OPTION...]",
+    parameterListHeading = "%nDirectories:%n",
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       "0:The pass was simulated, or none is due.",
-      "2:Something that was asked for could not be done, or part of the log was unreadable."
+"1:With several brokers: the comparison found an error.",
+      "2:Something that was asked for could not be done, or part of the log was unreadable.",
+"3:With several brokers: the verdict is undetermined."
     },
     footerHeading = "%nExamples:%n",
     footer = {
+"  logdiff clean /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0",
+"  logdiff clean /mnt/kafka1 --partition foo-0 --suppose-pass --records",
       "  logdiff clean /mnt/kafka1 --partition foo-0 --explain 4711",
       "  logdiff clean /mnt/kafka1 --partition foo-0 --config delete.retention.ms=1000",
       "",
@@ -67,11 +73,11 @@ public final class CleanCommand extends ConsoleCommand {
   private static final int MOST_PASSES = 100;
 
   @Parameters(
-      paramLabel = "DIR",
+      paramLabel = "DIR", arity = "1..*",
       description = {
         "A broker's log dir, several of one broker joined by commas, or a partition directory."
       })
-  private String directory;
+  private List<String> arguments;
 
   @Mixin private OnePartitionOptions partition;
 
@@ -82,7 +88,10 @@ public final class CleanCommand extends ConsoleCommand {
       description = "When the cleaner runs, such as 2026-11-30T21:41:21Z. Default: now.")
   private Instant at;
 
-  @Mixin private ConfigOption config;
+  @Option(names = "--suppose-pass", description = "Suppose that the active segment has rolled and a pass is due. Open transactions and min.compaction.lag.ms still hold the cleaner back.")
+private boolean supposesPass;
+
+@Mixin private ConfigOption config;
 
   @Option(
       names = {"--release", "--profile"},
@@ -102,7 +111,7 @@ public final class CleanCommand extends ConsoleCommand {
   @Option(
       names = "--records",
       description =
-          "List the decision on each batch and record of the first pass, with its reason.")
+          "List the decision on each batch and record of the first pass, with its reason. With several brokers: list every loss, not only examples.")
   private boolean records;
 
   @Option(
@@ -132,6 +141,8 @@ public final class CleanCommand extends ConsoleCommand {
 
   @Mixin private ReadingOptions reading;
 
+@Mixin private CapacityOptions capacity;
+
   public CleanCommand(Console console) {
     super(console);
   }
@@ -140,6 +151,36 @@ public final class CleanCommand extends ConsoleCommand {
   public Integer call() {
     Detail detail = details.given(spec.commandLine(), console);
     CleaningRequest request = request();
+List<List<Path>> brokers = brokers(arguments);
+return Intake.of(console.view(), brokers).brokers().size() > 1 ? sideBySide(brokers, request, detail) : replay(request, detail);
+}
+
+private int sideBySide(List<List<Path>> brokers, CleaningRequest request, Detail detail) {
+for (String option : List.of("--out", "--passes", "--release")) {
+if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+throw problem(option + " is for a whole pass over one replica; give only one broker's log dir");
+}
+}
+String objection = output.objection(brokers);
+if (objection != null) { return refuse(objection); }
+ComparisonRequest comparison = ComparisonRequest.builder().partition(request.partition().orElseGet(() -> onlyPartition(brokers))).config(request.config()).threads(capacity.threads(spec.commandLine())).memoryBytes(capacity.memoryBytes()).build().withDirectories(brokers).withItemized(false).withBrokerNames(console.brokerNames());
+return new SideBySide(console, output, tool(), detail).run(comparison, new TableRequest(request.atMs(), supposesPass, request.explained(), request.listed())).code();
+}
+
+/** Internal topics count only if there is no other topic. */
+private String onlyPartition(List<List<Path>> brokers) {
+HeldReplicas held = HeldReplicas.of(console.view(), brokers, console.brokerNames());
+List<String> all = held.replicas().stream().map(replica -> replica.partition().toString()).distinct().toList();
+List<String> own = all.stream().filter(name -> !name.startsWith("__")).toList();
+List<String> candidates = own.isEmpty() ? all : own;
+if (candidates.size() != 1) {
+held.failures().forEach(console::complain);
+throw problem(candidates.isEmpty() ? "the directories contain no partition" : "choose a partition with --partition: " + Phrases.partitions(candidates));
+}
+return candidates.get(0);
+}
+
+private int replay(CleaningRequest request, Detail detail) {
     try (CleanedDirectories directories = new CleanedDirectories(Optional.ofNullable(write))) {
       EvidenceGuard guard = EvidenceGuard.of(List.of(request.directories()));
       String objection = directories.objection(guard);
@@ -190,14 +231,14 @@ public final class CleanCommand extends ConsoleCommand {
     }
     try {
       return new CleaningRequest(
-          BrokerArgument.paths(directory),
+          brokers(arguments).stream().flatMap(List::stream).toList(),
           partition.given(spec.commandLine()),
           (at == null ? Instant.now() : at).toEpochMilli(),
           passes,
           profile(),
           config.given(spec.commandLine()),
           records ? limit : 0,
-          explained == null ? OptionalLong.empty() : OptionalLong.of(explained));
+          explained == null ? OptionalLong.empty() : OptionalLong.of(explained), supposesPass);
     } catch (TypeConversionException e) {
       throw problem(e.getMessage());
     }

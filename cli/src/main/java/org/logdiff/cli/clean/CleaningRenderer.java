@@ -233,7 +233,7 @@ public final class CleaningRenderer {
         };
     String stop =
         switch (range.stop()) {
-          case ACTIVE_SEGMENT -> "the active segment is never compacted";
+          case ACTIVE_SEGMENT -> range.choice() == CleaningRange.Choice.SUPPOSED ? "the log end offset" : "the active segment is never compacted";
           case LAST_STABLE_OFFSET ->
               "an open transaction holds the LSO at "
                   + lastStableOffset
@@ -261,8 +261,9 @@ public final class CleaningRenderer {
       case NOT_DIRTY_ENOUGH ->
           ratio
               + ", not above min.cleanable.dirty.ratio. To see what a pass would do, add"
-              + " --config min.cleanable.dirty.ratio=0.";
-      case NOTHING_DIRTY -> "So nothing can be compacted now.";
+              + " --suppose-pass.";
+      case NOTHING_DIRTY -> "So nothing can be compacted now." + (range.stop() == CleaningRange.Stop.ACTIVE_SEGMENT ? " To see the pass after the next roll, add --suppose-pass. To see what was removed, add the other brokers' log dirs." : "");
+case SUPPOSED -> "Supposed: the active segment has rolled, and a pass is due.";
       case NOT_COMPACTED ->
           "The log is not compacted with "
               + policy.inWords()

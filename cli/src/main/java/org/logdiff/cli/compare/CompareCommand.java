@@ -1,5 +1,7 @@
 package org.logdiff.cli.compare;
 
+import java.util.function.Function;
+import org.logdiff.analysis.report.PartitionReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -306,6 +308,7 @@ public final class CompareCommand extends ConsoleCommand {
         privacy.redaction(
             console.view(), request.directories(), partitions.given(spec.commandLine()));
     Result<ComparisonReport> shown = recipe.redacted(console.view(), finished, redaction);
+Function<String, PartitionReport> originals = PageCleaners.originals(finished.report(), shown.report());
     if (remembered.isPresent()) {
       shown =
           Results.revised(
@@ -314,7 +317,7 @@ public final class CompareCommand extends ConsoleCommand {
               each -> Comparison.resultOf(console.view(), each));
     }
     return ExitStatus.of(shown.report())
-        .and(write(recipe, redaction, shown, remembered, keys, start, detail))
+        .and(write(recipe, redaction, shown, originals, remembered, keys, start, detail))
         .and(checkChosen(shown.report()))
         .code();
   }
@@ -345,7 +348,7 @@ public final class CompareCommand extends ConsoleCommand {
   private ExitStatus write(
       ReportRecipe recipe,
       Redaction redaction,
-      Result<ComparisonReport> shown,
+      Result<ComparisonReport> shown, Function<String, PartitionReport> originals,
       Optional<ShownState> remembered,
       KeyDisclosure keys,
       Instant start,
@@ -372,7 +375,7 @@ public final class CompareCommand extends ConsoleCommand {
                 console,
                 page ->
                     new HtmlReport(tool(redaction), run, keys, console.brokerNames())
-                        .provingAll(showsAll || !chosenFindings.isEmpty())
+                        .provingAll(showsAll || !chosenFindings.isEmpty()).with(PageCleaners.read(console, recipe.request(), chosen.report(), originals, start.toEpochMilli()))
                         .render(chosen, page),
                 script -> new RemedyScript(tool(redaction), run, stateFile).render(shown, script),
                 script ->

@@ -1,5 +1,7 @@
 package org.logdiff.cli.shell;
 
+import java.util.Optional;
+import org.logdiff.analysis.report.PartitionReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,15 +56,19 @@ final class Comparisons {
     return session.result().orElseThrow();
   }
 
-  /** The findings of a partition. Compares it first, unless the last comparison has done so. */
-  List<Numbered> findingsOf(String partition) throws NotHere {
-    boolean isKnown =
-        session.report().stream()
-            .flatMap(report -> report.partitions().stream())
-            .anyMatch(compared -> compared.partition().equals(partition));
-    if (!isKnown) {
-      compare(List.of(partition));
-    }
+  /** The report of a partition. Compares it first, unless the last comparison has done so. */
+Optional<PartitionReport> reportOf(String partition) throws NotHere {
+if (lastReportOf(partition).isEmpty()) { compare(List.of(partition)); }
+return lastReportOf(partition);
+}
+
+private Optional<PartitionReport> lastReportOf(String partition) {
+return session.report().stream().flatMap(report -> report.partitions().stream()).filter(compared -> compared.partition().equals(partition)).findFirst();
+}
+
+/** The findings in {@link #reportOf}. */
+List<Numbered> findingsOf(String partition) throws NotHere {
+if (reportOf(partition).isEmpty()) { return List.of(); }
     return session.numbered().stream().filter(each -> each.partition().equals(partition)).toList();
   }
 

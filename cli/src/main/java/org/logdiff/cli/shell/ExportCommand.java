@@ -1,5 +1,6 @@
 package org.logdiff.cli.shell;
 
+import org.logdiff.cli.compare.PageCleaners;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -89,7 +90,7 @@ final class ExportCommand extends SessionCommand {
             if (isPage) {
               new HtmlReport(
                       runner.tool(), run, session().settings().keys(), session().comparedNames())
-                  .provingAll(!chosen.isEmpty())
+                  .provingAll(!chosen.isEmpty()).with(PageCleaners.read(session().console(), whole.getKey().request(), result.report(), PageCleaners.originals(result.report(), result.report()), session().settings().atMs()))
                   .render(result, notes, out);
             } else if (isSummary) {
               summary(result, notes, out);

@@ -173,16 +173,13 @@ final class SessionDefaults {
       case "compare", "diff", "risk" -> given == 0 ? session.holdings().arguments() : List.of();
       case "verify-evidence", "key" -> given == 1 ? session.holdings().arguments() : List.of();
       case "check", "inspect" -> given == 0 ? here() : List.of();
-      case "txns" ->
+      case "txns", "clean" ->
           given > 0
               ? List.of()
               : session.position().broker().isEmpty()
                   ? session.holdings().arguments()
                   : List.of(session.holdings().argument(broker()));
-      case "clean" ->
-          given == 0
-              ? List.of(session.holdings().argument(session.holdings().placeOf(session.replica())))
-              : List.of();
+      
       case "start", "usage" ->
           given == 0 ? List.of(session.holdings().argument(broker())) : List.of();
       default -> List.of();

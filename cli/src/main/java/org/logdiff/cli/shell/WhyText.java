@@ -1,5 +1,8 @@
 package org.logdiff.cli.shell;
 
+import org.logdiff.cli.output.cleaner.CleanerGrid;
+import org.logdiff.cli.output.cleaner.CleanerGridText;
+import org.logdiff.analysis.cleaner.table.CleanerTable;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.cleaner.CleaningReport;
@@ -22,7 +25,10 @@ public final class WhyText {
   /** A finding and the number that it has in the shell. */
   public record Numbered(int number, Finding finding) {}
 
-  /** What the rules of the cleaner say. */
+  /** The decisions of all cleaners, side by side. */
+public void table(CleanerTable table) throws IOException { new CleanerGridText(page, CleanerGrid.of(table)).render(); }
+
+/** What the rules of the cleaner say. */
   public void replica(String name, CleaningReport report) throws IOException {
     if (report.explanation().isPresent()) {
       new ExplanationSection(page).render(report, name);

@@ -41,6 +41,7 @@ public final class HtmlReport {
   private final RunJson run;
   private final KeyDisclosure keys;
   private boolean provesAll;
+private CleanerSection cleaners = CleanerSection.NONE;
   private final BrokerNames brokerNames;
 
   public HtmlReport(ToolJson tool, RunJson run, KeyDisclosure keys, BrokerNames brokerNames) {
@@ -56,7 +57,10 @@ public final class HtmlReport {
     return this;
   }
 
-  /** Writes the page. */
+  /** Adds the decisions of the brokers' cleaners. */
+public HtmlReport with(CleanerSection section) { cleaners = section; return this; }
+
+/** Writes the page. */
   public void render(Result<ComparisonReport> result, Appendable out) throws IOException {
     render(result, List.of(), out);
   }
@@ -99,6 +103,7 @@ public final class HtmlReport {
     }
     FindingArticle article = new FindingArticle(html, keyLine, new ExhibitItem(html, keys));
     findings.write(html, article, keyLine);
+cleaners.write(html);
     sections(html, ordered.subList(0, sections), article, findings);
     overview(html, reports(ordered), sections);
     html.begin("section");

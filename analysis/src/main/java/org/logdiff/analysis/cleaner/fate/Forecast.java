@@ -1,0 +1,11 @@
+package org.logdiff.analysis.cleaner.fate;
+
+/**
+ * What one replica's own files say about an offset.
+ *
+ * @param type {@code UNKNOWN} if the replica has no record there
+ * @param transactionalProducerId of the batch that covers the offset; null outside a transaction
+ */
+public record Forecast(RecordType type, Long transactionalProducerId, Ruling ruling) {
+public boolean isPresent() { return type != RecordType.UNKNOWN; }
+}

@@ -1,0 +1,2 @@
+/** The table of the cleaners' decisions, for {@code clean}, the shell and the HTML page. */
+package org.logdiff.cli.output.cleaner;
