@@ -81,7 +81,7 @@ record BriefHelp(List<String> options, List<String> examples) {
                   "logdiff salvage /mnt/kafka1 -p foo-0 --out new/foo-0 --beside /mnt/kafka2");
           case "shell" ->
               new BriefHelp(
-                  "--command --place --show-keys --show-values",
+                  "--partition --command --place --show-keys --show-values",
                   "logdiff shell /mnt/kafka1 /mnt/kafka2 /mnt/kafka3",
                   "logdiff shell /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --command findings");
           case "collect" ->

@@ -1,5 +1,7 @@
 package org.logdiff.cli;
 
+import java.util.LinkedHashSet;
+import picocli.CommandLine.Model.OptionSpec;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +35,7 @@ import org.logdiff.cli.usage.UsageCommand;
 import org.logdiff.cli.verify.VerifyEvidenceCommand;
 import org.logdiff.cli.watch.WatchCommand;
 import picocli.CommandLine;
+import org.logdiff.cli.ProgramHelp.Purpose;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.ParameterException;
@@ -55,46 +58,46 @@ final class CommandTree {
   private static final Set<String> HELP_WORDS = Set.of("help", "--help", "-h");
 
   static {
-    add(
+add(Purpose.CORE, 
         "compare",
         "Do the replicas agree? Which one is wrong? (also: diff)",
         CommandTree::comparison);
-    add("risk", "Is compaction about to remove what a replica still needs?", RiskCommand::new);
-    add("start", "Is it safe to start this broker?", StartCommand::new);
-    add("check", "Are this broker's files intact?", CheckCommand::new);
-    add("usage", "Why is the disk full, and what frees it?", UsageCommand::new);
-    add("txns", "Which transaction blocks read_committed consumers?", TxnsCommand::new);
-    add("key", "Why is this key still there, or back?", KeyCommand::new);
-    add("clean", "What would the log cleaner remove next, and why?", CleanCommand::new);
-    add("inspect", "What is in this segment, index or snapshot?", InspectCommand::new);
-    add("export", "How do I get the records out, with no broker?", ExportCommand::new);
-    add("salvage", "How do I bring a damaged or deleted partition back?", SalvageCommand::new);
-    add(
+add(Purpose.CORE, 
         "shell",
-        "Can I browse the logs interactively?",
+        "Can I browse the batches and records interactively?",
         console -> new ShellCommand(console, CommandsForShell::new));
-    add("explain", "What does this finding mean?", ExplainCommand::new);
-    add(
+add(Purpose.CORE, "inspect", "What is in this segment, index or snapshot?", InspectCommand::new);
+add(Purpose.CORE, "txns", "Which transaction blocks read_committed consumers?", TxnsCommand::new);
+add(Purpose.CORE, "clean", "What has each log cleaner removed, what goes next, and why?", CleanCommand::new);
+add(Purpose.INCIDENT, "risk", "Is compaction about to remove what a replica still needs?", RiskCommand::new);
+add(Purpose.INCIDENT, "start", "Is it safe to start this broker?", StartCommand::new);
+add(Purpose.INCIDENT, "check", "Are this broker's files intact?", CheckCommand::new);
+add(Purpose.INCIDENT, "usage", "Why is the disk full, and what frees it?", UsageCommand::new);
+add(Purpose.INCIDENT, "key", "Why is this key still there, or back?", KeyCommand::new);
+add(Purpose.COPIES, "export", "How do I get the records out, with no broker?", ExportCommand::new);
+add(Purpose.COPIES, "salvage", "How do I bring a damaged or deleted partition back?", SalvageCommand::new);
+add(Purpose.COPIES, 
         "collect",
         "How do I get a small copy of a broker to compare elsewhere?",
         CollectCommand::new);
-    add(
+add(Purpose.MONITORING, 
         "watch",
         "How do I monitor a running cluster with Prometheus?",
         console -> new WatchCommand(console, new RunsForWatch()));
-    add("fleet", "Are all of our clusters consistent?", FleetCommand::new);
-    add("verify-evidence", "Does this JSON report match the files?", VerifyEvidenceCommand::new);
-    add("schema", "Which fields does the JSON have?", SchemaCommand::new);
-    add("help", "Which options does a command have?", console -> new HelpCommand());
+add(Purpose.MONITORING, "fleet", "Are all of our clusters consistent?", FleetCommand::new);
+add(Purpose.REFERENCE, "explain", "What does this finding mean?", ExplainCommand::new);
+add(Purpose.REFERENCE, "verify-evidence", "Does this JSON report match the files?", VerifyEvidenceCommand::new);
+add(Purpose.REFERENCE, "schema", "Which fields does the JSON have?", SchemaCommand::new);
+add(Purpose.REFERENCE, "help", "Which options does a command have?", console -> new HelpCommand());
   }
 
-  private record Entry(String question, Function<Console, Object> command) {}
+  private record Entry(Purpose purpose, String question, Function<Console, Object> command) {}
 
   /**
    * @param question what a user asks who needs the command; at most 61 characters, to fit its line
    */
-  private static void add(String name, String question, Function<Console, Object> command) {
-    COMMANDS.put(name, new Entry(question, command));
+  private static void add(Purpose purpose, String name, String question, Function<Console, Object> command) {
+    COMMANDS.put(name, new Entry(purpose, question, command));
   }
 
   private static Object comparison(Console console) {
@@ -130,7 +133,7 @@ final class CommandTree {
       tree.addSubcommand(COMPARISON.get(1), command(COMPARISON.get(0), console));
     }
     if (asksForHelp) {
-      new ProgramHelp(questions()).replaceHelpOf(tree);
+      new ProgramHelp(questions(), name -> COMMANDS.get(name).purpose()).replaceHelpOf(tree);
     }
     // A topic may be called like a command.
     return tree.setAllowSubcommandsAsOptionParameters(true);
@@ -151,7 +154,8 @@ final class CommandTree {
   static CommandLine settled(Object command, Console console) {
     CommandLine tree = new CommandLine(command);
     tree.setExpandAtFiles(false); // a directory may be called @data
-    tree.setUsageHelpWidth(HELP_WIDTH);
+    tree.setOverwrittenOptionsAllowed(true); // Innermost refuses two different values
+tree.setUsageHelpWidth(HELP_WIDTH);
     tree.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
     tree.setOut(console.out());
     tree.setErr(new PrintWriter(console.err(), true));
@@ -175,13 +179,24 @@ final class CommandTree {
                 .formatted(name, String.join(" ", words.subList(0, words.indexOf(name))), name));
       }
       ParseResult command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
-      FormOptions.recogniseStandardOutput(command);
+      refuseTwoValues(command);
+FormOptions.recogniseStandardOutput(command);
       console.use(BrokerNames.byNodeId(command.hasMatchedOption("--redact")));
       return ReadingOptions.atPace(command, console, new Last(parsed));
     }
   }
 
-  /** No lambda either. */
+  /** An option may be repeated, as by an alias, unless one of its values would be dropped. */
+private static void refuseTwoValues(ParseResult command) {
+for (OptionSpec option : command.matchedOptionsSet()) {
+List<String> values = List.copyOf(new LinkedHashSet<>(option.stringValues()));
+if (!option.isMultiValue() && values.size() > 1) {
+throw new ParameterException(command.commandSpec().commandLine(), "%s takes one value, but was given '%s' and '%s'".formatted(option.longestName(), values.get(0), values.get(1)));
+}
+}
+}
+
+/** No lambda either. */
   private record Last(ParseResult parsed) implements IntSupplier {
     @Override
     public int getAsInt() {

@@ -1,5 +1,7 @@
 package org.logdiff.cli;
 
+import java.util.List;
+import picocli.CommandLine.UnmatchedArgumentException;
 import java.util.Optional;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
@@ -12,25 +14,27 @@ final class Mishap {
   private Mishap() {}
 
   /** The arguments make no sense. */
-  static ExitStatus ofArguments(ParameterException problem, Console console) {
+  static ExitStatus ofArguments(ParameterException problem, List<String> arguments, Console console) {
     if (console.wantsStackTraces() && problem.getCause() != null) {
       console.complain(problem.getCause());
     }
-    console.complain(problem.getMessage());
+    console.complain(problem instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption() ? UnknownOption.complaint(unmatched, arguments, console) : problem.getMessage());
     CommandLine command = problem.getCommandLine();
-    console.advise("Try '" + help(command) + "' for more information.");
+    console.advise("Try '" + help(command, arguments) + "' for more information.");
     return ExitStatus.NOT_DONE;
   }
 
   /** What shows the help of a command; in the shell it is asked for without the program's name. */
-  private static String help(CommandLine command) {
+  private static String help(CommandLine command, List<String> arguments) {
     CommandLine root = command;
     while (root.getParent() != null) {
       root = root.getParent();
     }
     boolean isShell = root.getCommandName().isEmpty();
     if (root == command) {
-      return isShell ? "help" : "logdiff --help";
+      // The program's own help lists commands, and none of the comparison's options.
+boolean hasOptions = arguments.stream().anyMatch(word -> word.startsWith("-"));
+return isShell ? "help" : hasOptions ? "logdiff help compare" : "logdiff --help";
     }
     return (isShell ? "help " : "logdiff help ") + command.getCommandName();
   }

@@ -1,5 +1,6 @@
 package org.logdiff.cli;
 
+import java.util.List;
 import java.util.function.Supplier;
 import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
@@ -83,7 +84,7 @@ public final class Program {
       implements IParameterExceptionHandler, IExecutionExceptionHandler {
     @Override
     public int handleParseException(ParameterException problem, String[] arguments) {
-      return Mishap.ofArguments(problem, console).code();
+      return Mishap.ofArguments(problem, List.of(arguments), console).code();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.logdiff.cli;
 
+import java.util.function.Function;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
@@ -11,10 +12,21 @@ import picocli.CommandLine.IHelpSectionRenderer;
  *
  * @param questions by the name of the command that answers it
  */
-record ProgramHelp(Map<String, String> questions) implements IHelpSectionRenderer {
+record ProgramHelp(Map<String, String> questions, Function<String, Purpose> purposes) implements IHelpSectionRenderer {
   private static final String SECTION = "program";
 
-  void replaceHelpOf(CommandLine program) {
+  /** The groups of commands, in their order. */
+enum Purpose {
+CORE(""), INCIDENT("When a broker is down or full, or a deleted key is back:\n"), COPIES("Copying and rescuing records:\n"), MONITORING("Monitoring:\n"),
+/** Only their names are listed, so that the page fits a screen. */
+REFERENCE("Findings, reports and options: ");
+
+private final String heading;
+
+Purpose(String heading) { this.heading = heading; }
+}
+
+void replaceHelpOf(CommandLine program) {
     CommandLine.Model.UsageMessageSpec usage = program.getCommandSpec().usageMessage();
     usage.sectionKeys(List.of(SECTION)).sectionMap(Map.of(SECTION, this));
   }
@@ -28,7 +40,12 @@ record ProgramHelp(Map<String, String> questions) implements IHelpSectionRendere
                    logdiff COMMAND ...
 
             """);
-    questions.forEach((name, question) -> text.append("  %-16s %s\n".formatted(name, question)));
+    for (Purpose purpose : Purpose.values()) {
+List<String> names = questions.keySet().stream().filter(name -> purposes.apply(name) == purpose).toList();
+text.append(purpose.heading);
+if (purpose == Purpose.REFERENCE) { text.append(String.join(", ", names)).append('\n'); }
+else { names.forEach(name -> text.append("  %-9s %s\n".formatted(name, questions.get(name)))); }
+}
     return text
         + """
 

@@ -56,15 +56,17 @@ public sealed interface Item {
    * @param gapBefore offsets between the batch before and this one; 0 too where that is not known
    * @param isOversized whether it is too large to be decoded
    * @param layout its header's fields; empty unless asked for
+   * @param marker COMMIT or ABORT, if it holds a transaction marker
    */
   record Batch(
       Path file,
       long position,
       RecordBatchHeader header,
       long gapBefore,
-      boolean isOversized,
-      List<FieldBytes> layout)
-      implements Item {}
+      boolean isOversized, List<FieldBytes> layout, Optional<ControlRecord.Type> marker) implements Item {
+/** One without a transaction marker. */
+public Batch(Path file, long position, RecordBatchHeader header, long gapBefore, boolean isOversized, List<FieldBytes> layout) { this(file, position, header, gapBefore, isOversized, layout, Optional.empty()); }
+}
 
   /** A batch whose checksum holds and whose payload cannot be read, from some record on. */
   record BatchTrouble(Path file, long position, RecordBatchHeader header, String trouble)

@@ -66,7 +66,7 @@ final class ComparedPasses {
               partition.topic(),
               partition.partition(),
               state,
-              opensAtSnapshot(replica, state),
+              opensAtSnapshot(replica, state, config),
               config,
               timesMs[0])) {
         for (int i = 0; i < timesMs.length; i++) {
@@ -131,7 +131,7 @@ final class ComparedPasses {
    * Whether the broker is to open the log as after a clean stop: with a snapshot to begin with, and
    * with indexes that its configuration can hold.
    */
-  private boolean opensAtSnapshot(Replica replica, LogState state) throws IOException {
+  static boolean opensAtSnapshot(Replica replica, LogState state, CleanerConfig config) throws IOException {
     long base = state.activeSegment().baseOffset();
     Path index = files(replica.directory(), ".index").get(base);
     boolean isTooLarge = index != null && Files.size(index) > config.segmentIndexBytes();
@@ -147,7 +147,7 @@ final class ComparedPasses {
     return file == null ? new byte[0] : Files.readAllBytes(file);
   }
 
-  private static TreeMap<Long, Path> files(Path directory, String ending) throws IOException {
+  static TreeMap<Long, Path> files(Path directory, String ending) throws IOException {
     TreeMap<Long, Path> files = new TreeMap<>();
     try (Stream<Path> children = Files.list(directory)) {
       children
@@ -170,7 +170,7 @@ final class ComparedPasses {
         .orElseThrow();
   }
 
-  private static void copy(Path from, Path to, TopicPartition partition) throws IOException {
+  static void copy(Path from, Path to, TopicPartition partition) throws IOException {
     Files.createDirectories(to.resolve(partition.toString()));
     try (Stream<Path> files = Files.list(from)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {

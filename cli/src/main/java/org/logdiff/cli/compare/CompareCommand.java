@@ -1,5 +1,6 @@
 package org.logdiff.cli.compare;
 
+import org.logdiff.analysis.report.NotExamined;
 import java.util.function.Function;
 import org.logdiff.analysis.report.PartitionReport;
 import java.io.IOException;
@@ -283,11 +284,11 @@ public final class CompareCommand extends ConsoleCommand {
       Instant start,
       Detail detail) {
     ComparisonReport report = compared.report();
-    report.failures().forEach(console::complain);
+    output.reportFailures(console, report.failures(), report.partitions().isEmpty() && report.notExamined().stream().allMatch(NotExamined::isRemark) && remembered.isEmpty());
     if (report.partitions().isEmpty()
         && !report.failures().isEmpty()
         && !cluster.isGiven(spec.commandLine())
-        && isOneBroker(console.view(), request)) {
+        && request.directories().stream().flatMap(List::stream).allMatch(Files::exists) && isOneBroker(console.view(), request)) {
       console.advise("Add the other brokers' log dirs. With only one you can run:");
       for (String name : List.of("check", "start", "txns", "inspect")) {
         console.advise("  logdiff %-12s %s".formatted(name + " DIR", questions.get(name)));

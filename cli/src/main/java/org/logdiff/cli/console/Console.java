@@ -191,7 +191,10 @@ public final class Console {
     return outIsTerminal;
   }
 
-  /** A variable of the environment; empty if it is not set. */
+  /** Whether results and complaints appear on the same screen. */
+public boolean hasOneScreen() { return outIsTerminal && errIsTerminal; }
+
+/** A variable of the environment; empty if it is not set. */
   public String variable(String name) {
     return environment.getOrDefault(name, "");
   }

@@ -280,7 +280,10 @@ public final class InspectCommand extends ConsoleCommand {
     if (summary && selection.detail() != Detail.BATCHES_AND_RECORDS) {
       throw problem("--summary counts both batches and records; leave out --batches and --records");
     }
-    if (format != null && selection.detail() == Detail.BATCHES) {
+    if (spec.findOption("--format").originalStringValues().contains("json")) {
+throw problem("--format takes a pattern such as '%o %k\\n'; --json - prints JSON");
+}
+if (format != null && selection.detail() == Detail.BATCHES) {
       throw problem("--format prints records; leave out --batches");
     }
   }

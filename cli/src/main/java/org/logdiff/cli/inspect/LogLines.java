@@ -50,7 +50,7 @@ final class LogLines {
                 + (header.lastOffset() > header.baseOffset() ? ".." + header.lastOffset() : ""))
             + "  ";
     String shownLead = padded(lead, BATCH_COLUMNS);
-    for (List<String> facts : List.of(place(item, header), writer(header), times(header))) {
+    for (List<String> facts : List.of(place(item, header), writer(item, header), times(header))) {
       if (!facts.isEmpty()) {
         page.item(BATCH_INDENT, shownLead, String.join(", ", facts));
         shownLead = " ".repeat(BATCH_COLUMNS);
@@ -75,7 +75,7 @@ final class LogLines {
     return facts;
   }
 
-  private static List<String> writer(RecordBatchHeader header) {
+  private static List<String> writer(Item.Batch item, RecordBatchHeader header) {
     List<String> facts = new ArrayList<>();
     facts.add(
         header.isLegacy()
@@ -91,7 +91,7 @@ final class LogLines {
       facts.add("transactional");
     }
     if (header.isControl()) {
-      facts.add("control");
+      facts.add("control" + item.marker().map(type -> " (" + type + ")").orElse(""));
     }
     int unknown = header.attributes() & ~KNOWN_ATTRIBUTES;
     if (unknown != 0) {

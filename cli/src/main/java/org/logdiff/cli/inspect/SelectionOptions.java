@@ -113,16 +113,12 @@ public final class SelectionOptions {
   @Option(names = "--reverse", description = "Show the last entries first.")
   private boolean reverse;
 
-  @ArgGroup private DetailOptions detail;
-
-  /** How closely; not both. */
-  private static final class DetailOptions {
+  
     @Option(names = "--batches", description = "Show batches without their records.")
     private boolean batches;
 
     @Option(names = "--records", description = "Show records without their batches.")
     private boolean records;
-  }
 
   /** Whether values must be decoded to be searched. */
   public boolean searchesValues() {
@@ -130,10 +126,10 @@ public final class SelectionOptions {
   }
 
   public Detail detail() {
-    if (detail == null) {
+    if (!batches && !records) {
       return Detail.BATCHES_AND_RECORDS;
     }
-    return detail.batches ? Detail.BATCHES : Detail.RECORDS;
+    return batches ? Detail.BATCHES : Detail.RECORDS;
   }
 
   /**
@@ -142,7 +138,8 @@ public final class SelectionOptions {
    * @throws ParameterException if an option makes no sense
    */
   public Selection selection(CommandLine command, RecordDecoder decoder) {
-    if (limit != null && tail != null) {
+    if (batches && records) { throw new ParameterException(command, "--batches cannot be combined with --records"); }
+if (limit != null && tail != null) {
       throw new ParameterException(command, "--limit cannot be combined with --tail");
     }
     Long most = tail == null ? limit : tail;

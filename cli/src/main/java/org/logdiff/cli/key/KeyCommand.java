@@ -1,9 +1,15 @@
 package org.logdiff.cli.key;
 
+import org.logdiff.cli.option.DetailOptions;
+import org.logdiff.analysis.HeldReplicas;
+import org.logdiff.cli.output.redact.HiddenNames;
+import org.logdiff.cli.output.redact.Redaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.cli.console.Detail;
+
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -80,7 +86,7 @@ public final class KeyCommand extends ConsoleCommand {
       arity = "0..1",
       paramLabel = "KEY",
       description =
-          "Its text or decoded JSON, 0x and its bytes in hex, the sha256:... that a report printed, or /REGEX/.")
+          "Its text, number or decoded JSON, 0x and its bytes in hex, the sha256:... that a report printed, or /REGEX/.")
   private String key;
 
   @Parameters(
@@ -119,20 +125,28 @@ public final class KeyCommand extends ConsoleCommand {
   @Option(names = "--show-values", description = "Show the values too.")
   private boolean showsValues;
 
-  @Option(
+  @Option(names = "--redact", paramLabel = "FILE", description = "Leave out paths and names, and hash keys with the secret in FILE. KEY may then be a hash from a report that was redacted with it, and --show-keys reveals that key.")
+private Path redactingSecret;
+
+@Option(
       names = "--secret",
       paramLabel = "FILE",
       description =
-          "To find a key by the hash in a redacted report: the file that --redact was given.")
+          "Find a key by its hash as with --redact FILE, but hide nothing.")
   private Path secret;
 
   @Mixin private SchemaOptions schemas;
+
+@Mixin private DetailOptions details;
 
   @Mixin private OutputOptions output;
 
   @Mixin private ReadingOptions reading;
 
   private RecordDecoder decoder;
+private Detail detail;
+private Optional<Salt> salt = Optional.empty();
+private Redaction redaction = Redaction.NONE;
 
   public KeyCommand(Console console) {
     super(console);
@@ -158,7 +172,9 @@ public final class KeyCommand extends ConsoleCommand {
           "--misdirected needs --topic and no --partition, because a tombstone may be in any partition of the topic");
     }
     List<List<Path>> brokers = brokers(given);
-    decoder = schemas.decoder(console, brokers);
+    detail = details.given(spec.commandLine(), console);
+if (redactingSecret != null) { redact(brokers, selection); }
+decoder = schemas.decoder(console, brokers);
     KeyFilter filter = listsMisdirected ? null : filter();
     String objection = output.objection(brokers);
     if (objection != null) {
@@ -182,7 +198,21 @@ public final class KeyCommand extends ConsoleCommand {
     }
   }
 
-  private int trace(
+  private void redact(List<List<Path>> brokers, PartitionSelection selection) {
+if (showsValues || remedyScript != null) { throw problem("--redact hides what " + (showsValues ? "--show-values" : "--remedy-script") + " shows"); }
+salt = Optional.of(read("--redact", redactingSecret));
+redaction = new Redaction(salt.get(), HiddenNames.of(console.view(), brokers, selection, salt.get(), false, console.brokerNames()).withBrokers(brokers, HeldReplicas.of(console.view(), brokers, console.brokerNames()).replicas().stream().map(HeldReplicas.HeldReplica::broker)));
+}
+
+private Salt read(String option, Path file) {
+try { return Salt.read(file, console::complain); } catch (IOException e) { throw problem(option + " " + file + ": " + OutputFile.reason(e)); }
+}
+
+private List<Answer> shown(List<Answer> answers) { return answers.stream().map(answer -> answer.rewritten(redaction::ofSentence)).toList(); }
+
+private KeySearch shown(KeySearch search) { return search.rewritten(redaction::ofSentence); }
+
+private int trace(
       List<List<Path>> brokers,
       PartitionSelection selection,
       KeyFilter filter,
@@ -192,7 +222,7 @@ public final class KeyCommand extends ConsoleCommand {
       KeySearch found =
           KeySearch.run(console.view(), brokers, selection, filter, limit, console.brokerNames());
       question.followInFiles(brokers, selection, found);
-      return tell(found, question, question.diagnosis());
+      return tell(found, question, redaction.of(question.diagnosis()));
     }
     try (FetchedEvidence fetched = connect(selection, brokers)) {
       ClusterStream stream = fetched.stream(FetchSchedule.ALL);
@@ -218,7 +248,7 @@ public final class KeyCommand extends ConsoleCommand {
                       limit,
                       console.brokerNames(),
                       question));
-      return tell(found, question, withGroups(question));
+      return tell(found, question, redaction.of(withGroups(question)));
     }
   }
 
@@ -261,7 +291,7 @@ public final class KeyCommand extends ConsoleCommand {
       }
       limits.add(KeySearch.withoutKey(console.view(), brokers, selection, console.brokerNames()));
       inquiry.findMisdirected(brokers, selection::takes);
-      KeyDiagnosis diagnosis = inquiry.diagnosis();
+      KeyDiagnosis diagnosis = redaction.of(inquiry.diagnosis());
       for (TopicFacts topic : diagnosis.topics()) {
         limits.add(new KeySearch(List.of(), 0, List.of(), topic.unread()));
       }
@@ -279,7 +309,7 @@ public final class KeyCommand extends ConsoleCommand {
           answers,
           diagnosis,
           search,
-          text -> renderer().render(total, diagnosis, search, limit, text));
+          text -> renderer().render(total.rewritten(redaction::ofSentence), diagnosis, shown(search), limit, text));
     }
   }
 
@@ -300,7 +330,7 @@ public final class KeyCommand extends ConsoleCommand {
             : found;
     List<Answer> answers = question.answers(diagnosis, search);
     return write(
-        () -> answers, diagnosis, search, text -> renderer().render(answers, search, limit, text));
+        () -> answers, diagnosis, search, text -> renderer().render(shown(answers), shown(search), limit, text));
   }
 
   private int write(
@@ -312,7 +342,7 @@ public final class KeyCommand extends ConsoleCommand {
             json ->
                 JsonDocument.write(
                     KeyHistoryJson.of(
-                        answers.get(), diagnosis, search, tool(), keys(), showsValues),
+                        shown(answers.get()), diagnosis, shown(search), tool(redaction), keys(), showsValues),
                     console.brokerNames(),
                     json),
             asText);
@@ -330,21 +360,18 @@ public final class KeyCommand extends ConsoleCommand {
   }
 
   private KeyDisclosure keys() {
-    return KeyDisclosure.of(output.showsKeys()).decodedBy(decoder);
+    return new KeyDisclosure(output.showsKeys(), Optional.empty(), salt).decodedBy(decoder);
   }
 
   private KeyHistoryRenderer renderer() {
-    return new KeyHistoryRenderer(output.paint(console), console.printable(), keys(), showsValues);
+    return new KeyHistoryRenderer(output.paint(console), console.printable(), keys(), showsValues, detail);
   }
 
   private KeyFilter filter() {
     try {
       return KeyArgument.parse(
           key,
-          secret == null ? Optional.empty() : Optional.of(Salt.read(secret, console::complain)),
-          decoder);
-    } catch (IOException e) {
-      throw problem("--secret " + secret + ": " + OutputFile.reason(e));
+          secret == null ? salt : Optional.of(read("--secret", secret)), decoder);
     } catch (IllegalArgumentException e) {
       throw problem(e.getMessage());
     }

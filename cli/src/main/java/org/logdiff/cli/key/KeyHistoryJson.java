@@ -64,7 +64,7 @@ public record KeyHistoryJson(
                             keys),
                         history.endsAlike(),
                         history.replicas().stream()
-                            .map(replica -> replica(history, replica, showsValues))
+                            .map(replica -> replica(history, replica, keys, showsValues))
                             .toList()))
             .toList(),
         search.failures(),
@@ -72,7 +72,7 @@ public record KeyHistoryJson(
   }
 
   private static Replica replica(
-      KeyHistory history, KeyHistory.OnReplica replica, boolean showsValues) {
+      KeyHistory history, KeyHistory.OnReplica replica, KeyDisclosure keys, boolean showsValues) {
     return new Replica(
         replica.name(),
         replica.extent().startOffset(),
@@ -86,7 +86,7 @@ public record KeyHistoryJson(
                         version.offset(),
                         version.timestampMs(),
                         Names.of(version.outcome()),
-                        BytesJson.of(
+                        keys.salt().isPresent() ? redacted(version, keys) : BytesJson.of(
                             version.value(),
                             showsValues,
                             null,
@@ -97,4 +97,9 @@ public record KeyHistoryJson(
             .toList(),
         replica.latest().filter(version -> version.value().isEmpty()).isPresent());
   }
+
+/** Null for a tombstone. */
+private static BytesJson redacted(KeyHistory.Version version, KeyDisclosure keys) {
+return version.value().map(value -> new BytesJson(value.length(), keys.digest(value), null, null, null, null, null)).orElse(null);
+}
 }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import org.logdiff.cli.console.Detail;
+
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -37,9 +39,10 @@ public final class KeyHistoryRenderer {
   private final Printable printable;
   private final KeyDisclosure keys;
   private final boolean showsValues;
+private final Detail detail;
 
   public KeyHistoryRenderer(
-      Paint paint, Printable printable, KeyDisclosure keys, boolean showsValues) {
+      Paint paint, Printable printable, KeyDisclosure keys, boolean showsValues, Detail detail) { this.detail = detail;
     this.paint = paint;
     this.printable = printable;
     this.keys = keys;
@@ -52,7 +55,8 @@ public final class KeyHistoryRenderer {
   public void render(List<Answer> answers, KeySearch search, int limit, Appendable out)
       throws IOException {
     Page page = new Page(out, paint, printable);
-    new AnswerRenderer(page, new KeyLine(printable, keys), keys).render(answers);
+    if (detail == Detail.QUIET) { summaries(answers, search, page); return; }
+new AnswerRenderer(page, new KeyLine(printable, keys), keys).render(answers, detail != Detail.SUMMARY);
     for (KeyHistory history : search.histories()) {
       page.blank();
       history(history, limit, page);
@@ -69,12 +73,18 @@ public final class KeyHistoryRenderer {
       Answer total, KeyDiagnosis diagnosis, KeySearch search, int limit, Appendable out)
       throws IOException {
     Page page = new Page(out, paint, printable);
-    new AnswerRenderer(page, new KeyLine(printable, keys), keys)
+    if (detail == Detail.QUIET) { summaries(List.of(total), search, page); return; }
+new AnswerRenderer(page, new KeyLine(printable, keys), keys)
         .render(total, diagnosis.answers(), limit);
     gaps(search, page);
   }
 
-  private static void gaps(KeySearch search, Page page) throws IOException {
+  private static void summaries(List<Answer> answers, KeySearch search, Page page) throws IOException {
+for (Answer answer : answers) { page.heading(0, Paint.Style.STRONG, answer.summary()); }
+gaps(search, page);
+}
+
+private static void gaps(KeySearch search, Page page) throws IOException {
     page.blank();
     for (String gap : search.gaps()) {
       page.item(0, "Incomplete: ", gap);

@@ -62,7 +62,20 @@ public class FormOptions {
       description = "Colour text: auto, always or never. Default: on a terminal.")
   private ColorMode color;
 
-  public boolean wantsJson() {
+  private boolean hasOnlyFailures;
+
+/**
+ * Reports failures that the text also lists, so that a person reads each of them once. A text that is stored keeps them, and standard error then has them too.
+ *
+ * @param isAllThereIs whether nothing was examined; {@link #write} then prints no text
+ */
+public void reportFailures(Console console, List<String> failures, boolean isAllThereIs) {
+hasOnlyFailures = isAllThereIs && !failures.isEmpty();
+boolean areInText = !hasOnlyFailures && console.hasOneScreen() && !outputs(command).containsValue(STANDARD_OUTPUT) && !command.commandLine().getParseResult().hasMatchedOption("--redact");
+failures.forEach(areInText ? console.log()::complained : console::complain);
+}
+
+public boolean wantsJson() {
     return json != null;
   }
 
@@ -142,7 +155,7 @@ public class FormOptions {
    */
   public boolean write(Console console, Rendering asJson, Rendering asText) {
     boolean written = writeTo(json, console, asJson);
-    if (!outputs(command).containsValue(STANDARD_OUTPUT)) {
+    if (!hasOnlyFailures && !outputs(command).containsValue(STANDARD_OUTPUT)) {
       toConsole(console, asText);
     }
     return written;

@@ -42,7 +42,8 @@ final class CandidateWords {
       case "WHERE" -> Stream.concat(GotoCommand.words().stream(), offsets().stream()).toList();
       case "WHAT" ->
           before.contains("mark") ? List.copyOf(session.record().marks().keySet()) : List.of();
-      case "SOUGHT" -> FindCommand.words();
+      case "STEP" -> StepCommand.UNITS;
+case "SOUGHT" -> FindCommand.words();
       case "SETTING" -> SetCommand.names();
       case "CHOICE" -> SetCommand.choices(before.get(1));
       case "THING" -> ShowCommand.words();

@@ -1,5 +1,8 @@
 package org.logdiff.cli.shell;
 
+import java.util.Map;
+import picocli.CommandLine.Option;
+import java.util.TreeMap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +25,18 @@ import picocli.CommandLine.Parameters;
       "Which of them depends on where you are."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = "ls [PLACE]")
+    customSynopsis = "ls [--all] [PLACE]")
 final class LsCommand extends SessionCommand {
-  @Parameters(arity = "0..1", paramLabel = "PLACE", description = "As with cd; default: here.")
+  /** The coordinators' topics have 50 partitions each, which would fill the screen. */
+private static final int MOST_INTERNAL_ROWS = 8;
+
+@Parameters(arity = "0..1", paramLabel = "PLACE", description = "As with cd; default: here.")
   private String place = ".";
 
-  LsCommand(Session session) {
+  @Option(names = {"-a", "--all"}, description = "List each partition of Kafka's internal topics too.")
+private boolean listsAll;
+
+LsCommand(Session session) {
     super(session);
   }
 
@@ -63,16 +72,20 @@ final class LsCommand extends SessionCommand {
       listing.blank();
     }
     List<List<String>> rows = new ArrayList<>();
-    for (TopicPartition partition : holdings.partitions()) {
+    Map<String, List<List<String>>> internal = new TreeMap<>();
+for (TopicPartition partition : holdings.partitions()) {
       List<String> brokers =
           holdings.ofPartition(partition).stream()
               .map(holdings::placeOf)
               .filter(broker -> position.broker().map(broker::equals).orElse(true))
               .toList();
       if (!brokers.isEmpty()) {
-        rows.add(List.of(partition.toString(), String.join(", ", brokers)));
-      }
-    }
+        List<List<String>> group = partition.topic().startsWith("__") ? internal.computeIfAbsent(partition.topic(), topic -> new ArrayList<>()) : rows;
+group.add(List.of(partition.toString(), String.join(", ", brokers))); } }
+internal.forEach((topic, own) -> {
+if (listsAll || own.size() <= MOST_INTERNAL_ROWS) { rows.addAll(own); }
+else { rows.add(List.of(topic + "-*", own.size() + " partitions; 'ls --all' lists them")); }
+});
     listing.table(rows);
   }
 

@@ -1,5 +1,6 @@
 package org.logdiff.cli.shell;
 
+import org.logdiff.cli.option.OnePartitionOptions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Parameters;
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
-      "logdiff shell DIR... [-c COMMANDS]... [--place PLACE] [--show-keys]",
+      "logdiff shell DIR... [-c COMMANDS]... [--partition T-P] [--show-keys]",
       "                     [--show-values] [--schemas PATH] [--at TIME] [--echo] ..."
     },
     parameterListHeading = "%nDirectories:%n",
@@ -71,6 +72,12 @@ public final class ShellCommand extends ConsoleCommand {
       paramLabel = "PLACE",
       description = "Start at this place, such as kafka2/foo-0.")
   private String place;
+
+@Option(names = {"-p", "--partition"}, paramLabel = "T-P", description = "Start in this partition: foo-0, foo:0, or 0 with --topic foo.")
+private String partition;
+
+@Option(names = {"-t", "--topic"}, paramLabel = "TOPIC", description = "The topic, if --partition is only a number.")
+private String topic;
 
   @Option(
       names = {"-k", "--show-keys"},
@@ -124,6 +131,6 @@ public final class ShellCommand extends ConsoleCommand {
                 color,
                 Optional.ofNullable(at)),
             echo)
-        .run(directories, brokers(directories), place, commands);
+        .run(directories, brokers(directories), place, OnePartitionOptions.read(partition, topic, spec.commandLine()), commands);
   }
 }

@@ -17,8 +17,10 @@ public final class ShellCommands {
     OWN.put("around", (session, runner) -> new AroundCommand(session));
     OWN.put("why", (session, runner) -> new WhyCommand(session));
     OWN.put("txn", (session, runner) -> new TxnCommand(session));
-    OWN.put("next", (session, runner) -> new StepCommand.Next(session));
-    OWN.put("prev", (session, runner) -> new StepCommand.Previous(session));
+    OWN.put("batches", BatchesCommand.All::new);
+OWN.put("markers", BatchesCommand.Markers::new);
+OWN.put("next", StepCommand.Next::new);
+OWN.put("prev", StepCommand.Previous::new);
     OWN.put("goto", (session, runner) -> new GotoCommand(session));
     OWN.put("find", (session, runner) -> new FindCommand(session));
     OWN.put("show", ShowCommand::new);

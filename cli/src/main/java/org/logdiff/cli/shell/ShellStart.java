@@ -1,5 +1,8 @@
 package org.logdiff.cli.shell;
 
+import org.logdiff.analysis.replica.request.NearestNames;
+import java.util.OptionalLong;
+import org.logdiff.format.TopicPartition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,11 +39,12 @@ public final class ShellStart {
    * @param arguments the directories as they were given
    * @param directories the same, one element for each argument
    * @param place where to begin; null for the top
+   * @param partition to enter from that place
    * @param commands lines to run; if there are none, they come from the console
    * @return the exit status
    */
   public int run(
-      List<String> arguments, List<List<Path>> directories, String place, List<String> commands) {
+      List<String> arguments, List<List<Path>> directories, String place, Optional<String> partition, List<String> commands) {
     Holdings holdings = Holdings.of(process.view(), arguments, directories);
     holdings.held().failures().forEach(process::complain);
     if (holdings.held().replicas().isEmpty()) {
@@ -57,7 +61,20 @@ public final class ShellStart {
       process.complain("--place: there is no '" + place + "' in these directories");
       return SessionCommand.NOT_DONE;
     }
-    if (commands.isEmpty() && process.isInteractive()) {
+    if (partition.isPresent()) {
+Position entered = new Position(start.get().broker(), partition.flatMap(TopicPartition::parse), Optional.empty(), OptionalLong.empty());
+if (holdings.at(entered).isEmpty()) {
+List<String> nearest = NearestNames.to(partition.get(), holdings.partitions().stream().map(Object::toString).toList());
+process.complain("--partition: there is no " + partition.get() + " in " + entered.broker().orElse("these directories") + (nearest.isEmpty() ? "" : "; similar names: " + String.join(", ", nearest)));
+return SessionCommand.NOT_DONE;
+}
+if (start.get().partition().isEmpty()) { start = Optional.of(entered); }
+else if (!start.get().partition().equals(entered.partition())) {
+process.complain("--place and --partition name different partitions; give one of them");
+return SessionCommand.NOT_DONE;
+}
+}
+if (commands.isEmpty() && process.isInteractive()) {
       return atTerminal(holdings, start.get());
     }
     Session session = new Session(process, holdings, settings, start.get());

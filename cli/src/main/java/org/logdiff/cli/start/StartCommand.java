@@ -213,7 +213,7 @@ public final class StartCommand extends ConsoleCommand {
                             new ReplicaExamination(console.view(), comparison, streamed),
                             new StartProgress(console, fingerprints, redact.redacts()))));
     StartReport found = result.report();
-    found.failures().forEach(console::complain);
+    output.reportFailures(console, found.failures(), found.brokers().isEmpty() && found.notExamined().isEmpty());
     Redaction redaction =
         privacy.redaction(
             console.view(),

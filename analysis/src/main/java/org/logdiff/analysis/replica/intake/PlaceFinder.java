@@ -37,7 +37,8 @@ public final class PlaceFinder {
 
   private final EvidenceView view;
   private final List<GivenEntry> unread = new ArrayList<>();
-  private int looked;
+  private final List<Path> ofRedpanda = new ArrayList<>();
+private int looked;
 
   public PlaceFinder(EvidenceView view) {
     this.view = view;
@@ -48,7 +49,10 @@ public final class PlaceFinder {
     return unread;
   }
 
-  /** Whether there was too much to look through. */
+  /** Whether the search has met Redpanda's segments in or below a directory. */
+boolean hasRedpandaIn(Path directory) { return ofRedpanda.stream().anyMatch(each -> each.startsWith(directory)); }
+
+/** Whether there was too much to look through. */
   boolean hasGivenUp() {
     return looked > MOST_DIRECTORIES;
   }
@@ -68,7 +72,8 @@ public final class PlaceFinder {
     if (holdsLogs(entries)) {
       return List.of(new Place(directory, Place.Kind.PARTITION));
     }
-    if (depth == DEEPEST) {
+    if (entries.stream().anyMatch(RedpandaFiles::isSegment)) { ofRedpanda.add(directory); }
+if (depth == DEEPEST) {
       return List.of();
     }
     List<Place> partitions = new ArrayList<>();
@@ -111,7 +116,7 @@ public final class PlaceFinder {
    *
    * @param neighbours the names of the folders beside it that hold something of a broker
    */
-  private static GivenEntry withoutBroker(
+  private GivenEntry withoutBroker(
       DirectoryEntry entry, boolean isEmpty, List<String> neighbours) {
     boolean isAccident =
         (isEmpty
@@ -123,7 +128,7 @@ public final class PlaceFinder {
                 .anyMatch(withoutNumbers(entry.name())::equals);
     return GivenEntry.notUsed(
         entry.path(),
-        (isEmpty ? "is empty" : "contains no log dir and no partition directory")
+        (isEmpty ? "is empty" : hasRedpandaIn(entry.path()) ? RedpandaFiles.REFUSAL : "contains no log dir and no partition directory")
             + (isAccident
                 ? "; if it should be a broker's, check whether the mount or the copy failed"
                 : ""),

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness.group;
 
+import java.util.function.UnaryOperator;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,20 @@ public final class CommittedOffsets {
                 : null);
   }
 
-  private void add(String partition, GroupPosition position) {
+  private CommittedOffsets() {}
+
+/** The same offsets under other names of the groups. */
+public CommittedOffsets renamed(UnaryOperator<String> names) {
+CommittedOffsets renamed = new CommittedOffsets();
+byPartition.forEach((partition, groups) -> {
+Map<String, Commit> own = new HashMap<>(groups);
+own.replaceAll((group, commit) -> new Commit(names.apply(group), commit.offset(), commit.atMs()));
+renamed.byPartition.put(partition, own);
+});
+return renamed;
+}
+
+private void add(String partition, GroupPosition position) {
     if (position.isShareGroup()) {
       return;
     }

@@ -1,5 +1,6 @@
 package org.logdiff.cli.key.cause;
 
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,4 +66,13 @@ public final class Answer {
   public Optional<ByteDifference> difference() {
     return difference;
   }
+
+/** The same answer with each sentence rewritten, as for redaction. */
+public Answer rewritten(UnaryOperator<String> rewriting) {
+Answer other = new Answer(cause, facts).summary(rewriting.apply(summary));
+details.stream().map(rewriting).forEach(other::detail);
+advice.stream().map(rewriting).forEach(other::advise);
+difference.ifPresent(other::show);
+return other;
+}
 }

@@ -25,9 +25,10 @@ public final class AnswerRenderer {
     this.keys = keys;
   }
 
-  /** The first few; each names its key if there are several. */
-  public void render(List<Answer> answers) throws IOException {
-    for (Answer answer : answers.stream().limit(MOST_ANSWERS).toList()) {
+  /** The first few, or all with the full plan; each names its key if there are several. */
+  public void render(List<Answer> answers, boolean showsAll) throws IOException {
+int most = showsAll ? answers.size() : MOST_ANSWERS;
+    for (Answer answer : answers.stream().limit(most).toList()) {
       page.blank();
       findings(answer);
       if (answers.size() > 1) {
@@ -35,12 +36,12 @@ public final class AnswerRenderer {
       }
       advice(answer);
     }
-    if (answers.size() > MOST_ANSWERS) {
+    if (answers.size() > most) {
       page.blank();
       page.paragraph(
           0,
-          Phrases.count(answers.size() - MOST_ANSWERS, "more key matches", "more keys match")
-              + ", with no graver cause. --json has the answer for each.");
+          Phrases.count(answers.size() - most, "more key matches", "more keys match")
+              + ", with no graver cause. --plan has the answer for each.");
     }
   }
 

@@ -1,5 +1,7 @@
 package org.logdiff.cli.key.cause;
 
+import org.logdiff.cli.output.decode.NumberKeys;
+import org.logdiff.cli.output.key.WellFormedText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +66,11 @@ public final class AnswerWords {
           case NO_TOMBSTONE -> noTombstone(typed);
           case DELETED -> deleted();
         });
-    otherValues();
+    Bytes stored = subject.key().bytes();
+if (typed.flatMap(WellFormedText::of).filter(text -> NumberKeys.of(text).contains(stored)).isPresent()) {
+answer.detail("The key is stored as a number of %d bytes, as Kafka's %sSerializer writes it.".formatted(stored.length(), stored.length() == Long.BYTES ? "Long" : "Integer"));
+}
+otherValues();
     ReaderWords.limits(List.of(topic), answer);
     if (InternalTopic.of(topic.name()).isPresent()
         && subject.value().isPresent()

@@ -1,5 +1,6 @@
 package org.logdiff.cli.key.history;
 
+import java.util.function.UnaryOperator;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.inspect.Explained;
@@ -89,4 +90,8 @@ public record KeyHistory(String partition, Bytes key, List<OnReplica> replicas) 
             .count()
         == 1;
   }
+
+KeyHistory renamed(UnaryOperator<String> brokers) {
+return new KeyHistory(partition, key, replicas.stream().map(each -> new OnReplica(brokers.apply(each.name()), each.extent(), each.versions(), each.records(), each.latest())).toList());
+}
 }

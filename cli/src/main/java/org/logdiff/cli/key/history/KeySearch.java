@@ -1,5 +1,6 @@
 package org.logdiff.cli.key.history;
 
+import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -262,4 +263,9 @@ public record KeySearch(
       }
     }
   }
+
+/** The same result with the sentences and the brokers' names rewritten, as for redaction. */
+public KeySearch rewritten(UnaryOperator<String> rewriting) {
+return new KeySearch(histories.stream().map(history -> history.renamed(rewriting)).toList(), replicasSearched, failures.stream().map(rewriting).toList(), gaps.stream().map(rewriting).toList());
+}
 }

@@ -20,6 +20,7 @@ final class DecodedKeyFilter implements RecordFilter {
   private final RecordDecoder decoder;
   private final KeyFilter asTyped;
   private final KeyFilter asJsonText;
+private final boolean isNumber;
   private final Optional<JsonKey> asJson;
 
   /** The note of one doubtful key for each topic. */
@@ -28,6 +29,7 @@ final class DecodedKeyFilter implements RecordFilter {
   DecodedKeyFilter(RecordDecoder decoder, String typed, KeyFilter asTyped) {
     this.decoder = decoder;
     this.asTyped = asTyped;
+isNumber = !NumberKeys.of(typed).isEmpty();
     asJsonText = JsonOutput.compact(typed).map(KeyFilter::parse).orElse(asTyped);
     asJson = JsonKey.of(typed);
   }
@@ -38,7 +40,10 @@ final class DecodedKeyFilter implements RecordFilter {
       return false;
     }
     Decoded key = decoder.translate(Part.KEY, topic, record);
-    key.note().ifPresent(note -> doubts.putIfAbsent(topic, note));
+    if (isNumber && key.json().isEmpty() && NumberKeys.isOne(record)) {
+return false; // it was compared as a number
+}
+key.note().ifPresent(note -> doubts.putIfAbsent(topic, note));
     if (asJson.isEmpty()) {
       return key.json().filter(this::matchesText).isPresent();
     }

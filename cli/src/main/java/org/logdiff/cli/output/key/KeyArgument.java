@@ -1,5 +1,7 @@
 package org.logdiff.cli.output.key;
 
+import java.util.List;
+import org.logdiff.cli.output.decode.NumberKeys;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -11,7 +13,7 @@ import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.Bytes;
 
 /**
- * A key as it is typed: text, hexadecimal bytes, a regular expression, or a report's hash of it.
+ * A key as it is typed: text, a number, hexadecimal bytes, a regular expression, or a report's hash of it.
  */
 public final class KeyArgument {
   private static final Pattern HASH =
@@ -28,7 +30,12 @@ public final class KeyArgument {
     if (hash.matches()) {
       return ofHash(typed, hash.group(1).equals(Salt.PREFIX), hash.group(2).length(), salt);
     }
-    try {
+    List<Bytes> numbers = NumberKeys.of(typed);
+if (!numbers.isEmpty()) {
+Bytes text = Bytes.ofUtf8(typed);
+return KeyFilter.of(key -> key.equals(text) || numbers.contains(key));
+}
+try {
       return KeyFilter.parse(typed);
     } catch (PatternSyntaxException e) {
       throw new IllegalArgumentException(
@@ -62,7 +69,7 @@ public final class KeyArgument {
     }
     if (isSalted && salt.isEmpty()) {
       throw new IllegalArgumentException(
-          "'%s' is from a redacted report: use logdiff key, and give it the report's secret with --secret FILE"
+          "'%s' is from a redacted report: use logdiff key, and give it the report's secret with --redact FILE"
               .formatted(typed));
     }
     KeyDisclosure hashed =

@@ -1,5 +1,7 @@
 package org.logdiff.cli.output.redact;
 
+import java.util.HashMap;
+import org.logdiff.analysis.deletion.KeyDiagnosis;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -208,7 +210,18 @@ public final class Redaction {
         : new RunJson(run.startedAt(), run.finishedAt(), null, null, run.java(), run.system());
   }
 
-  private String of(String text) {
+  /** Hides the groups and the transactional ids, before they become parts of sentences. */
+public KeyDiagnosis of(KeyDiagnosis diagnosis) {
+if (salt == null) { return diagnosis; }
+Map<Long, String> ids = new HashMap<>(diagnosis.transactionalIds());
+ids.replaceAll((producerId, id) -> names.transactionalId(id));
+return new KeyDiagnosis(diagnosis.answers(), diagnosis.topics(), diagnosis.mayHaveLostTombstones(), diagnosis.groups().map(groups -> groups.renamed(names::group)), ids);
+}
+
+/** Hides the paths and the hosts in a sentence. */
+public String ofSentence(String sentence) { return salt == null ? sentence : of(sentence); }
+
+private String of(String text) {
     return text == null ? null : names.in(text);
   }
 
