@@ -184,7 +184,7 @@ final class GivenSchemas {
     Optional<SchemaId> id = id(name(file));
     try {
       if (id.isEmpty()) {
-        ProtoText.parse(name(file), text);
+        ProtoText.parse(text);
       }
     } catch (UndecodableException e) {
       throw new IOException(e.getMessage(), e);

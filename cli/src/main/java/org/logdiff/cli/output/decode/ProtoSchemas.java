@@ -67,7 +67,7 @@ final class ProtoSchemas {
   /** A type of a missing import is shown by its field numbers, and the other fields by name. */
   private Built build(StoredSchema schema, Set<StoredSchema> importers)
       throws UndecodableException {
-    FileDescriptorProto parsed = ProtoText.parse("schema.proto", schema.text());
+    FileDescriptorProto parsed = ProtoText.parse(schema.text());
     List<String> problems = new ArrayList<>();
     Set<FileDescriptor> imports = new LinkedHashSet<>();
     for (String name : parsed.getDependencyList()) {

@@ -1,7 +1,9 @@
 package org.logdiff.cli.output.decode;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.Edition;
 import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FeatureSet.MessageEncoding;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.squareup.wire.Syntax;
@@ -12,20 +14,26 @@ import com.squareup.wire.schema.internal.parser.FieldElement;
 import com.squareup.wire.schema.internal.parser.GroupElement;
 import com.squareup.wire.schema.internal.parser.MessageElement;
 import com.squareup.wire.schema.internal.parser.OneOfElement;
+import com.squareup.wire.schema.internal.parser.OptionElement;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
 import com.squareup.wire.schema.internal.parser.ProtoParser;
 import com.squareup.wire.schema.internal.parser.TypeElement;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Turns the text of a {@code .proto} file into a descriptor. Wire parses the text, and
- * protobuf-java resolves the type names later. Options, services and extensions are left out.
+ * protobuf-java resolves the type names later. Services, extensions and the options that do not
+ * change the decoding are left out.
  */
 final class ProtoText {
+  /** The name of each descriptor that is made from a text. */
+  static final String FILE_NAME = "the text";
+
   private static final Set<String> SCALARS =
       Set.of(
           "double float int32 int64 uint32 uint64 sint32 sint64 fixed32 fixed64 sfixed32 sfixed64 bool string bytes"
@@ -37,20 +45,19 @@ final class ProtoText {
   private static final Pattern EDITION =
       Pattern.compile("(?m)^[ \\t]*+edition\\s*+=\\s*+[\"'][0-9]++[\"']");
 
-  private final boolean hasExplicitPresence;
+  private final boolean isEdition;
 
-  private ProtoText(boolean hasExplicitPresence) {
-    this.hasExplicitPresence = hasExplicitPresence;
+  private ProtoText(boolean isEdition) {
+    this.isEdition = isEdition;
   }
 
-  static FileDescriptorProto parse(String name, String text) throws UndecodableException {
+  static FileDescriptorProto parse(String text) throws UndecodableException {
     try {
       Matcher edition = EDITION.matcher(text);
       return new ProtoText(edition.find())
           .file(
-              name,
               ProtoParser.Companion.parse(
-                  Location.get("the text"), edition.replaceFirst("syntax = \"proto3\"")));
+                  Location.get(FILE_NAME), edition.replaceFirst("syntax = \"proto3\"")));
     } catch (RuntimeException e) {
       throw UndecodableException.of("the schema is not valid Protobuf", e);
     } catch (StackOverflowError e) {
@@ -58,14 +65,20 @@ final class ProtoText {
     }
   }
 
-  private FileDescriptorProto file(String name, ProtoFileElement parsed)
-      throws UndecodableException {
+  private FileDescriptorProto file(ProtoFileElement parsed) throws UndecodableException {
     DescriptorProto.Builder types = DescriptorProto.newBuilder();
     addTypes(parsed.getTypes(), types, 0);
-    return FileDescriptorProto.newBuilder()
-        .setName(name)
+    FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder();
+    if (isEdition) {
+      file.setSyntax("editions").setEdition(Edition.EDITION_2023);
+    } else {
+      file.setSyntax(parsed.getSyntax() == Syntax.PROTO_3 ? "proto3" : "proto2");
+    }
+    encoding(parsed.getOptions())
+        .ifPresent(
+            value -> file.getOptionsBuilder().getFeaturesBuilder().setMessageEncoding(value));
+    return file.setName(FILE_NAME)
         .setPackage(parsed.getPackageName() == null ? "" : parsed.getPackageName())
-        .setSyntax(parsed.getSyntax() == Syntax.PROTO_3 ? "proto3" : "proto2")
         .addAllDependency(parsed.getImports())
         .addAllDependency(parsed.getPublicImports())
         .addAllDependency(parsed.getWeakImports())
@@ -99,11 +112,14 @@ final class ProtoText {
   private void addMessage(MessageElement message, DescriptorProto.Builder built, int depth)
       throws UndecodableException {
     built.setName(message.getName());
+    if (option(message.getOptions(), "map_entry").equals(Optional.of("true"))) {
+      built.getOptionsBuilder().setMapEntry(true);
+    }
     addTypes(message.getNestedTypes(), built, depth + 1);
     for (FieldElement field : message.getFields()) {
       FieldDescriptorProto.Builder added = addField(field, built);
       if (added.getLabel() != FieldDescriptorProto.Label.LABEL_REPEATED
-          && (hasExplicitPresence || field.getLabel() == Field.Label.OPTIONAL)) {
+          && (isEdition || field.getLabel() == Field.Label.OPTIONAL)) {
         // As protoc does for proto3: a field in a oneof is kept even if it has its default value.
         added.setOneofIndex(addOneof(built));
       }
@@ -128,6 +144,9 @@ final class ProtoText {
       FieldElement field, DescriptorProto.Builder message) {
     FieldDescriptorProto.Builder added =
         addField(field.getName(), field.getTag(), field.getLabel(), message);
+    encoding(field.getOptions())
+        .ifPresent(
+            value -> added.getOptionsBuilder().getFeaturesBuilder().setMessageEncoding(value));
     Matcher map = MAP.matcher(field.getType());
     if (!map.matches()) {
       return typed(added, field.getType());
@@ -168,5 +187,17 @@ final class ProtoText {
     return SCALARS.contains(type)
         ? field.setType(FieldDescriptorProto.Type.valueOf("TYPE_" + type.toUpperCase(Locale.ROOT)))
         : field.setTypeName(type);
+  }
+
+  /** With DELIMITED, an edition writes a nested message as proto2 writes a group. */
+  private static Optional<MessageEncoding> encoding(List<OptionElement> options) {
+    return option(options, "features.message_encoding").map(MessageEncoding::valueOf);
+  }
+
+  private static Optional<String> option(List<OptionElement> options, String name) {
+    return options.stream()
+        .filter(option -> !option.isParenthesized() && option.getName().equals(name))
+        .map(option -> option.getValue().toString())
+        .findFirst();
   }
 }

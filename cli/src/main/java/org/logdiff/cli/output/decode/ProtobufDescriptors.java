@@ -1,6 +1,7 @@
 package org.logdiff.cli.output.decode;
 
 import com.google.protobuf.AnyProto;
+import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
@@ -11,8 +12,10 @@ import com.google.protobuf.DurationProto;
 import com.google.protobuf.EmptyProto;
 import com.google.protobuf.FieldMaskProto;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.SourceContextProto;
 import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
+import com.google.protobuf.TypeProto;
 import com.google.protobuf.WrappersProto;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,12 +33,15 @@ final class ProtobufDescriptors {
   static final Map<String, FileDescriptor> WELL_KNOWN =
       Stream.of(
               AnyProto.getDescriptor(),
+              ApiProto.getDescriptor(),
               DescriptorProtos.getDescriptor(),
               DurationProto.getDescriptor(),
               EmptyProto.getDescriptor(),
               FieldMaskProto.getDescriptor(),
+              SourceContextProto.getDescriptor(),
               StructProto.getDescriptor(),
               TimestampProto.getDescriptor(),
+              TypeProto.getDescriptor(),
               WrappersProto.getDescriptor())
           .collect(Collectors.toUnmodifiableMap(FileDescriptor::getName, file -> file));
 

@@ -83,6 +83,8 @@ record ProtobufMessage(List<Integer> indexes, Optional<String> name, ByteBuffer 
       return named(file.getMessageTypes());
     }
     List<Descriptor> level = file.getMessageTypes();
+    // The indexes count a map's entry type if the text declares it. protoc generates such types.
+    boolean isFromText = file.getName().equals(ProtoText.FILE_NAME);
     Descriptor type = null;
     for (int index : indexes) {
       if (index >= level.size()) {
@@ -90,7 +92,9 @@ record ProtobufMessage(List<Integer> indexes, Optional<String> name, ByteBuffer 
       }
       type = level.get(index);
       level =
-          type.getNestedTypes().stream().filter(each -> !each.getOptions().getMapEntry()).toList();
+          type.getNestedTypes().stream()
+              .filter(each -> isFromText || !each.getOptions().getMapEntry())
+              .toList();
     }
     return Optional.of(type);
   }
