@@ -1,6 +1,5 @@
 package org.logdiff.analysis;
 
-import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.logdiff.analysis.cleaner.LogState;
 import org.logdiff.analysis.cleaner.LogStateReader;
 import org.logdiff.analysis.cleaner.UnwritableOutputException;
 import org.logdiff.analysis.cleaner.obstacle.CleanerObstacles;
+import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
@@ -53,8 +53,13 @@ public final class CleaningReplay {
 
   private static final int MOST_ATTEMPTS = 5;
 
-/** The other obstacles explain why a pass is not due, or was not made although it is due. */
-private static final Set<Obstacle.Kind> BEYOND_SUPPOSITION = Set.of(Obstacle.Kind.CLEANER_DISABLED, Obstacle.Kind.OPEN_TRANSACTION, Obstacle.Kind.COMPACTION_LAG, Obstacle.Kind.OFFSET_MAP_FULL);
+  /** The other obstacles explain why a pass is not due, or was not made although it is due. */
+  private static final Set<Obstacle.Kind> BEYOND_SUPPOSITION =
+      Set.of(
+          Obstacle.Kind.CLEANER_DISABLED,
+          Obstacle.Kind.OPEN_TRANSACTION,
+          Obstacle.Kind.COMPACTION_LAG,
+          Obstacle.Kind.OFFSET_MAP_FULL);
 
   private final EvidenceView view;
   private final CleaningRequest request;
@@ -163,7 +168,9 @@ private static final Set<Obstacle.Kind> BEYOND_SUPPOSITION = Set.of(Obstacle.Kin
     }
     LogState log = LogStateReader.read(replica, config, request.atMs());
     found = Optional.of(described(replica, log, config));
-if (request.supposesPass()) { log = LogStateReader.supposingPass(log); }
+    if (request.supposesPass()) {
+      log = LogStateReader.supposingPass(log);
+    }
     List<Closeable> reopened = new ArrayList<>();
     try {
       for (int i = 0; i < request.passes(); i++) {
@@ -191,7 +198,8 @@ if (request.supposesPass()) { log = LogStateReader.supposingPass(log); }
   private List<CleaningReport.Reason> obstacles(
       Replica replica, LogState log, ReplicaConfig settings) throws IOException {
     return new CleanerObstacles(replica, log, settings, request.atMs())
-        .all(Optional.of(passes.last())).stream().filter(each -> !request.supposesPass() || BEYOND_SUPPOSITION.contains(each.kind()))
+        .all(Optional.of(passes.last())).stream()
+            .filter(each -> !request.supposesPass() || BEYOND_SUPPOSITION.contains(each.kind()))
             .map(
                 each ->
                     new CleaningReport.Reason(

@@ -27,17 +27,26 @@ public record CleaningRequest(
     Optional<CleanerProfile> profile,
     GivenConfig config,
     int listed,
-    OptionalLong explained, boolean supposesPass) {
+    OptionalLong explained,
+    boolean supposesPass) {
   public CleaningRequest {
     directories = List.copyOf(directories);
   }
 
   /** For the log as it is. */
-public CleaningRequest(List<Path> directories, Optional<String> partition, long atMs, int passes, Optional<CleanerProfile> profile, GivenConfig config, int listed, OptionalLong explained) {
-this(directories, partition, atMs, passes, profile, config, listed, explained, false);
-}
+  public CleaningRequest(
+      List<Path> directories,
+      Optional<String> partition,
+      long atMs,
+      int passes,
+      Optional<CleanerProfile> profile,
+      GivenConfig config,
+      int listed,
+      OptionalLong explained) {
+    this(directories, partition, atMs, passes, profile, config, listed, explained, false);
+  }
 
-/** Begins a request; what is not said is as on the command line. */
+  /** Begins a request; what is not said is as on the command line. */
   public static Builder builder() {
     return new Builder();
   }
@@ -51,7 +60,7 @@ this(directories, partition, atMs, passes, profile, config, listed, explained, f
     private Optional<CleanerProfile> profile = Optional.empty();
     private GivenConfig config = GivenConfig.NONE;
     private int listed;
-private boolean supposesPass;
+    private boolean supposesPass;
     private OptionalLong explained = OptionalLong.empty();
 
     private Builder() {}
@@ -97,9 +106,14 @@ private boolean supposesPass;
       return this;
     }
 
-    public Builder supposesPass(boolean value) { supposesPass = value; return this; }
+    public Builder supposesPass(boolean value) {
+      supposesPass = value;
+      return this;
+    }
 
-public CleaningRequest build() { return new CleaningRequest(directories, partition, atMs, passes, profile, config, listed, explained, supposesPass);
+    public CleaningRequest build() {
+      return new CleaningRequest(
+          directories, partition, atMs, passes, profile, config, listed, explained, supposesPass);
     }
   }
 }

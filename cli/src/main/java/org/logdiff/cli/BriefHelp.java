@@ -63,7 +63,9 @@ record BriefHelp(List<String> options, List<String> examples) {
                   "logdiff key user-17 /mnt/kafka1 --partition foo-0 --show-values");
           case "clean" ->
               new BriefHelp(
-                  "--partition --explain --suppose-pass --records --at --json", "logdiff clean /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0", "logdiff clean /mnt/kafka1 --partition foo-0 --suppose-pass --records");
+                  "--partition --explain --suppose-pass --records --at --json",
+                  "logdiff clean /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0",
+                  "logdiff clean /mnt/kafka1 --partition foo-0 --suppose-pass --records");
           case "inspect" ->
               new BriefHelp(
                   "--offsets --key --tail --batches --show-keys --show-values --json",

@@ -1,11 +1,10 @@
 package org.logdiff.cli;
 
-import java.util.LinkedHashSet;
-import picocli.CommandLine.Model.OptionSpec;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.cli.ProgramHelp.Purpose;
 import org.logdiff.cli.check.CheckCommand;
 import org.logdiff.cli.clean.CleanCommand;
 import org.logdiff.cli.collect.CollectCommand;
@@ -35,9 +35,9 @@ import org.logdiff.cli.usage.UsageCommand;
 import org.logdiff.cli.verify.VerifyEvidenceCommand;
 import org.logdiff.cli.watch.WatchCommand;
 import picocli.CommandLine;
-import org.logdiff.cli.ProgramHelp.Purpose;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -58,37 +58,73 @@ final class CommandTree {
   private static final Set<String> HELP_WORDS = Set.of("help", "--help", "-h");
 
   static {
-add(Purpose.CORE, 
+    add(
+        Purpose.CORE,
         "compare",
         "Do the replicas agree? Which one is wrong? (also: diff)",
         CommandTree::comparison);
-add(Purpose.CORE, 
+    add(
+        Purpose.CORE,
         "shell",
         "Can I browse the batches and records interactively?",
         console -> new ShellCommand(console, CommandsForShell::new));
-add(Purpose.CORE, "inspect", "What is in this segment, index or snapshot?", InspectCommand::new);
-add(Purpose.CORE, "txns", "Which transaction blocks read_committed consumers?", TxnsCommand::new);
-add(Purpose.CORE, "clean", "What has each log cleaner removed, what goes next, and why?", CleanCommand::new);
-add(Purpose.INCIDENT, "risk", "Is compaction about to remove what a replica still needs?", RiskCommand::new);
-add(Purpose.INCIDENT, "start", "Is it safe to start this broker?", StartCommand::new);
-add(Purpose.INCIDENT, "check", "Are this broker's files intact?", CheckCommand::new);
-add(Purpose.INCIDENT, "usage", "Why is the disk full, and what frees it?", UsageCommand::new);
-add(Purpose.INCIDENT, "key", "Why is this key still there, or back?", KeyCommand::new);
-add(Purpose.COPIES, "export", "How do I get the records out, with no broker?", ExportCommand::new);
-add(Purpose.COPIES, "salvage", "How do I bring a damaged or deleted partition back?", SalvageCommand::new);
-add(Purpose.COPIES, 
+    add(
+        Purpose.CORE,
+        "inspect",
+        "What is in this segment, index or snapshot?",
+        InspectCommand::new);
+    add(
+        Purpose.CORE,
+        "txns",
+        "Which transaction blocks read_committed consumers?",
+        TxnsCommand::new);
+    add(
+        Purpose.CORE,
+        "clean",
+        "What has each log cleaner removed, what goes next, and why?",
+        CleanCommand::new);
+    add(
+        Purpose.INCIDENT,
+        "risk",
+        "Is compaction about to remove what a replica still needs?",
+        RiskCommand::new);
+    add(Purpose.INCIDENT, "start", "Is it safe to start this broker?", StartCommand::new);
+    add(Purpose.INCIDENT, "check", "Are this broker's files intact?", CheckCommand::new);
+    add(Purpose.INCIDENT, "usage", "Why is the disk full, and what frees it?", UsageCommand::new);
+    add(Purpose.INCIDENT, "key", "Why is this key still there, or back?", KeyCommand::new);
+    add(
+        Purpose.COPIES,
+        "export",
+        "How do I get the records out, with no broker?",
+        ExportCommand::new);
+    add(
+        Purpose.COPIES,
+        "salvage",
+        "How do I bring a damaged or deleted partition back?",
+        SalvageCommand::new);
+    add(
+        Purpose.COPIES,
         "collect",
         "How do I get a small copy of a broker to compare elsewhere?",
         CollectCommand::new);
-add(Purpose.MONITORING, 
+    add(
+        Purpose.MONITORING,
         "watch",
         "How do I monitor a running cluster with Prometheus?",
         console -> new WatchCommand(console, new RunsForWatch()));
-add(Purpose.MONITORING, "fleet", "Are all of our clusters consistent?", FleetCommand::new);
-add(Purpose.REFERENCE, "explain", "What does this finding mean?", ExplainCommand::new);
-add(Purpose.REFERENCE, "verify-evidence", "Does this JSON report match the files?", VerifyEvidenceCommand::new);
-add(Purpose.REFERENCE, "schema", "Which fields does the JSON have?", SchemaCommand::new);
-add(Purpose.REFERENCE, "help", "Which options does a command have?", console -> new HelpCommand());
+    add(Purpose.MONITORING, "fleet", "Are all of our clusters consistent?", FleetCommand::new);
+    add(Purpose.REFERENCE, "explain", "What does this finding mean?", ExplainCommand::new);
+    add(
+        Purpose.REFERENCE,
+        "verify-evidence",
+        "Does this JSON report match the files?",
+        VerifyEvidenceCommand::new);
+    add(Purpose.REFERENCE, "schema", "Which fields does the JSON have?", SchemaCommand::new);
+    add(
+        Purpose.REFERENCE,
+        "help",
+        "Which options does a command have?",
+        console -> new HelpCommand());
   }
 
   private record Entry(Purpose purpose, String question, Function<Console, Object> command) {}
@@ -96,7 +132,8 @@ add(Purpose.REFERENCE, "help", "Which options does a command have?", console -> 
   /**
    * @param question what a user asks who needs the command; at most 61 characters, to fit its line
    */
-  private static void add(Purpose purpose, String name, String question, Function<Console, Object> command) {
+  private static void add(
+      Purpose purpose, String name, String question, Function<Console, Object> command) {
     COMMANDS.put(name, new Entry(purpose, question, command));
   }
 
@@ -155,7 +192,7 @@ add(Purpose.REFERENCE, "help", "Which options does a command have?", console -> 
     CommandLine tree = new CommandLine(command);
     tree.setExpandAtFiles(false); // a directory may be called @data
     tree.setOverwrittenOptionsAllowed(true); // Innermost refuses two different values
-tree.setUsageHelpWidth(HELP_WIDTH);
+    tree.setUsageHelpWidth(HELP_WIDTH);
     tree.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
     tree.setOut(console.out());
     tree.setErr(new PrintWriter(console.err(), true));
@@ -180,23 +217,26 @@ tree.setUsageHelpWidth(HELP_WIDTH);
       }
       ParseResult command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
       refuseTwoValues(command);
-FormOptions.recogniseStandardOutput(command);
+      FormOptions.recogniseStandardOutput(command);
       console.use(BrokerNames.byNodeId(command.hasMatchedOption("--redact")));
       return ReadingOptions.atPace(command, console, new Last(parsed));
     }
   }
 
   /** An option may be repeated, as by an alias, unless one of its values would be dropped. */
-private static void refuseTwoValues(ParseResult command) {
-for (OptionSpec option : command.matchedOptionsSet()) {
-List<String> values = List.copyOf(new LinkedHashSet<>(option.stringValues()));
-if (!option.isMultiValue() && values.size() > 1) {
-throw new ParameterException(command.commandSpec().commandLine(), "%s takes one value, but was given '%s' and '%s'".formatted(option.longestName(), values.get(0), values.get(1)));
-}
-}
-}
+  private static void refuseTwoValues(ParseResult command) {
+    for (OptionSpec option : command.matchedOptionsSet()) {
+      List<String> values = List.copyOf(new LinkedHashSet<>(option.stringValues()));
+      if (!option.isMultiValue() && values.size() > 1) {
+        throw new ParameterException(
+            command.commandSpec().commandLine(),
+            "%s takes one value, but was given '%s' and '%s'"
+                .formatted(option.longestName(), values.get(0), values.get(1)));
+      }
+    }
+  }
 
-/** No lambda either. */
+  /** No lambda either. */
   private record Last(ParseResult parsed) implements IntSupplier {
     @Override
     public int getAsInt() {

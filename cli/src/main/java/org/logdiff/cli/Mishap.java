@@ -1,24 +1,28 @@
 package org.logdiff.cli;
 
 import java.util.List;
-import picocli.CommandLine.UnmatchedArgumentException;
 import java.util.Optional;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Interruption;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** What the user is told when a run could not do its work. */
 final class Mishap {
   private Mishap() {}
 
   /** The arguments make no sense. */
-  static ExitStatus ofArguments(ParameterException problem, List<String> arguments, Console console) {
+  static ExitStatus ofArguments(
+      ParameterException problem, List<String> arguments, Console console) {
     if (console.wantsStackTraces() && problem.getCause() != null) {
       console.complain(problem.getCause());
     }
-    console.complain(problem instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption() ? UnknownOption.complaint(unmatched, arguments, console) : problem.getMessage());
+    console.complain(
+        problem instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
+            ? UnknownOption.complaint(unmatched, arguments, console)
+            : problem.getMessage());
     CommandLine command = problem.getCommandLine();
     console.advise("Try '" + help(command, arguments) + "' for more information.");
     return ExitStatus.NOT_DONE;
@@ -33,8 +37,8 @@ final class Mishap {
     boolean isShell = root.getCommandName().isEmpty();
     if (root == command) {
       // The program's own help lists commands, and none of the comparison's options.
-boolean hasOptions = arguments.stream().anyMatch(word -> word.startsWith("-"));
-return isShell ? "help" : hasOptions ? "logdiff help compare" : "logdiff --help";
+      boolean hasOptions = arguments.stream().anyMatch(word -> word.startsWith("-"));
+      return isShell ? "help" : hasOptions ? "logdiff help compare" : "logdiff --help";
     }
     return (isShell ? "help " : "logdiff help ") + command.getCommandName();
   }

@@ -1,8 +1,8 @@
 package org.logdiff.cli;
 
-import java.util.function.Function;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.IHelpSectionRenderer;
 
@@ -12,21 +12,27 @@ import picocli.CommandLine.IHelpSectionRenderer;
  *
  * @param questions by the name of the command that answers it
  */
-record ProgramHelp(Map<String, String> questions, Function<String, Purpose> purposes) implements IHelpSectionRenderer {
+record ProgramHelp(Map<String, String> questions, Function<String, Purpose> purposes)
+    implements IHelpSectionRenderer {
   private static final String SECTION = "program";
 
   /** The groups of commands, in their order. */
-enum Purpose {
-CORE(""), INCIDENT("When a broker is down or full, or a deleted key is back:\n"), COPIES("Copying and rescuing records:\n"), MONITORING("Monitoring:\n"),
-/** Only their names are listed, so that the page fits a screen. */
-REFERENCE("Findings, reports and options: ");
+  enum Purpose {
+    CORE(""),
+    INCIDENT("When a broker is down or full, or a deleted key is back:\n"),
+    COPIES("Copying and rescuing records:\n"),
+    MONITORING("Monitoring:\n"),
+    /** Only their names are listed, so that the page fits a screen. */
+    REFERENCE("Findings, reports and options: ");
 
-private final String heading;
+    private final String heading;
 
-Purpose(String heading) { this.heading = heading; }
-}
+    Purpose(String heading) {
+      this.heading = heading;
+    }
+  }
 
-void replaceHelpOf(CommandLine program) {
+  void replaceHelpOf(CommandLine program) {
     CommandLine.Model.UsageMessageSpec usage = program.getCommandSpec().usageMessage();
     usage.sectionKeys(List.of(SECTION)).sectionMap(Map.of(SECTION, this));
   }
@@ -41,11 +47,15 @@ void replaceHelpOf(CommandLine program) {
 
             """);
     for (Purpose purpose : Purpose.values()) {
-List<String> names = questions.keySet().stream().filter(name -> purposes.apply(name) == purpose).toList();
-text.append(purpose.heading);
-if (purpose == Purpose.REFERENCE) { text.append(String.join(", ", names)).append('\n'); }
-else { names.forEach(name -> text.append("  %-9s %s\n".formatted(name, questions.get(name)))); }
-}
+      List<String> names =
+          questions.keySet().stream().filter(name -> purposes.apply(name) == purpose).toList();
+      text.append(purpose.heading);
+      if (purpose == Purpose.REFERENCE) {
+        text.append(String.join(", ", names)).append('\n');
+      } else {
+        names.forEach(name -> text.append("  %-9s %s\n".formatted(name, questions.get(name))));
+      }
+    }
     return text
         + """
 

@@ -57,7 +57,7 @@ class KeyCommandTest {
     String secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef").toString();
     String salted = hashIn(out(1, LOST, "--redact", secret));
     assertEquals(history, out(0, "key", salted, LOST, "--secret", secret));
-    assertTrue(out(2, "key", salted, LOST).contains("--secret"));
+    assertTrue(out(2, "key", salted, LOST).contains("--redact"));
   }
 
   @Test

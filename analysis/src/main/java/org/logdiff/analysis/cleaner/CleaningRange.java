@@ -65,8 +65,8 @@ public record CleaningRange(
     NOTHING_DIRTY(false),
     /** The dirty ratio is not above {@code min.cleanable.dirty.ratio}. */
     NOT_DIRTY_ENOUGH(false),
-/** The user supposes that a pass is due, whatever the dirty ratio is. */
-SUPPOSED(true);
+    /** The user supposes that a pass is due, whatever the dirty ratio is. */
+    SUPPOSED(true);
 
     private final boolean isPass;
 
@@ -133,8 +133,11 @@ SUPPOSED(true);
             overdueMs,
             Choice.NOTHING_DIRTY);
     // New records would make a pass due, unless the LSO or the lag keeps the cleaner from them.
-boolean canBecomeDue = dirtyBytes > 0 || (stop == Stop.ACTIVE_SEGMENT && cleanBytes > 0);
-return range.withChoice(log.isPassSupposed() && config.compacted() && canBecomeDue ? Choice.SUPPOSED : choice(config, range));
+    boolean canBecomeDue = dirtyBytes > 0 || (stop == Stop.ACTIVE_SEGMENT && cleanBytes > 0);
+    return range.withChoice(
+        log.isPassSupposed() && config.compacted() && canBecomeDue
+            ? Choice.SUPPOSED
+            : choice(config, range));
   }
 
   private CleaningRange withChoice(Choice made) {

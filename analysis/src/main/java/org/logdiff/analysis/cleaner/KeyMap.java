@@ -1,8 +1,8 @@
 package org.logdiff.analysis.cleaner;
 
-import java.util.function.Consumer;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.replica.key.LatestOffsets;
 import org.logdiff.analysis.replica.key.PagePool;
@@ -29,8 +29,8 @@ final class KeyMap implements AutoCloseable {
   private final LatestOffsets offsets;
   private final long capacityKeys;
 
-/** Takes the records in place of the map; null if they are mapped. */
-private final Consumer<RecordCursor> visitor;
+  /** Takes the records in place of the map; null if they are mapped. */
+  private final Consumer<RecordCursor> visitor;
 
   private final CleanedTransactions transactions = new CleanedTransactions();
   private final RecordCursor records = new RecordCursor();
@@ -38,7 +38,7 @@ private final Consumer<RecordCursor> visitor;
   private boolean isFull;
 
   private KeyMap(long capacityKeys, Consumer<RecordCursor> visitor) {
-this.visitor = visitor;
+    this.visitor = visitor;
     this.capacityKeys = capacityKeys;
     offsets = new LatestOffsets(new PagePool(Long.MAX_VALUE));
   }
@@ -63,11 +63,15 @@ this.visitor = visitor;
   }
 
   /** Shows a visitor each record of a range that a pass would map, and stores none of them. */
-static void visit(LogState log, long from, long to, Consumer<RecordCursor> visitor, LongConsumer bytesRead) throws IOException, UncleanableLog {
-try (KeyMap map = new KeyMap(Long.MAX_VALUE, visitor)) { map.build(log, from, to, bytesRead); }
-}
+  static void visit(
+      LogState log, long from, long to, Consumer<RecordCursor> visitor, LongConsumer bytesRead)
+      throws IOException, UncleanableLog {
+    try (KeyMap map = new KeyMap(Long.MAX_VALUE, visitor)) {
+      map.build(log, from, to, bytesRead);
+    }
+  }
 
-/** Whether the map took all keys that it may hold, so that the pass ends early. */
+  /** Whether the map took all keys that it may hold, so that the pass ends early. */
   boolean isFull() {
     return isFull;
   }
@@ -90,9 +94,9 @@ try (KeyMap map = new KeyMap(Long.MAX_VALUE, visitor)) { map.build(log, from, to
       throws IOException, UncleanableLog {
     transactions.expect(log.abortedTransactions(from, to));
     List<LogSegment> dirty = log.segments(from, to);
-if (dirty.isEmpty()) {
-latestOffset = from - 1; // a supposed pass still goes over the clean segments
-}
+    if (dirty.isEmpty()) {
+      latestOffset = from - 1; // a supposed pass still goes over the clean segments
+    }
     SegmentCursor batches = new SegmentCursor();
     for (int i = 0; i < dirty.size() && !isFull; i++) {
       LogSegment segment = dirty.get(i);
@@ -137,7 +141,11 @@ latestOffset = from - 1; // a supposed pass still goes over the clean segments
         if (offsets.size() >= capacityKeys) {
           return false;
         }
-        if (visitor == null) {offsets.put(records.array(), records.keyAt(), records.keyLength(), records.offset());} else { visitor.accept(records); }
+        if (visitor == null) {
+          offsets.put(records.array(), records.keyAt(), records.keyLength(), records.offset());
+        } else {
+          visitor.accept(records);
+        }
         latestOffset = records.offset();
       }
     }

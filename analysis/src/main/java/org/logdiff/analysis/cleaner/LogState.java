@@ -23,22 +23,38 @@ public record LogState(
     long lastStableOffset,
     long highWatermark,
     OptionalLong cleanerCheckpoint,
-    ProducerStates producers, boolean isPassSupposed) {
+    ProducerStates producers,
+    boolean isPassSupposed) {
   public LogState {
     segments = List.copyOf(segments);
   }
 
   /** A log as it is on the disk. */
-public LogState(List<LogSegment> segments, long logStartOffset, long logEndOffset, long lastStableOffset, long highWatermark, OptionalLong cleanerCheckpoint, ProducerStates producers) {
-this(segments, logStartOffset, logEndOffset, lastStableOffset, highWatermark, cleanerCheckpoint, producers, false);
-}
+  public LogState(
+      List<LogSegment> segments,
+      long logStartOffset,
+      long logEndOffset,
+      long lastStableOffset,
+      long highWatermark,
+      OptionalLong cleanerCheckpoint,
+      ProducerStates producers) {
+    this(
+        segments,
+        logStartOffset,
+        logEndOffset,
+        lastStableOffset,
+        highWatermark,
+        cleanerCheckpoint,
+        producers,
+        false);
+  }
 
-/** A roll begins an empty segment at the log end offset. */
-long activeBaseOffset() {
-return isPassSupposed ? logEndOffset : activeSegment().baseOffset();
-}
+  /** A roll begins an empty segment at the log end offset. */
+  long activeBaseOffset() {
+    return isPassSupposed ? logEndOffset : activeSegment().baseOffset();
+  }
 
-LogSegment activeSegment() {
+  LogSegment activeSegment() {
     return segments.get(segments.size() - 1);
   }
 
@@ -115,6 +131,8 @@ LogSegment activeSegment() {
         logEndOffset,
         lastStableOffset,
         highWatermark,
-        newCheckpoint, producers, isPassSupposed);
+        newCheckpoint,
+        producers,
+        isPassSupposed);
   }
 }

@@ -1,7 +1,5 @@
 package org.logdiff.analysis.cleaner;
 
-import org.logdiff.format.batch.SegmentCursor;
-import org.logdiff.format.batch.SpanKind;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +16,9 @@ import org.logdiff.analysis.replica.SegmentsAtStart;
 import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.format.Decoded;
 import org.logdiff.format.Internal;
+import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SegmentExtent;
+import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.AbortedTxn;
@@ -74,26 +74,48 @@ public final class LogStateReader {
   }
 
   /**
- * The log as if its active segment had rolled and a pass were due. A roll writes the largest timestamp to the time index, and trims the indexes. Source: {@code LogSegment.onBecomeInactiveSegment}, Kafka 4.4.0.
- *
- * @throws IOException if the medium fails
- */
-public static LogState supposingPass(LogState log) throws IOException {
-LogSegment active = log.activeSegment();
-long largestTimestampMs = -1;
-SegmentCursor batches = SegmentCursor.ofHeaders();
-active.openAt(batches, -1);
-for (SpanKind kind = batches.next(); kind != null; kind = batches.next()) {
-if (kind == SpanKind.BATCH) { largestTimestampMs = Math.max(largestTimestampMs, batches.maxTimestamp()); }
-}
-long mostTimeEntries = active.offsetIndexBytes() / OffsetIndex.ENTRY_SIZE_BYTES + 1;
-List<LogSegment> segments = new ArrayList<>(log.segments());
-segments.set(segments.size() - 1, new LogSegment(active.baseOffset(), active.log(), active.extent(), active.index(), active.offsetIndexBytes(),
- Math.min(active.timeIndexBytes(), mostTimeEntries * TimeIndex.ENTRY_SIZE_BYTES), largestTimestampMs, active.lastModifiedMs(), active.abortedTransactions()));
-return new LogState(segments, log.logStartOffset(), log.logEndOffset(), log.lastStableOffset(), log.highWatermark(), log.cleanerCheckpoint(), log.producers(), true);
-}
+   * The log as if its active segment had rolled and a pass were due. A roll writes the largest
+   * timestamp to the time index, and trims the indexes. Source: {@code
+   * LogSegment.onBecomeInactiveSegment}, Kafka 4.4.0.
+   *
+   * @throws IOException if the medium fails
+   */
+  public static LogState supposingPass(LogState log) throws IOException {
+    LogSegment active = log.activeSegment();
+    long largestTimestampMs = -1;
+    SegmentCursor batches = SegmentCursor.ofHeaders();
+    active.openAt(batches, -1);
+    for (SpanKind kind = batches.next(); kind != null; kind = batches.next()) {
+      if (kind == SpanKind.BATCH) {
+        largestTimestampMs = Math.max(largestTimestampMs, batches.maxTimestamp());
+      }
+    }
+    long mostTimeEntries = active.offsetIndexBytes() / OffsetIndex.ENTRY_SIZE_BYTES + 1;
+    List<LogSegment> segments = new ArrayList<>(log.segments());
+    segments.set(
+        segments.size() - 1,
+        new LogSegment(
+            active.baseOffset(),
+            active.log(),
+            active.extent(),
+            active.index(),
+            active.offsetIndexBytes(),
+            Math.min(active.timeIndexBytes(), mostTimeEntries * TimeIndex.ENTRY_SIZE_BYTES),
+            largestTimestampMs,
+            active.lastModifiedMs(),
+            active.abortedTransactions()));
+    return new LogState(
+        segments,
+        log.logStartOffset(),
+        log.logEndOffset(),
+        log.lastStableOffset(),
+        log.highWatermark(),
+        log.cleanerCheckpoint(),
+        log.producers(),
+        true);
+  }
 
-private static LogSegment segment(EvidenceView view, Segment segment, SegmentFiles files)
+  private static LogSegment segment(EvidenceView view, Segment segment, SegmentFiles files)
       throws IOException {
     Optional<LogFile> timeIndex = files.timeIndex();
     Optional<TimeIndexEntry> lastTime =

@@ -215,13 +215,27 @@ final class SpanItems {
   private Item.Batch batchItem(SegmentCursor cursor, long gapBefore, boolean isOversized) {
     List<FieldBytes> layout =
         request.showsBytes() ? RecordBatchHeader.layout(cursor.array(), cursor.at()) : List.of();
-    return new Item.Batch(file, cursor.position(), cursor.header(), gapBefore, isOversized, layout, isOversized ? Optional.empty() : markerIn(cursor)); }
+    return new Item.Batch(
+        file,
+        cursor.position(),
+        cursor.header(),
+        gapBefore,
+        isOversized,
+        layout,
+        isOversized ? Optional.empty() : markerIn(cursor));
+  }
 
-private static Optional<ControlRecord.Type> markerIn(SegmentCursor batch) {
-if (!batch.isControl()) { return Optional.empty(); }
-RecordCursor control = new RecordCursor();
-return control.open(batch.array(), batch.at()) && control.next() ? ControlRecord.of(control.record()).map(ControlRecord::type).filter(ControlRecord.Type::isEndTransaction) : Optional.empty();
-}
+  private static Optional<ControlRecord.Type> markerIn(SegmentCursor batch) {
+    if (!batch.isControl()) {
+      return Optional.empty();
+    }
+    RecordCursor control = new RecordCursor();
+    return control.open(batch.array(), batch.at()) && control.next()
+        ? ControlRecord.of(control.record())
+            .map(ControlRecord::type)
+            .filter(ControlRecord.Type::isEndTransaction)
+        : Optional.empty();
+  }
 
   private RecordKind kind(RecordBatchHeader header) {
     if (header.isControl()) {

@@ -131,7 +131,8 @@ final class ComparedPasses {
    * Whether the broker is to open the log as after a clean stop: with a snapshot to begin with, and
    * with indexes that its configuration can hold.
    */
-  static boolean opensAtSnapshot(Replica replica, LogState state, CleanerConfig config) throws IOException {
+  static boolean opensAtSnapshot(Replica replica, LogState state, CleanerConfig config)
+      throws IOException {
     long base = state.activeSegment().baseOffset();
     Path index = files(replica.directory(), ".index").get(base);
     boolean isTooLarge = index != null && Files.size(index) > config.segmentIndexBytes();

@@ -109,7 +109,12 @@ public final class CheckCommand extends ConsoleCommand {
     try (ProgressLine progress = console.progress()) {
       found = Checkup.result(console.view(), request, console.brokerNames(), progress);
     }
-    output.reportFailures(console, found.report().failures(), found.report().logDirs().isEmpty() && found.report().partitions().isEmpty() && found.report().notExamined().isEmpty());
+    form.reportFailures(
+        console,
+        found.report().failures(),
+        found.report().logDirs().isEmpty()
+            && found.report().partitions().isEmpty()
+            && found.report().notExamined().isEmpty());
     Redaction redaction =
         privacy.redaction(console.view(), request.paths(), partitions.given(spec.commandLine()));
     Result<CheckReport> unknown =

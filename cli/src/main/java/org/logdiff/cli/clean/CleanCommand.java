@@ -1,22 +1,20 @@
 package org.logdiff.cli.clean;
 
-import org.logdiff.cli.option.CapacityOptions;
-import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.HeldReplicas;
-import org.logdiff.analysis.replica.intake.Intake;
-import java.nio.file.Path;
-import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.analysis.cleaner.table.TableRequest;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.CleaningReplay;
 import org.logdiff.analysis.CleaningRequest;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.cleaner.PassResult;
+import org.logdiff.analysis.cleaner.table.TableRequest;
+import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
@@ -24,7 +22,7 @@ import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
-import org.logdiff.cli.option.BrokerArgument;
+import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
@@ -32,6 +30,7 @@ import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OnePartitionOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.text.Phrases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,7 +43,7 @@ import picocli.CommandLine.TypeConversionException;
     sortOptions = false,
     description = {
       "Shows what the log cleaner has removed and will remove, and why.",
-"With several brokers, it shows their decisions on the records of a lost tombstone or marker side by side. With one, it simulates the next pass."
+      "With several brokers, it shows their decisions on the records of a lost tombstone or marker side by side. With one, it simulates the next pass."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "logdiff clean DIR... [--partition T-P] [OPTION...]",
@@ -53,14 +52,14 @@ import picocli.CommandLine.TypeConversionException;
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       "0:The pass was simulated, or none is due.",
-"1:With several brokers: the comparison found an error.",
+      "1:With several brokers: the comparison found an error.",
       "2:Something that was asked for could not be done, or part of the log was unreadable.",
-"3:With several brokers: the verdict is undetermined."
+      "3:With several brokers: the verdict is undetermined."
     },
     footerHeading = "%nExamples:%n",
     footer = {
-"  logdiff clean /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0",
-"  logdiff clean /mnt/kafka1 --partition foo-0 --suppose-pass --records",
+      "  logdiff clean /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0",
+      "  logdiff clean /mnt/kafka1 --partition foo-0 --suppose-pass --records",
       "  logdiff clean /mnt/kafka1 --partition foo-0 --explain 4711",
       "  logdiff clean /mnt/kafka1 --partition foo-0 --config delete.retention.ms=1000",
       "",
@@ -73,7 +72,8 @@ public final class CleanCommand extends ConsoleCommand {
   private static final int MOST_PASSES = 100;
 
   @Parameters(
-      paramLabel = "DIR", arity = "1..*",
+      paramLabel = "DIR",
+      arity = "1..*",
       description = {
         "A broker's log dir, several of one broker joined by commas, or a partition directory."
       })
@@ -88,10 +88,13 @@ public final class CleanCommand extends ConsoleCommand {
       description = "When the cleaner runs, such as 2026-11-30T21:41:21Z. Default: now.")
   private Instant at;
 
-  @Option(names = "--suppose-pass", description = "Suppose that the active segment has rolled and a pass is due. Open transactions and min.compaction.lag.ms still hold the cleaner back.")
-private boolean supposesPass;
+  @Option(
+      names = "--suppose-pass",
+      description =
+          "Suppose that the active segment has rolled and a pass is due. Open transactions and min.compaction.lag.ms still hold the cleaner back.")
+  private boolean supposesPass;
 
-@Mixin private ConfigOption config;
+  @Mixin private ConfigOption config;
 
   @Option(
       names = {"--release", "--profile"},
@@ -141,7 +144,7 @@ private boolean supposesPass;
 
   @Mixin private ReadingOptions reading;
 
-@Mixin private CapacityOptions capacity;
+  @Mixin private CapacityOptions capacity;
 
   public CleanCommand(Console console) {
     super(console);
@@ -151,36 +154,58 @@ private boolean supposesPass;
   public Integer call() {
     Detail detail = details.given(spec.commandLine(), console);
     CleaningRequest request = request();
-List<List<Path>> brokers = brokers(arguments);
-return Intake.of(console.view(), brokers).brokers().size() > 1 ? sideBySide(brokers, request, detail) : replay(request, detail);
-}
+    List<List<Path>> brokers = brokers(arguments);
+    return Intake.of(console.view(), brokers).brokers().size() > 1
+        ? sideBySide(brokers, request, detail)
+        : replay(request, detail);
+  }
 
-private int sideBySide(List<List<Path>> brokers, CleaningRequest request, Detail detail) {
-for (String option : List.of("--out", "--passes", "--release")) {
-if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-throw problem(option + " is for a whole pass over one replica; give only one broker's log dir");
-}
-}
-String objection = output.objection(brokers);
-if (objection != null) { return refuse(objection); }
-ComparisonRequest comparison = ComparisonRequest.builder().partition(request.partition().orElseGet(() -> onlyPartition(brokers))).config(request.config()).threads(capacity.threads(spec.commandLine())).memoryBytes(capacity.memoryBytes()).build().withDirectories(brokers).withItemized(false).withBrokerNames(console.brokerNames());
-return new SideBySide(console, output, tool(), detail).run(comparison, new TableRequest(request.atMs(), supposesPass, request.explained(), request.listed())).code();
-}
+  private int sideBySide(List<List<Path>> brokers, CleaningRequest request, Detail detail) {
+    for (String option : List.of("--out", "--passes", "--release")) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw problem(
+            option + " is for a whole pass over one replica; give only one broker's log dir");
+      }
+    }
+    String objection = output.objection(brokers);
+    if (objection != null) {
+      return refuse(objection);
+    }
+    ComparisonRequest comparison =
+        ComparisonRequest.builder()
+            .partition(request.partition().orElseGet(() -> onlyPartition(brokers)))
+            .config(request.config())
+            .threads(capacity.threads(spec.commandLine()))
+            .memoryBytes(capacity.memoryBytes())
+            .build()
+            .withDirectories(brokers)
+            .withItemized(false)
+            .withBrokerNames(console.brokerNames());
+    return new SideBySide(console, output, tool(), detail)
+        .run(
+            comparison,
+            new TableRequest(request.atMs(), supposesPass, request.explained(), request.listed()))
+        .code();
+  }
 
-/** Internal topics count only if there is no other topic. */
-private String onlyPartition(List<List<Path>> brokers) {
-HeldReplicas held = HeldReplicas.of(console.view(), brokers, console.brokerNames());
-List<String> all = held.replicas().stream().map(replica -> replica.partition().toString()).distinct().toList();
-List<String> own = all.stream().filter(name -> !name.startsWith("__")).toList();
-List<String> candidates = own.isEmpty() ? all : own;
-if (candidates.size() != 1) {
-held.failures().forEach(console::complain);
-throw problem(candidates.isEmpty() ? "the directories contain no partition" : "choose a partition with --partition: " + Phrases.partitions(candidates));
-}
-return candidates.get(0);
-}
+  /** Internal topics count only if there is no other topic. */
+  private String onlyPartition(List<List<Path>> brokers) {
+    HeldReplicas held = HeldReplicas.of(console.view(), brokers, console.brokerNames());
+    List<String> all =
+        held.replicas().stream().map(replica -> replica.partition().toString()).distinct().toList();
+    List<String> own = all.stream().filter(name -> !name.startsWith("__")).toList();
+    List<String> candidates = own.isEmpty() ? all : own;
+    if (candidates.size() != 1) {
+      held.failures().forEach(console::complain);
+      throw problem(
+          candidates.isEmpty()
+              ? "the directories contain no partition"
+              : "choose a partition with --partition: " + Phrases.partitions(candidates));
+    }
+    return candidates.get(0);
+  }
 
-private int replay(CleaningRequest request, Detail detail) {
+  private int replay(CleaningRequest request, Detail detail) {
     try (CleanedDirectories directories = new CleanedDirectories(Optional.ofNullable(write))) {
       EvidenceGuard guard = EvidenceGuard.of(List.of(request.directories()));
       String objection = directories.objection(guard);
@@ -238,7 +263,8 @@ private int replay(CleaningRequest request, Detail detail) {
           profile(),
           config.given(spec.commandLine()),
           records ? limit : 0,
-          explained == null ? OptionalLong.empty() : OptionalLong.of(explained), supposesPass);
+          explained == null ? OptionalLong.empty() : OptionalLong.of(explained),
+          supposesPass);
     } catch (TypeConversionException e) {
       throw problem(e.getMessage());
     }

@@ -1,46 +1,121 @@
 package org.logdiff.cli.clean;
 
-import org.logdiff.cli.output.json.BrokerName;
-import org.logdiff.analysis.cleaner.table.CleanerTable;
-import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.Finding;
 import java.util.List;
-import org.logdiff.cli.output.json.Names;
-import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.cli.output.json.NotExaminedJson;
 import org.logdiff.analysis.cleaner.fate.Ruling;
-import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.analysis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Row;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Section;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.cli.output.json.BrokerName;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.json.NotExaminedJson;
+import org.logdiff.cli.output.json.ToolJson;
 
 /** The decisions of several brokers' cleaners, side by side. */
-record CleanersJson(String schema, ToolJson tool, String partition, String verdict, long atMs, boolean passSupposed, List<CleanerJson> replicas, List<SectionJson> sections, boolean moreLosses, List<String> failures, List<NotExaminedJson> notExamined) {
-static CleanersJson of(CleanerTable table, ComparisonReport report, List<NotExamined> notes, ToolJson tool) {
-return new CleanersJson("logdiff-cleaners/1", tool, table.partition(), Names.hyphenated(report.verdict()), table.atMs(), table.isPassSupposed(), table.columns().stream().map(CleanerJson::of).toList(), table.sections().stream().map(SectionJson::of).toList(), table.hasMoreLosses(), report.failures(), notes.stream().map(NotExaminedJson::of).toList());
-}
+record CleanersJson(
+    String schema,
+    ToolJson tool,
+    String partition,
+    String verdict,
+    long atMs,
+    boolean passSupposed,
+    List<CleanerJson> replicas,
+    List<SectionJson> sections,
+    boolean moreLosses,
+    List<String> failures,
+    List<NotExaminedJson> notExamined) {
+  static CleanersJson of(
+      CleanerTable table, ComparisonReport report, List<NotExamined> notes, ToolJson tool) {
+    return new CleanersJson(
+        "logdiff-cleaners/1",
+        tool,
+        table.partition(),
+        Names.hyphenated(report.verdict()),
+        table.atMs(),
+        table.isPassSupposed(),
+        table.columns().stream().map(CleanerJson::of).toList(),
+        table.sections().stream().map(SectionJson::of).toList(),
+        table.hasMoreLosses(),
+        report.failures(),
+        notes.stream().map(NotExaminedJson::of).toList());
+  }
 
-record CleanerJson(@BrokerName String name, String nextPass, long logStartOffset, long logEndOffset, long lastStableOffset, long deleteRetentionMs, boolean retention, List<String> assumedSettings, List<String> missingEvidence) {
-static CleanerJson of(Column column) {
-return new CleanerJson(column.replica(), Names.hyphenated(column.nextPass()), column.logStartOffset(), column.logEndOffset(), column.lastStableOffset(), column.deleteRetentionMs(), column.hasRetention(), column.assumedSettings(), column.missingEvidence().stream().map(Names::hyphenated).toList());
-}
-}
+  record CleanerJson(
+      @BrokerName String name,
+      String nextPass,
+      long logStartOffset,
+      long logEndOffset,
+      long lastStableOffset,
+      long deleteRetentionMs,
+      boolean retention,
+      List<String> assumedSettings,
+      List<String> missingEvidence) {
+    static CleanerJson of(Column column) {
+      return new CleanerJson(
+          column.replica(),
+          Names.hyphenated(column.nextPass()),
+          column.logStartOffset(),
+          column.logEndOffset(),
+          column.lastStableOffset(),
+          column.deleteRetentionMs(),
+          column.hasRetention(),
+          column.assumedSettings(),
+          column.missingEvidence().stream().map(Names::hyphenated).toList());
+    }
+  }
 
-record SectionJson(String finding, String fingerprint, boolean otherCauses, List<RowJson> rows, boolean moreRecords) {
-static SectionJson of(Section section) {
-return new SectionJson(section.loss().map(loss -> loss.kind().id()).orElse(null), section.loss().map(Finding::fingerprint).orElse(null), section.hasOtherCauses(), section.rows().stream().map(RowJson::of).toList(), section.hasMoreRecords());
-}
-}
+  record SectionJson(
+      String finding,
+      String fingerprint,
+      boolean otherCauses,
+      List<RowJson> rows,
+      boolean moreRecords) {
+    static SectionJson of(Section section) {
+      return new SectionJson(
+          section.loss().map(loss -> loss.kind().id()).orElse(null),
+          section.loss().map(Finding::fingerprint).orElse(null),
+          section.hasOtherCauses(),
+          section.rows().stream().map(RowJson::of).toList(),
+          section.hasMoreRecords());
+    }
+  }
 
-record RowJson(Long firstOffset, Long lastOffset, String type, boolean lost, boolean offsetInferred, List<CellJson> cells) {
-static RowJson of(Row row) {
-return new RowJson(row.offsets() == null ? null : row.offsets().first(), row.offsets() == null ? null : row.offsets().last(), Names.hyphenated(row.type()), row.isLostRecord(), row.isOffsetInferred(), row.cells().stream().map(CellJson::of).toList());
-}
-}
+  record RowJson(
+      Long firstOffset,
+      Long lastOffset,
+      String type,
+      boolean lost,
+      boolean offsetInferred,
+      List<CellJson> cells) {
+    static RowJson of(Row row) {
+      return new RowJson(
+          row.offsets() == null ? null : row.offsets().first(),
+          row.offsets() == null ? null : row.offsets().last(),
+          Names.hyphenated(row.type()),
+          row.isLostRecord(),
+          row.isOffsetInferred(),
+          row.cells().stream().map(CellJson::of).toList());
+    }
+  }
 
-record CellJson(String fate, boolean inferred, Long causeOffset, Long markerOffset, Long notBeforeMs, boolean waitsForRoll) {
-static CellJson of(Ruling cell) {
-return new CellJson(Names.hyphenated(cell.fate()), cell.fate().isInferred(), cell.causeOffset(), cell.markerOffset(), cell.notBeforeMs(), cell.waitsForRoll());
-}
-}
+  record CellJson(
+      String fate,
+      boolean inferred,
+      Long causeOffset,
+      Long markerOffset,
+      Long notBeforeMs,
+      boolean waitsForRoll) {
+    static CellJson of(Ruling cell) {
+      return new CellJson(
+          Names.hyphenated(cell.fate()),
+          cell.fate().isInferred(),
+          cell.causeOffset(),
+          cell.markerOffset(),
+          cell.notBeforeMs(),
+          cell.waitsForRoll());
+    }
+  }
 }

@@ -233,7 +233,10 @@ public final class CleaningRenderer {
         };
     String stop =
         switch (range.stop()) {
-          case ACTIVE_SEGMENT -> range.choice() == CleaningRange.Choice.SUPPOSED ? "the log end offset" : "the active segment is never compacted";
+          case ACTIVE_SEGMENT ->
+              range.choice() == CleaningRange.Choice.SUPPOSED
+                  ? "the log end offset"
+                  : "the active segment is never compacted";
           case LAST_STABLE_OFFSET ->
               "an open transaction holds the LSO at "
                   + lastStableOffset
@@ -262,8 +265,12 @@ public final class CleaningRenderer {
           ratio
               + ", not above min.cleanable.dirty.ratio. To see what a pass would do, add"
               + " --suppose-pass.";
-      case NOTHING_DIRTY -> "So nothing can be compacted now." + (range.stop() == CleaningRange.Stop.ACTIVE_SEGMENT ? " To see the pass after the next roll, add --suppose-pass. To see what was removed, add the other brokers' log dirs." : "");
-case SUPPOSED -> "Supposed: the active segment has rolled, and a pass is due.";
+      case NOTHING_DIRTY ->
+          "So nothing can be compacted now."
+              + (range.stop() == CleaningRange.Stop.ACTIVE_SEGMENT
+                  ? " To see the pass after the next roll, add --suppose-pass. To see what was removed, add the other brokers' log dirs."
+                  : "");
+      case SUPPOSED -> "Supposed: the active segment has rolled, and a pass is due.";
       case NOT_COMPACTED ->
           "The log is not compacted with "
               + policy.inWords()

@@ -1,74 +1,102 @@
 package org.logdiff.cli.clean;
 
-import org.logdiff.cli.output.cleaner.CleanerGrid;
-import org.logdiff.cli.output.cleaner.CleanerGridText;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.cleaner.table.CleanerTables;
-import org.logdiff.analysis.Comparison;
-import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.cli.console.Console;
-import org.logdiff.cli.command.ExitStatus;
-import org.logdiff.cli.option.FormOptions;
-import java.io.IOException;
-import org.logdiff.cli.output.json.JsonDocument;
-import java.util.List;
-import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.cli.output.text.NotExaminedSection;
-import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.cli.console.ProgressLine;
-import java.util.stream.Stream;
-import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.analysis.cleaner.table.TableRequest;
-import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.analysis.replica.Unreadable;
-import org.logdiff.cli.output.text.Page;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.command.ExitStatus;
+import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.output.cleaner.CleanerGrid;
+import org.logdiff.cli.output.cleaner.CleanerGridText;
+import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.text.NotExaminedSection;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
 
 /** {@code clean} for several brokers: compares one partition, and shows the cleaners' table. */
 record SideBySide(Console console, FormOptions output, ToolJson tool, Detail detail) {
-private static final int INDENT = 2;
+  private static final int INDENT = 2;
 
-/** The exit status is that of the comparison, so that a loss is never green. */
-ExitStatus run(ComparisonRequest request, TableRequest rows) {
-ComparisonReport report;
-try (ProgressLine progress = console.progress()) { report = Comparison.run(console.view(), request, progress); }
-report.failures().forEach(console::complain);
-List<NotExamined> notes = Stream.concat(report.notExamined().stream(), report.partitions().stream().flatMap(each -> each.notExamined().stream())).toList();
-if (report.partitions().isEmpty() || report.partitions().get(0).replicas().isEmpty()) {
-if (report.failures().isEmpty()) { console.complain("the replicas could not be compared; logdiff DIR DIR... says why"); }
-return ExitStatus.NOT_DONE;
-}
-PartitionReport partition = report.partitions().get(0);
-CleanerTables tables = new CleanerTables(console.view(), request.directories(), request.brokerNames(), request.config());
-if (!tables.hasOwnFiles(partition)) {
-console.complain(CleanerGrid.NEEDS_OWN_FILES);
-return ExitStatus.NOT_DONE;
-}
-CleanerTable table;
-try (ProgressLine progress = console.progress()) { table = tables.of(partition, partition, rows, progress); }
-catch (IOException e) {
-console.complain(Unreadable.why(e));
-return ExitStatus.NOT_DONE;
-}
-boolean isWritten = output.write(console, json -> JsonDocument.write(CleanersJson.of(table, report, notes, tool), console.brokerNames(), json), text -> render(table, report, notes, new Page(text, output.paint(console), console.printable())));
-return ExitStatus.of(report).and(isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
-}
+  /** The exit status is that of the comparison, so that a loss is never green. */
+  ExitStatus run(ComparisonRequest request, TableRequest rows) {
+    ComparisonReport report;
+    try (ProgressLine progress = console.progress()) {
+      report = Comparison.run(console.view(), request, progress);
+    }
+    report.failures().forEach(console::complain);
+    List<NotExamined> notes =
+        Stream.concat(
+                report.notExamined().stream(),
+                report.partitions().stream().flatMap(each -> each.notExamined().stream()))
+            .toList();
+    if (report.partitions().isEmpty() || report.partitions().get(0).replicas().isEmpty()) {
+      if (report.failures().isEmpty()) {
+        console.complain("the replicas could not be compared; logdiff DIR DIR... says why");
+      }
+      return ExitStatus.NOT_DONE;
+    }
+    PartitionReport partition = report.partitions().get(0);
+    CleanerTables tables =
+        new CleanerTables(
+            console.view(), request.directories(), request.brokerNames(), request.config());
+    if (!tables.hasOwnFiles(partition)) {
+      console.complain(CleanerGrid.NEEDS_OWN_FILES);
+      return ExitStatus.NOT_DONE;
+    }
+    CleanerTable table;
+    try (ProgressLine progress = console.progress()) {
+      table = tables.of(partition, partition, rows, progress);
+    } catch (IOException e) {
+      console.complain(Unreadable.why(e));
+      return ExitStatus.NOT_DONE;
+    }
+    boolean isWritten =
+        output.write(
+            console,
+            json ->
+                JsonDocument.write(
+                    CleanersJson.of(table, report, notes, tool), console.brokerNames(), json),
+            text ->
+                render(
+                    table,
+                    report,
+                    notes,
+                    new Page(text, output.paint(console), console.printable())));
+    return ExitStatus.of(report).and(isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
+  }
 
-private void render(CleanerTable table, ComparisonReport report, List<NotExamined> notes, Page page) throws IOException {
-String verdict = Phrases.name(report.verdict());
-if (detail == Detail.QUIET) {
-page.heading(0, Style.STRONG, table.partition() + ": " + verdict);
-return;
-}
-new CleanerGridText(page, CleanerGrid.of(table)).render();
-if (table.sections().isEmpty()) {
-page.paragraph(INDENT, "The comparison found no lost tombstone or marker to show. --explain OFFSET shows any offset, and with one broker --records lists a whole pass.");
-}
-if (ExitStatus.of(report) != ExitStatus.CLEAN) {
-page.paragraph(INDENT, "The verdict is " + verdict + ". For the findings and the plan: logdiff DIR DIR...");
-}
-new NotExaminedSection(page, "what is shown may be wrong").render(notes, detail);
-}
+  private void render(
+      CleanerTable table, ComparisonReport report, List<NotExamined> notes, Page page)
+      throws IOException {
+    String verdict = Phrases.name(report.verdict());
+    if (detail == Detail.QUIET) {
+      page.heading(0, Style.STRONG, table.partition() + ": " + verdict);
+      return;
+    }
+    new CleanerGridText(page, CleanerGrid.of(table)).render();
+    if (table.sections().isEmpty()) {
+      page.paragraph(
+          INDENT,
+          "The comparison found no lost tombstone or marker to show. --explain OFFSET shows any offset, and with one broker --records lists a whole pass.");
+    }
+    if (ExitStatus.of(report) != ExitStatus.CLEAN) {
+      page.paragraph(
+          INDENT,
+          "The verdict is " + verdict + ". For the findings and the plan: logdiff DIR DIR...");
+    }
+    new NotExaminedSection(page, "what is shown may be wrong").render(notes, detail);
+  }
 }

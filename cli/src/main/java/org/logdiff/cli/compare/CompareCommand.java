@@ -1,8 +1,5 @@
 package org.logdiff.cli.compare;
 
-import org.logdiff.analysis.report.NotExamined;
-import java.util.function.Function;
-import org.logdiff.analysis.report.PartitionReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
@@ -23,6 +21,8 @@ import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.command.VersionText;
@@ -284,11 +284,17 @@ public final class CompareCommand extends ConsoleCommand {
       Instant start,
       Detail detail) {
     ComparisonReport report = compared.report();
-    output.reportFailures(console, report.failures(), report.partitions().isEmpty() && report.notExamined().stream().allMatch(NotExamined::isRemark) && remembered.isEmpty());
+    output.reportFailures(
+        console,
+        report.failures(),
+        report.partitions().isEmpty()
+            && report.notExamined().stream().allMatch(NotExamined::isRemark)
+            && remembered.isEmpty());
     if (report.partitions().isEmpty()
         && !report.failures().isEmpty()
         && !cluster.isGiven(spec.commandLine())
-        && request.directories().stream().flatMap(List::stream).allMatch(Files::exists) && isOneBroker(console.view(), request)) {
+        && request.directories().stream().flatMap(List::stream).allMatch(Files::exists)
+        && isOneBroker(console.view(), request)) {
       console.advise("Add the other brokers' log dirs. With only one you can run:");
       for (String name : List.of("check", "start", "txns", "inspect")) {
         console.advise("  logdiff %-12s %s".formatted(name + " DIR", questions.get(name)));
@@ -309,7 +315,8 @@ public final class CompareCommand extends ConsoleCommand {
         privacy.redaction(
             console.view(), request.directories(), partitions.given(spec.commandLine()));
     Result<ComparisonReport> shown = recipe.redacted(console.view(), finished, redaction);
-Function<String, PartitionReport> originals = PageCleaners.originals(finished.report(), shown.report());
+    Function<String, PartitionReport> originals =
+        PageCleaners.originals(finished.report(), shown.report());
     if (remembered.isPresent()) {
       shown =
           Results.revised(
@@ -349,7 +356,8 @@ Function<String, PartitionReport> originals = PageCleaners.originals(finished.re
   private ExitStatus write(
       ReportRecipe recipe,
       Redaction redaction,
-      Result<ComparisonReport> shown, Function<String, PartitionReport> originals,
+      Result<ComparisonReport> shown,
+      Function<String, PartitionReport> originals,
       Optional<ShownState> remembered,
       KeyDisclosure keys,
       Instant start,
@@ -376,7 +384,14 @@ Function<String, PartitionReport> originals = PageCleaners.originals(finished.re
                 console,
                 page ->
                     new HtmlReport(tool(redaction), run, keys, console.brokerNames())
-                        .provingAll(showsAll || !chosenFindings.isEmpty()).with(PageCleaners.read(console, recipe.request(), chosen.report(), originals, start.toEpochMilli()))
+                        .provingAll(showsAll || !chosenFindings.isEmpty())
+                        .with(
+                            PageCleaners.read(
+                                console,
+                                recipe.request(),
+                                chosen.report(),
+                                originals,
+                                start.toEpochMilli()))
                         .render(chosen, page),
                 script -> new RemedyScript(tool(redaction), run, stateFile).render(shown, script),
                 script ->

@@ -192,9 +192,11 @@ public final class Console {
   }
 
   /** Whether results and complaints appear on the same screen. */
-public boolean hasOneScreen() { return outIsTerminal && errIsTerminal; }
+  public boolean hasOneScreen() {
+    return outIsTerminal && errIsTerminal;
+  }
 
-/** A variable of the environment; empty if it is not set. */
+  /** A variable of the environment; empty if it is not set. */
   public String variable(String name) {
     return environment.getOrDefault(name, "");
   }

@@ -281,9 +281,9 @@ public final class InspectCommand extends ConsoleCommand {
       throw problem("--summary counts both batches and records; leave out --batches and --records");
     }
     if (spec.findOption("--format").originalStringValues().contains("json")) {
-throw problem("--format takes a pattern such as '%o %k\\n'; --json - prints JSON");
-}
-if (format != null && selection.detail() == Detail.BATCHES) {
+      throw problem("--format takes a pattern such as '%o %k\\n'; --json - prints JSON");
+    }
+    if (format != null && selection.detail() == Detail.BATCHES) {
       throw problem("--format prints records; leave out --batches");
     }
   }

@@ -67,7 +67,9 @@ final class LogTable {
         range(header),
         2 * Long.toString(header.lastOffset()).length() + 2,
         header.maxTimestamp(),
-        header.isControl() ? item.marker().map(Enum::name).orElse(header.isEmpty() ? "emptied" : "control") : outcome(item.file(), item.position(), header),
+        header.isControl()
+            ? item.marker().map(Enum::name).orElse(header.isEmpty() ? "emptied" : "control")
+            : outcome(item.file(), item.position(), header),
         columns.formatted("PRODUCER", "RECORDS", "BYTES", "CODEC"),
         columns.formatted(
             header.hasProducerId() ? header.producerId() : "",

@@ -23,7 +23,6 @@ import org.logdiff.cli.option.TimeSpan;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.KeyArgument;
 import picocli.CommandLine;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -113,12 +112,11 @@ public final class SelectionOptions {
   @Option(names = "--reverse", description = "Show the last entries first.")
   private boolean reverse;
 
-  
-    @Option(names = "--batches", description = "Show batches without their records.")
-    private boolean batches;
+  @Option(names = "--batches", description = "Show batches without their records.")
+  private boolean batches;
 
-    @Option(names = "--records", description = "Show records without their batches.")
-    private boolean records;
+  @Option(names = "--records", description = "Show records without their batches.")
+  private boolean records;
 
   /** Whether values must be decoded to be searched. */
   public boolean searchesValues() {
@@ -138,8 +136,10 @@ public final class SelectionOptions {
    * @throws ParameterException if an option makes no sense
    */
   public Selection selection(CommandLine command, RecordDecoder decoder) {
-    if (batches && records) { throw new ParameterException(command, "--batches cannot be combined with --records"); }
-if (limit != null && tail != null) {
+    if (batches && records) {
+      throw new ParameterException(command, "--batches cannot be combined with --records");
+    }
+    if (limit != null && tail != null) {
       throw new ParameterException(command, "--limit cannot be combined with --tail");
     }
     Long most = tail == null ? limit : tail;

@@ -1,19 +1,14 @@
 package org.logdiff.cli.key;
 
-import org.logdiff.cli.option.DetailOptions;
-import org.logdiff.analysis.HeldReplicas;
-import org.logdiff.cli.output.redact.HiddenNames;
-import org.logdiff.cli.output.redact.Redaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.cli.console.Detail;
-
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.KeyInquiry;
 import org.logdiff.analysis.deletion.TopicFacts;
@@ -24,6 +19,7 @@ import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.compare.script.MisdirectedScript;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.key.cause.Answer;
@@ -34,6 +30,7 @@ import org.logdiff.cli.key.cause.TopicWords;
 import org.logdiff.cli.key.history.KeySearch;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
+import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.FormOptions.Rendering;
 import org.logdiff.cli.option.OutputOptions;
@@ -45,6 +42,8 @@ import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.Salt;
+import org.logdiff.cli.output.redact.HiddenNames;
+import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.live.ClusterStream;
 import org.logdiff.live.FetchSchedule;
 import picocli.CommandLine.Command;
@@ -125,28 +124,31 @@ public final class KeyCommand extends ConsoleCommand {
   @Option(names = "--show-values", description = "Show the values too.")
   private boolean showsValues;
 
-  @Option(names = "--redact", paramLabel = "FILE", description = "Leave out paths and names, and hash keys with the secret in FILE. KEY may then be a hash from a report that was redacted with it, and --show-keys reveals that key.")
-private Path redactingSecret;
-
-@Option(
-      names = "--secret",
+  @Option(
+      names = "--redact",
       paramLabel = "FILE",
       description =
-          "Find a key by its hash as with --redact FILE, but hide nothing.")
+          "Leave out paths and names, and hash keys with the secret in FILE. KEY may then be a hash from a report that was redacted with it, and --show-keys reveals that key.")
+  private Path redactingSecret;
+
+  @Option(
+      names = "--secret",
+      paramLabel = "FILE",
+      description = "Find a key by its hash as with --redact FILE, but hide nothing.")
   private Path secret;
 
   @Mixin private SchemaOptions schemas;
 
-@Mixin private DetailOptions details;
+  @Mixin private DetailOptions details;
 
   @Mixin private OutputOptions output;
 
   @Mixin private ReadingOptions reading;
 
   private RecordDecoder decoder;
-private Detail detail;
-private Optional<Salt> salt = Optional.empty();
-private Redaction redaction = Redaction.NONE;
+  private Detail detail;
+  private Optional<Salt> salt = Optional.empty();
+  private Redaction redaction = Redaction.NONE;
 
   public KeyCommand(Console console) {
     super(console);
@@ -173,8 +175,10 @@ private Redaction redaction = Redaction.NONE;
     }
     List<List<Path>> brokers = brokers(given);
     detail = details.given(spec.commandLine(), console);
-if (redactingSecret != null) { redact(brokers, selection); }
-decoder = schemas.decoder(console, brokers);
+    if (redactingSecret != null) {
+      redact(brokers, selection);
+    }
+    decoder = schemas.decoder(console, brokers);
     KeyFilter filter = listsMisdirected ? null : filter();
     String objection = output.objection(brokers);
     if (objection != null) {
@@ -199,20 +203,41 @@ decoder = schemas.decoder(console, brokers);
   }
 
   private void redact(List<List<Path>> brokers, PartitionSelection selection) {
-if (showsValues || remedyScript != null) { throw problem("--redact hides what " + (showsValues ? "--show-values" : "--remedy-script") + " shows"); }
-salt = Optional.of(read("--redact", redactingSecret));
-redaction = new Redaction(salt.get(), HiddenNames.of(console.view(), brokers, selection, salt.get(), false, console.brokerNames()).withBrokers(brokers, HeldReplicas.of(console.view(), brokers, console.brokerNames()).replicas().stream().map(HeldReplicas.HeldReplica::broker)));
-}
+    if (showsValues || remedyScript != null) {
+      throw problem(
+          "--redact hides what " + (showsValues ? "--show-values" : "--remedy-script") + " shows");
+    }
+    salt = Optional.of(read("--redact", redactingSecret));
+    redaction =
+        new Redaction(
+            salt.get(),
+            HiddenNames.of(
+                    console.view(), brokers, selection, salt.get(), false, console.brokerNames())
+                .withBrokers(
+                    brokers,
+                    HeldReplicas.of(console.view(), brokers, console.brokerNames())
+                        .replicas()
+                        .stream()
+                        .map(HeldReplicas.HeldReplica::broker)));
+  }
 
-private Salt read(String option, Path file) {
-try { return Salt.read(file, console::complain); } catch (IOException e) { throw problem(option + " " + file + ": " + OutputFile.reason(e)); }
-}
+  private Salt read(String option, Path file) {
+    try {
+      return Salt.read(file, console::complain);
+    } catch (IOException e) {
+      throw problem(option + " " + file + ": " + OutputFile.reason(e));
+    }
+  }
 
-private List<Answer> shown(List<Answer> answers) { return answers.stream().map(answer -> answer.rewritten(redaction::ofSentence)).toList(); }
+  private List<Answer> shown(List<Answer> answers) {
+    return answers.stream().map(answer -> answer.rewritten(redaction::ofSentence)).toList();
+  }
 
-private KeySearch shown(KeySearch search) { return search.rewritten(redaction::ofSentence); }
+  private KeySearch shown(KeySearch search) {
+    return search.rewritten(redaction::ofSentence);
+  }
 
-private int trace(
+  private int trace(
       List<List<Path>> brokers,
       PartitionSelection selection,
       KeyFilter filter,
@@ -309,7 +334,14 @@ private int trace(
           answers,
           diagnosis,
           search,
-          text -> renderer().render(total.rewritten(redaction::ofSentence), diagnosis, shown(search), limit, text));
+          text ->
+              renderer()
+                  .render(
+                      total.rewritten(redaction::ofSentence),
+                      diagnosis,
+                      shown(search),
+                      limit,
+                      text));
     }
   }
 
@@ -330,7 +362,10 @@ private int trace(
             : found;
     List<Answer> answers = question.answers(diagnosis, search);
     return write(
-        () -> answers, diagnosis, search, text -> renderer().render(shown(answers), shown(search), limit, text));
+        () -> answers,
+        diagnosis,
+        search,
+        text -> renderer().render(shown(answers), shown(search), limit, text));
   }
 
   private int write(
@@ -342,7 +377,12 @@ private int trace(
             json ->
                 JsonDocument.write(
                     KeyHistoryJson.of(
-                        shown(answers.get()), diagnosis, shown(search), tool(redaction), keys(), showsValues),
+                        shown(answers.get()),
+                        diagnosis,
+                        shown(search),
+                        tool(redaction),
+                        keys(),
+                        showsValues),
                     console.brokerNames(),
                     json),
             asText);
@@ -364,14 +404,14 @@ private int trace(
   }
 
   private KeyHistoryRenderer renderer() {
-    return new KeyHistoryRenderer(output.paint(console), console.printable(), keys(), showsValues, detail);
+    return new KeyHistoryRenderer(
+        output.paint(console), console.printable(), keys(), showsValues, detail);
   }
 
   private KeyFilter filter() {
     try {
       return KeyArgument.parse(
-          key,
-          secret == null ? salt : Optional.of(read("--secret", secret)), decoder);
+          key, secret == null ? salt : Optional.of(read("--secret", secret)), decoder);
     } catch (IllegalArgumentException e) {
       throw problem(e.getMessage());
     }

@@ -86,20 +86,27 @@ public record KeyHistoryJson(
                         version.offset(),
                         version.timestampMs(),
                         Names.of(version.outcome()),
-                        keys.salt().isPresent() ? redacted(version, keys) : BytesJson.of(
-                            version.value(),
-                            showsValues,
-                            null,
-                            history
-                                .message(version)
-                                .map(message -> MessageJson.of(message, showsValues))
-                                .orElse(null))))
+                        keys.salt().isPresent()
+                            ? redacted(version, keys)
+                            : BytesJson.of(
+                                version.value(),
+                                showsValues,
+                                null,
+                                history
+                                    .message(version)
+                                    .map(message -> MessageJson.of(message, showsValues))
+                                    .orElse(null))))
             .toList(),
         replica.latest().filter(version -> version.value().isEmpty()).isPresent());
   }
 
-/** Null for a tombstone. */
-private static BytesJson redacted(KeyHistory.Version version, KeyDisclosure keys) {
-return version.value().map(value -> new BytesJson(value.length(), keys.digest(value), null, null, null, null, null)).orElse(null);
-}
+  /** Null for a tombstone. */
+  private static BytesJson redacted(KeyHistory.Version version, KeyDisclosure keys) {
+    return version
+        .value()
+        .map(
+            value ->
+                new BytesJson(value.length(), keys.digest(value), null, null, null, null, null))
+        .orElse(null);
+  }
 }

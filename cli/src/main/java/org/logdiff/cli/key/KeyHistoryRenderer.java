@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import org.logdiff.cli.console.Detail;
-
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -13,6 +11,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.inspect.RecordCells;
@@ -39,10 +38,11 @@ public final class KeyHistoryRenderer {
   private final Printable printable;
   private final KeyDisclosure keys;
   private final boolean showsValues;
-private final Detail detail;
+  private final Detail detail;
 
   public KeyHistoryRenderer(
-      Paint paint, Printable printable, KeyDisclosure keys, boolean showsValues, Detail detail) { this.detail = detail;
+      Paint paint, Printable printable, KeyDisclosure keys, boolean showsValues, Detail detail) {
+    this.detail = detail;
     this.paint = paint;
     this.printable = printable;
     this.keys = keys;
@@ -55,8 +55,12 @@ private final Detail detail;
   public void render(List<Answer> answers, KeySearch search, int limit, Appendable out)
       throws IOException {
     Page page = new Page(out, paint, printable);
-    if (detail == Detail.QUIET) { summaries(answers, search, page); return; }
-new AnswerRenderer(page, new KeyLine(printable, keys), keys).render(answers, detail != Detail.SUMMARY);
+    if (detail == Detail.QUIET) {
+      summaries(answers, search, page);
+      return;
+    }
+    new AnswerRenderer(page, new KeyLine(printable, keys), keys)
+        .render(answers, detail != Detail.SUMMARY);
     for (KeyHistory history : search.histories()) {
       page.blank();
       history(history, limit, page);
@@ -73,18 +77,24 @@ new AnswerRenderer(page, new KeyLine(printable, keys), keys).render(answers, det
       Answer total, KeyDiagnosis diagnosis, KeySearch search, int limit, Appendable out)
       throws IOException {
     Page page = new Page(out, paint, printable);
-    if (detail == Detail.QUIET) { summaries(List.of(total), search, page); return; }
-new AnswerRenderer(page, new KeyLine(printable, keys), keys)
+    if (detail == Detail.QUIET) {
+      summaries(List.of(total), search, page);
+      return;
+    }
+    new AnswerRenderer(page, new KeyLine(printable, keys), keys)
         .render(total, diagnosis.answers(), limit);
     gaps(search, page);
   }
 
-  private static void summaries(List<Answer> answers, KeySearch search, Page page) throws IOException {
-for (Answer answer : answers) { page.heading(0, Paint.Style.STRONG, answer.summary()); }
-gaps(search, page);
-}
+  private static void summaries(List<Answer> answers, KeySearch search, Page page)
+      throws IOException {
+    for (Answer answer : answers) {
+      page.heading(0, Paint.Style.STRONG, answer.summary());
+    }
+    gaps(search, page);
+  }
 
-private static void gaps(KeySearch search, Page page) throws IOException {
+  private static void gaps(KeySearch search, Page page) throws IOException {
     page.blank();
     for (String gap : search.gaps()) {
       page.item(0, "Incomplete: ", gap);

@@ -64,18 +64,23 @@ public class FormOptions {
 
   private boolean hasOnlyFailures;
 
-/**
- * Reports failures that the text also lists, so that a person reads each of them once. A text that is stored keeps them, and standard error then has them too.
- *
- * @param isAllThereIs whether nothing was examined; {@link #write} then prints no text
- */
-public void reportFailures(Console console, List<String> failures, boolean isAllThereIs) {
-hasOnlyFailures = isAllThereIs && !failures.isEmpty();
-boolean areInText = !hasOnlyFailures && console.hasOneScreen() && !outputs(command).containsValue(STANDARD_OUTPUT) && !command.commandLine().getParseResult().hasMatchedOption("--redact");
-failures.forEach(areInText ? console.log()::complained : console::complain);
-}
+  /**
+   * Reports failures that the text also lists, so that a person reads each of them once. A text
+   * that is stored keeps them, and standard error then has them too.
+   *
+   * @param isAllThereIs whether nothing was examined; {@link #write} then prints no text
+   */
+  public void reportFailures(Console console, List<String> failures, boolean isAllThereIs) {
+    hasOnlyFailures = isAllThereIs && !failures.isEmpty();
+    boolean areInText =
+        !hasOnlyFailures
+            && console.hasOneScreen()
+            && !outputs(command).containsValue(STANDARD_OUTPUT)
+            && !command.commandLine().getParseResult().hasMatchedOption("--redact");
+    failures.forEach(areInText ? console.log()::complained : console::complain);
+  }
 
-public boolean wantsJson() {
+  public boolean wantsJson() {
     return json != null;
   }
 

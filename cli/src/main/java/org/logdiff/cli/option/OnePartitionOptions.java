@@ -28,10 +28,12 @@ public final class OnePartitionOptions {
    *
    * @throws ParameterException if the options name something else than one partition
    */
-  public Optional<String> given(CommandLine command) { return read(partition, topic, command); }
+  public Optional<String> given(CommandLine command) {
+    return read(partition, topic, command);
+  }
 
-/** The same for a command that describes these options itself; null for one that is absent. */
-public static Optional<String> read(String partition, String topic, CommandLine command) {
+  /** The same for a command that describes these options itself; null for one that is absent. */
+  public static Optional<String> read(String partition, String topic, CommandLine command) {
     PartitionSelection named =
         PartitionNames.read(
             Stream.ofNullable(partition).toList(), Stream.ofNullable(topic).toList(), command);

@@ -289,7 +289,12 @@ public final class RiskCommand extends ConsoleCommand {
       RedactOptions.Privacy privacy,
       Detail detail) {
     RiskReport report = assessed.report();
-    output.reportFailures(console, report.failures(), report.partitions().isEmpty() && report.notExamined().isEmpty() && !cluster.isGiven(spec.commandLine()));
+    output.reportFailures(
+        console,
+        report.failures(),
+        report.partitions().isEmpty()
+            && report.notExamined().isEmpty()
+            && !cluster.isGiven(spec.commandLine()));
     ComparisonRequest given = request.comparison();
     Result<RiskReport> result =
         PlannedStarts.addedTo(

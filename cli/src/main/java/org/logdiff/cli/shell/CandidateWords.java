@@ -43,7 +43,7 @@ final class CandidateWords {
       case "WHAT" ->
           before.contains("mark") ? List.copyOf(session.record().marks().keySet()) : List.of();
       case "STEP" -> StepCommand.UNITS;
-case "SOUGHT" -> FindCommand.words();
+      case "SOUGHT" -> FindCommand.words();
       case "SETTING" -> SetCommand.names();
       case "CHOICE" -> SetCommand.choices(before.get(1));
       case "THING" -> ShowCommand.words();

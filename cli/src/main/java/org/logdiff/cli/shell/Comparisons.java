@@ -1,10 +1,9 @@
 package org.logdiff.cli.shell;
 
-import java.util.Optional;
-import org.logdiff.analysis.report.PartitionReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
@@ -12,6 +11,7 @@ import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.Excerpt;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
@@ -57,18 +57,25 @@ final class Comparisons {
   }
 
   /** The report of a partition. Compares it first, unless the last comparison has done so. */
-Optional<PartitionReport> reportOf(String partition) throws NotHere {
-if (lastReportOf(partition).isEmpty()) { compare(List.of(partition)); }
-return lastReportOf(partition);
-}
+  Optional<PartitionReport> reportOf(String partition) throws NotHere {
+    if (lastReportOf(partition).isEmpty()) {
+      compare(List.of(partition));
+    }
+    return lastReportOf(partition);
+  }
 
-private Optional<PartitionReport> lastReportOf(String partition) {
-return session.report().stream().flatMap(report -> report.partitions().stream()).filter(compared -> compared.partition().equals(partition)).findFirst();
-}
+  private Optional<PartitionReport> lastReportOf(String partition) {
+    return session.report().stream()
+        .flatMap(report -> report.partitions().stream())
+        .filter(compared -> compared.partition().equals(partition))
+        .findFirst();
+  }
 
-/** The findings in {@link #reportOf}. */
-List<Numbered> findingsOf(String partition) throws NotHere {
-if (reportOf(partition).isEmpty()) { return List.of(); }
+  /** The findings in {@link #reportOf}. */
+  List<Numbered> findingsOf(String partition) throws NotHere {
+    if (reportOf(partition).isEmpty()) {
+      return List.of();
+    }
     return session.numbered().stream().filter(each -> each.partition().equals(partition)).toList();
   }
 

@@ -1,6 +1,5 @@
 package org.logdiff.cli.shell;
 
-import org.logdiff.cli.compare.PageCleaners;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -12,6 +11,7 @@ import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.compare.Excerpt;
+import org.logdiff.cli.compare.PageCleaners;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.compare.html.HtmlReport;
 import org.logdiff.cli.compare.json.JsonRenderer;
@@ -90,7 +90,14 @@ final class ExportCommand extends SessionCommand {
             if (isPage) {
               new HtmlReport(
                       runner.tool(), run, session().settings().keys(), session().comparedNames())
-                  .provingAll(!chosen.isEmpty()).with(PageCleaners.read(session().console(), whole.getKey().request(), result.report(), PageCleaners.originals(result.report(), result.report()), session().settings().atMs()))
+                  .provingAll(!chosen.isEmpty())
+                  .with(
+                      PageCleaners.read(
+                          session().console(),
+                          whole.getKey().request(),
+                          result.report(),
+                          PageCleaners.originals(result.report(), result.report()),
+                          session().settings().atMs()))
                   .render(result, notes, out);
             } else if (isSummary) {
               summary(result, notes, out);

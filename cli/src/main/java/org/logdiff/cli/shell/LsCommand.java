@@ -1,12 +1,11 @@
 package org.logdiff.cli.shell;
 
-import java.util.Map;
-import picocli.CommandLine.Option;
-import java.util.TreeMap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.inspect.LogExtent;
@@ -15,6 +14,7 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows what there is at a place. */
@@ -28,15 +28,17 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "ls [--all] [PLACE]")
 final class LsCommand extends SessionCommand {
   /** The coordinators' topics have 50 partitions each, which would fill the screen. */
-private static final int MOST_INTERNAL_ROWS = 8;
+  private static final int MOST_INTERNAL_ROWS = 8;
 
-@Parameters(arity = "0..1", paramLabel = "PLACE", description = "As with cd; default: here.")
+  @Parameters(arity = "0..1", paramLabel = "PLACE", description = "As with cd; default: here.")
   private String place = ".";
 
-  @Option(names = {"-a", "--all"}, description = "List each partition of Kafka's internal topics too.")
-private boolean listsAll;
+  @Option(
+      names = {"-a", "--all"},
+      description = "List each partition of Kafka's internal topics too.")
+  private boolean listsAll;
 
-LsCommand(Session session) {
+  LsCommand(Session session) {
     super(session);
   }
 
@@ -73,19 +75,28 @@ LsCommand(Session session) {
     }
     List<List<String>> rows = new ArrayList<>();
     Map<String, List<List<String>>> internal = new TreeMap<>();
-for (TopicPartition partition : holdings.partitions()) {
+    for (TopicPartition partition : holdings.partitions()) {
       List<String> brokers =
           holdings.ofPartition(partition).stream()
               .map(holdings::placeOf)
               .filter(broker -> position.broker().map(broker::equals).orElse(true))
               .toList();
       if (!brokers.isEmpty()) {
-        List<List<String>> group = partition.topic().startsWith("__") ? internal.computeIfAbsent(partition.topic(), topic -> new ArrayList<>()) : rows;
-group.add(List.of(partition.toString(), String.join(", ", brokers))); } }
-internal.forEach((topic, own) -> {
-if (listsAll || own.size() <= MOST_INTERNAL_ROWS) { rows.addAll(own); }
-else { rows.add(List.of(topic + "-*", own.size() + " partitions; 'ls --all' lists them")); }
-});
+        List<List<String>> group =
+            partition.topic().startsWith("__")
+                ? internal.computeIfAbsent(partition.topic(), topic -> new ArrayList<>())
+                : rows;
+        group.add(List.of(partition.toString(), String.join(", ", brokers)));
+      }
+    }
+    internal.forEach(
+        (topic, own) -> {
+          if (listsAll || own.size() <= MOST_INTERNAL_ROWS) {
+            rows.addAll(own);
+          } else {
+            rows.add(List.of(topic + "-*", own.size() + " partitions; 'ls --all' lists them"));
+          }
+        });
     listing.table(rows);
   }
 

@@ -179,7 +179,7 @@ final class SessionDefaults {
               : session.position().broker().isEmpty()
                   ? session.holdings().arguments()
                   : List.of(session.holdings().argument(broker()));
-      
+
       case "start", "usage" ->
           given == 0 ? List.of(session.holdings().argument(broker())) : List.of();
       default -> List.of();

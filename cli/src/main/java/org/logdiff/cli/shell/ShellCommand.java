@@ -1,6 +1,5 @@
 package org.logdiff.cli.shell;
 
-import org.logdiff.cli.option.OnePartitionOptions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.inspect.Decoder;
 import org.logdiff.cli.option.ColorWord;
 import org.logdiff.cli.option.Moment;
+import org.logdiff.cli.option.OnePartitionOptions;
 import org.logdiff.cli.option.SchemaOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,11 +73,17 @@ public final class ShellCommand extends ConsoleCommand {
       description = "Start at this place, such as kafka2/foo-0.")
   private String place;
 
-@Option(names = {"-p", "--partition"}, paramLabel = "T-P", description = "Start in this partition: foo-0, foo:0, or 0 with --topic foo.")
-private String partition;
+  @Option(
+      names = {"-p", "--partition"},
+      paramLabel = "T-P",
+      description = "Start in this partition: foo-0, foo:0, or 0 with --topic foo.")
+  private String partition;
 
-@Option(names = {"-t", "--topic"}, paramLabel = "TOPIC", description = "The topic, if --partition is only a number.")
-private String topic;
+  @Option(
+      names = {"-t", "--topic"},
+      paramLabel = "TOPIC",
+      description = "The topic, if --partition is only a number.")
+  private String topic;
 
   @Option(
       names = {"-k", "--show-keys"},
@@ -131,6 +137,11 @@ private String topic;
                 color,
                 Optional.ofNullable(at)),
             echo)
-        .run(directories, brokers(directories), place, OnePartitionOptions.read(partition, topic, spec.commandLine()), commands);
+        .run(
+            directories,
+            brokers(directories),
+            place,
+            OnePartitionOptions.read(partition, topic, spec.commandLine()),
+            commands);
   }
 }

@@ -18,9 +18,9 @@ public final class ShellCommands {
     OWN.put("why", (session, runner) -> new WhyCommand(session));
     OWN.put("txn", (session, runner) -> new TxnCommand(session));
     OWN.put("batches", BatchesCommand.All::new);
-OWN.put("markers", BatchesCommand.Markers::new);
-OWN.put("next", StepCommand.Next::new);
-OWN.put("prev", StepCommand.Previous::new);
+    OWN.put("markers", BatchesCommand.Markers::new);
+    OWN.put("next", StepCommand.Next::new);
+    OWN.put("prev", StepCommand.Previous::new);
     OWN.put("goto", (session, runner) -> new GotoCommand(session));
     OWN.put("find", (session, runner) -> new FindCommand(session));
     OWN.put("show", ShowCommand::new);

@@ -1,20 +1,20 @@
 package org.logdiff.cli.shell;
 
-import org.logdiff.analysis.replica.request.NearestNames;
-import java.util.OptionalLong;
-import org.logdiff.format.TopicPartition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.Signals;
+import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Interruption;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.TopicPartition;
 
 /** Opens a session and takes its commands from where they come. */
 public final class ShellStart {
@@ -44,7 +44,11 @@ public final class ShellStart {
    * @return the exit status
    */
   public int run(
-      List<String> arguments, List<List<Path>> directories, String place, Optional<String> partition, List<String> commands) {
+      List<String> arguments,
+      List<List<Path>> directories,
+      String place,
+      Optional<String> partition,
+      List<String> commands) {
     Holdings holdings = Holdings.of(process.view(), arguments, directories);
     holdings.held().failures().forEach(process::complain);
     if (holdings.held().replicas().isEmpty()) {
@@ -62,19 +66,32 @@ public final class ShellStart {
       return SessionCommand.NOT_DONE;
     }
     if (partition.isPresent()) {
-Position entered = new Position(start.get().broker(), partition.flatMap(TopicPartition::parse), Optional.empty(), OptionalLong.empty());
-if (holdings.at(entered).isEmpty()) {
-List<String> nearest = NearestNames.to(partition.get(), holdings.partitions().stream().map(Object::toString).toList());
-process.complain("--partition: there is no " + partition.get() + " in " + entered.broker().orElse("these directories") + (nearest.isEmpty() ? "" : "; similar names: " + String.join(", ", nearest)));
-return SessionCommand.NOT_DONE;
-}
-if (start.get().partition().isEmpty()) { start = Optional.of(entered); }
-else if (!start.get().partition().equals(entered.partition())) {
-process.complain("--place and --partition name different partitions; give one of them");
-return SessionCommand.NOT_DONE;
-}
-}
-if (commands.isEmpty() && process.isInteractive()) {
+      Position entered =
+          new Position(
+              start.get().broker(),
+              partition.flatMap(TopicPartition::parse),
+              Optional.empty(),
+              OptionalLong.empty());
+      if (holdings.at(entered).isEmpty()) {
+        List<String> nearest =
+            NearestNames.to(
+                partition.get(), holdings.partitions().stream().map(Object::toString).toList());
+        process.complain(
+            "--partition: there is no "
+                + partition.get()
+                + " in "
+                + entered.broker().orElse("these directories")
+                + (nearest.isEmpty() ? "" : "; similar names: " + String.join(", ", nearest)));
+        return SessionCommand.NOT_DONE;
+      }
+      if (start.get().partition().isEmpty()) {
+        start = Optional.of(entered);
+      } else if (!start.get().partition().equals(entered.partition())) {
+        process.complain("--place and --partition name different partitions; give one of them");
+        return SessionCommand.NOT_DONE;
+      }
+    }
+    if (commands.isEmpty() && process.isInteractive()) {
       return atTerminal(holdings, start.get());
     }
     Session session = new Session(process, holdings, settings, start.get());

@@ -1,13 +1,13 @@
 package org.logdiff.cli.shell;
 
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
-import java.util.Optional;
 import org.logdiff.analysis.inspect.RecordKind;
-import java.io.IOException;
-import java.util.List;
-import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -18,14 +18,19 @@ abstract class StepCommand extends ShowingCommand {
 
   static final List<String> UNITS = List.of("record", "batch", "marker", "tombstone");
 
-@Parameters(arity = "0..2", paramLabel = "STEP", description = "How many, and of what: record, batch, marker or tombstone. Default: 1 record.")
-private List<String> words = new ArrayList<>();
+  @Parameters(
+      arity = "0..2",
+      paramLabel = "STEP",
+      description = "How many, and of what: record, batch, marker or tombstone. Default: 1 record.")
+  private List<String> words = new ArrayList<>();
 
-private final LineRunner runner;
+  private final LineRunner runner;
 
   private final boolean isBackward;
 
-  private StepCommand(Session session, LineRunner runner, boolean isBackward) { super(session); this.runner = runner;
+  private StepCommand(Session session, LineRunner runner, boolean isBackward) {
+    super(session);
+    this.runner = runner;
     this.isBackward = isBackward;
   }
 
@@ -39,7 +44,8 @@ private final LineRunner runner;
       synopsisHeading = "Usage: ",
       customSynopsis = "next [COUNT] [record | batch | marker | tombstone]")
   static final class Next extends StepCommand {
-    Next(Session session, LineRunner runner) { super(session, runner, false);
+    Next(Session session, LineRunner runner) {
+      super(session, runner, false);
     }
   }
 
@@ -53,66 +59,94 @@ private final LineRunner runner;
       synopsisHeading = "Usage: ",
       customSynopsis = "prev [COUNT] [record | batch | marker | tombstone]")
   static final class Previous extends StepCommand {
-    Previous(Session session, LineRunner runner) { super(session, runner, true);
+    Previous(Session session, LineRunner runner) {
+      super(session, runner, true);
     }
   }
 
   @Override
   final int run() throws NotHere, IOException {
     List<String> numbers = words.stream().filter(word -> word.matches("[-+]?\\d{1,9}")).toList();
-List<String> units = words.stream().filter(word -> !numbers.contains(word)).toList();
-String unit = units.isEmpty() ? "record" : units.get(0).replaceFirst("(?<=ch)es$|s$", "");
-if (numbers.size() > 1 || units.size() > 1 || !UNITS.contains(unit)) {
-throw problem("'%s' is not a step; give a number, one of %s, or both".formatted(String.join(" ", words), String.join(", ", UNITS)));
-}
-int count = numbers.isEmpty() ? 1 : Integer.parseInt(numbers.get(0));
-if (count < 1 || count > MOST_RECORDS) {
+    List<String> units = words.stream().filter(word -> !numbers.contains(word)).toList();
+    String unit = units.isEmpty() ? "record" : units.get(0).replaceFirst("(?<=ch)es$|s$", "");
+    if (numbers.size() > 1 || units.size() > 1 || !UNITS.contains(unit)) {
+      throw problem(
+          "'%s' is not a step; give a number, one of %s, or both"
+              .formatted(String.join(" ", words), String.join(", ", UNITS)));
+    }
+    int count = numbers.isEmpty() ? 1 : Integer.parseInt(numbers.get(0));
+    if (count < 1 || count > MOST_RECORDS) {
       throw problem(
           "%d is not between 1 and %d; 'goto +N' and 'goto -N' move by offsets"
               .formatted(count, MOST_RECORDS));
     }
     return unit.equals("record") ? byRecords(count) : by(unit, count);
-}
+  }
 
-/** Stops early at the end of the log, as a step over records does. */
-private int by(String unit, int count) throws NotHere, IOException {
-OptionalLong here = session().position().offset();
-Steps steps = new Steps(session());
-Optional<Steps.Found> reached = Optional.empty();
-for (int i = 0; i < count; i++) {
-long from = reached.map(found -> found.entry().offset()).orElse(here.orElse(isBackward ? Long.MAX_VALUE : -1));
-Optional<Steps.Found> next = steps.nearest(isBackward, log -> step(unit, log, from));
-if (next.isEmpty()) { break; }
-reached = next;
-}
-if (reached.isPresent() && unit.equals("batch")) {
-return ShowCommand.inspect(session(), runner, reached.get().entry().offset(), List.of("--batches"));
-}
-return steps.go(reached, "there is no " + unit + (here.isEmpty() ? " here" : (isBackward ? " before " : " after ") + here.getAsLong()));
-}
+  /** Stops early at the end of the log, as a step over records does. */
+  private int by(String unit, int count) throws NotHere, IOException {
+    OptionalLong here = session().position().offset();
+    Steps steps = new Steps(session());
+    Optional<Steps.Found> reached = Optional.empty();
+    for (int i = 0; i < count; i++) {
+      long from =
+          reached
+              .map(found -> found.entry().offset())
+              .orElse(here.orElse(isBackward ? Long.MAX_VALUE : -1));
+      Optional<Steps.Found> next = steps.nearest(isBackward, log -> step(unit, log, from));
+      if (next.isEmpty()) {
+        break;
+      }
+      reached = next;
+    }
+    if (reached.isPresent() && unit.equals("batch")) {
+      return ShowCommand.inspect(
+          session(), runner, reached.get().entry().offset(), List.of("--batches"));
+    }
+    return steps.go(
+        reached,
+        "there is no "
+            + unit
+            + (here.isEmpty()
+                ? " here"
+                : (isBackward ? " before " : " after ") + here.getAsLong()));
+  }
 
-private Optional<LogEntry> step(String unit, LogSteps log, long from) {
-return switch (unit) {
-case "marker" -> log.record(from, isBackward, RecordKind.MARKER);
-case "tombstone" -> log.record(from, isBackward, RecordKind.TOMBSTONE);
-default -> isBackward ? batchBefore(log, from) : batchAfter(log, from);
-};
-}
+  private Optional<LogEntry> step(String unit, LogSteps log, long from) {
+    return switch (unit) {
+      case "marker" -> log.record(from, isBackward, RecordKind.MARKER);
+      case "tombstone" -> log.record(from, isBackward, RecordKind.TOMBSTONE);
+      default -> isBackward ? batchBefore(log, from) : batchAfter(log, from);
+    };
+  }
 
-/** The first entry of the first batch that begins after an offset. */
-private static Optional<LogEntry> batchAfter(LogSteps log, long offset) {
-return first(log.from(offset + 1, 1)).flatMap(entry -> entry.header().baseOffset() > offset ? Optional.of(entry) : first(log.from(entry.header().nextOffset(), 1)));
-}
+  /** The first entry of the first batch that begins after an offset. */
+  private static Optional<LogEntry> batchAfter(LogSteps log, long offset) {
+    return first(log.from(offset + 1, 1))
+        .flatMap(
+            entry ->
+                entry.header().baseOffset() > offset
+                    ? Optional.of(entry)
+                    : first(log.from(entry.header().nextOffset(), 1)));
+  }
 
-/** The first entry of the last batch that ends before an offset. */
-private static Optional<LogEntry> batchBefore(LogSteps log, long offset) {
-return first(log.below(offset, 1)).flatMap(entry -> entry.header().lastOffset() < offset ? Optional.of(entry) : first(log.below(entry.header().baseOffset(), 1))).flatMap(entry -> first(log.from(entry.header().baseOffset(), 1)));
-}
+  /** The first entry of the last batch that ends before an offset. */
+  private static Optional<LogEntry> batchBefore(LogSteps log, long offset) {
+    return first(log.below(offset, 1))
+        .flatMap(
+            entry ->
+                entry.header().lastOffset() < offset
+                    ? Optional.of(entry)
+                    : first(log.below(entry.header().baseOffset(), 1)))
+        .flatMap(entry -> first(log.from(entry.header().baseOffset(), 1)));
+  }
 
-private static Optional<LogEntry> first(List<LogEntry> entries) { return entries.stream().findFirst(); }
+  private static Optional<LogEntry> first(List<LogEntry> entries) {
+    return entries.stream().findFirst();
+  }
 
-private int byRecords(int count) throws NotHere, IOException {
-OptionalLong here = session().position().offset();
+  private int byRecords(int count) throws NotHere, IOException {
+    OptionalLong here = session().position().offset();
     Steps steps = new Steps(session());
     List<Steps.Found> passed =
         steps.several(

@@ -1,20 +1,20 @@
 package org.logdiff.cli.shell;
 
-import org.logdiff.analysis.cleaner.table.CleanerTable;
-import org.logdiff.analysis.cleaner.table.CleanerTables;
-import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.analysis.cleaner.table.TableRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.CleaningReplay;
 import org.logdiff.analysis.CleaningRequest;
+import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.cleaner.CleaningReport;
+import org.logdiff.analysis.cleaner.table.CleanerTable;
+import org.logdiff.analysis.cleaner.table.CleanerTables;
+import org.logdiff.analysis.cleaner.table.TableRequest;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.InvalidConfigException;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.option.BrokerArgument;
@@ -46,11 +46,13 @@ final class WhyCommand extends SessionCommand {
     WhyText text =
         new WhyText(session().console().out(), session().paint(), session().printableForReplicas());
     int status = DONE;
-    if (!showsTable(replicas, asked, text)) { for (HeldReplica replica : replicas) {
-      CleaningReport report = replay(replica, asked);
-      report.failures().forEach(session().console()::complain);
-      status = report.isIncomplete() ? NOT_DONE : status;
-      text.replica(replica.broker(), report);}
+    if (!showsTable(replicas, asked, text)) {
+      for (HeldReplica replica : replicas) {
+        CleaningReport report = replay(replica, asked);
+        report.failures().forEach(session().console()::complain);
+        status = report.isIncomplete() ? NOT_DONE : status;
+        text.replica(replica.broker(), report);
+      }
     }
     if (session().holdings().ofPartition(replicas.get(0).partition()).size() > 1) {
       String partition = replicas.get(0).partition().toString();
@@ -63,21 +65,36 @@ final class WhyCommand extends SessionCommand {
   }
 
   /** False if there is only one replica, or if the replicas could not be compared. */
-private boolean showsTable(List<HeldReplica> replicas, long asked, WhyText text) throws NotHere, IOException {
-if (replicas.size() < 2) { return false; }
-Optional<PartitionReport> report = new Comparisons(session()).reportOf(replicas.get(0).partition().toString()).filter(each -> !each.replicas().isEmpty());
-ComparisonRequest request = session().recipe().orElseThrow().request();
-CleanerTables tables = new CleanerTables(session().view(), request.directories(), request.brokerNames(), request.config());
-if (report.isEmpty() || !tables.hasOwnFiles(report.get())) { return false; }
-CleanerTable table;
-try (ProgressLine progress = session().console().progress()) {
-table = tables.of(report.get(), report.get(), new TableRequest(session().settings().atMs(), false, OptionalLong.of(asked), 0), progress);
-}
-text.table(table);
-return true;
-}
+  private boolean showsTable(List<HeldReplica> replicas, long asked, WhyText text)
+      throws NotHere, IOException {
+    if (replicas.size() < 2) {
+      return false;
+    }
+    Optional<PartitionReport> report =
+        new Comparisons(session())
+            .reportOf(replicas.get(0).partition().toString())
+            .filter(each -> !each.replicas().isEmpty());
+    ComparisonRequest request = session().recipe().orElseThrow().request();
+    CleanerTables tables =
+        new CleanerTables(
+            session().view(), request.directories(), request.brokerNames(), request.config());
+    if (report.isEmpty() || !tables.hasOwnFiles(report.get())) {
+      return false;
+    }
+    CleanerTable table;
+    try (ProgressLine progress = session().console().progress()) {
+      table =
+          tables.of(
+              report.get(),
+              report.get(),
+              new TableRequest(session().settings().atMs(), false, OptionalLong.of(asked), 0),
+              progress);
+    }
+    text.table(table);
+    return true;
+  }
 
-private static WhyText.Numbered numbered(Comparisons.Numbered found) {
+  private static WhyText.Numbered numbered(Comparisons.Numbered found) {
     return new WhyText.Numbered(found.number(), found.finding());
   }
 

@@ -1,16 +1,16 @@
 package org.logdiff.cli.shell;
 
-import org.logdiff.cli.output.cleaner.CleanerGrid;
-import org.logdiff.cli.output.cleaner.CleanerGridText;
-import org.logdiff.analysis.cleaner.table.CleanerTable;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.cleaner.CleaningReport;
+import org.logdiff.analysis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.clean.ExplanationSection;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.cleaner.CleanerGrid;
+import org.logdiff.cli.output.cleaner.CleanerGridText;
 import org.logdiff.cli.output.text.FindingSection;
 import org.logdiff.cli.output.text.Page;
 
@@ -26,9 +26,11 @@ public final class WhyText {
   public record Numbered(int number, Finding finding) {}
 
   /** The decisions of all cleaners, side by side. */
-public void table(CleanerTable table) throws IOException { new CleanerGridText(page, CleanerGrid.of(table)).render(); }
+  public void table(CleanerTable table) throws IOException {
+    new CleanerGridText(page, CleanerGrid.of(table)).render();
+  }
 
-/** What the rules of the cleaner say. */
+  /** What the rules of the cleaner say. */
   public void replica(String name, CleaningReport report) throws IOException {
     if (report.explanation().isPresent()) {
       new ExplanationSection(page).render(report, name);

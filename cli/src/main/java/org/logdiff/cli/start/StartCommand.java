@@ -213,7 +213,8 @@ public final class StartCommand extends ConsoleCommand {
                             new ReplicaExamination(console.view(), comparison, streamed),
                             new StartProgress(console, fingerprints, redact.redacts()))));
     StartReport found = result.report();
-    output.reportFailures(console, found.failures(), found.brokers().isEmpty() && found.notExamined().isEmpty());
+    form.reportFailures(
+        console, found.failures(), found.brokers().isEmpty() && found.notExamined().isEmpty());
     Redaction redaction =
         privacy.redaction(
             console.view(),

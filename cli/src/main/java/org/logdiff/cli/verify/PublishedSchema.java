@@ -21,8 +21,8 @@ public enum PublishedSchema {
   TRANSACTIONS("logdiff-transactions-1.schema.json"),
   /** What {@code clean} writes. */
   CLEAN("logdiff-clean-1.schema.json"),
-/** What {@code clean} writes of several brokers. */
-CLEANERS("logdiff-cleaners-1.schema.json"),
+  /** What {@code clean} writes of several brokers. */
+  CLEANERS("logdiff-cleaners-1.schema.json"),
   /** What {@code risk} writes. */
   RISK("logdiff-risk-1.schema.json"),
   /** What {@code risk --metadata-only} writes. */

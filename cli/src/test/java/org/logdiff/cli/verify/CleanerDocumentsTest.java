@@ -37,6 +37,9 @@ class CleanerDocumentsTest {
     sample.brokers().forEach(broker -> risk.add(broker.toString()));
     risk.addAll(List.of("--partition", "foo-0", "--show-keys", "--json", "-"));
     assertHolds(PublishedSchema.RISK, document(risk));
+    List<String> clean = new ArrayList<>(List.of("clean", "--partition=foo-0", "--json=-"));
+    sample.brokers().forEach(broker -> clean.add(broker.toString()));
+    assertHolds(PublishedSchema.CLEANERS, document(clean));
     assertHolds(
         PublishedSchema.CLEAN,
         document(

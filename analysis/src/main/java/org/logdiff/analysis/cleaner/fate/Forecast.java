@@ -7,5 +7,7 @@ package org.logdiff.analysis.cleaner.fate;
  * @param transactionalProducerId of the batch that covers the offset; null outside a transaction
  */
 public record Forecast(RecordType type, Long transactionalProducerId, Ruling ruling) {
-public boolean isPresent() { return type != RecordType.UNKNOWN; }
+  public boolean isPresent() {
+    return type != RecordType.UNKNOWN;
+  }
 }

@@ -1,44 +1,76 @@
 package org.logdiff.analysis.cleaner.table;
 
-import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.analysis.report.Finding;
 import java.util.List;
-import org.logdiff.analysis.report.OffsetRange;
 import java.util.Optional;
 import org.logdiff.analysis.cleaner.fate.RecordType;
 import org.logdiff.analysis.cleaner.fate.Ruling;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.OffsetRange;
+
 /**
  * What the cleaner of each replica has done and will do at some offsets of a partition.
  *
  * @param hasMoreLosses whether the comparison has found losses that no section shows
  */
-public record CleanerTable(String partition, long atMs, boolean isPassSupposed, List<Column> columns, List<Section> sections, boolean hasMoreLosses) {
+public record CleanerTable(
+    String partition,
+    long atMs,
+    boolean isPassSupposed,
+    List<Column> columns,
+    List<Section> sections,
+    boolean hasMoreLosses) {
 
-/**
- * The cleaner of one replica.
- *
- * @param hasRetention whether {@code cleanup.policy} has {@code delete}
- * @param assumedSettings the names of the settings that the forecasts use and no evidence confirms
- * @param missingEvidence files that the cleaner uses and that may not have been copied
- */
-public record Column(String replica, NextPass nextPass, long logStartOffset, long logEndOffset, long lastStableOffset, long deleteRetentionMs, boolean hasRetention, List<String> assumedSettings, List<EvidenceKind> missingEvidence) {}
+  /**
+   * The cleaner of one replica.
+   *
+   * @param hasRetention whether {@code cleanup.policy} has {@code delete}
+   * @param assumedSettings the names of the settings that the forecasts use and no evidence
+   *     confirms
+   * @param missingEvidence files that the cleaner uses and that may not have been copied
+   */
+  public record Column(
+      String replica,
+      NextPass nextPass,
+      long logStartOffset,
+      long logEndOffset,
+      long lastStableOffset,
+      long deleteRetentionMs,
+      boolean hasRetention,
+      List<String> assumedSettings,
+      List<EvidenceKind> missingEvidence) {}
 
-/** Whether a pass is due, or what it waits for. */
-public enum NextPass { DUE, SUPPOSED, AFTER_ROLL, AFTER_DIRTY_RATIO, AFTER_COMPACTION_LAG, AFTER_OPEN_TRANSACTION, NOT_COMPACTED, CLEANER_DISABLED }
+  /** Whether a pass is due, or what it waits for. */
+  public enum NextPass {
+    DUE,
+    SUPPOSED,
+    AFTER_ROLL,
+    AFTER_DIRTY_RATIO,
+    AFTER_COMPACTION_LAG,
+    AFTER_OPEN_TRANSACTION,
+    NOT_COMPACTED,
+    CLEANER_DISABLED
+  }
 
-/**
- * The rows of one loss, or the row of an offset that belongs to no loss.
- *
- * @param hasOtherCauses whether the files fit another cause than the one that the rows follow
- * @param hasMoreRecords whether the loss concerns records that no row shows
- */
-public record Section(Optional<Finding> loss, boolean hasOtherCauses, List<Row> rows, boolean hasMoreRecords) {}
+  /**
+   * The rows of one loss, or the row of an offset that belongs to no loss.
+   *
+   * @param hasOtherCauses whether the files fit another cause than the one that the rows follow
+   * @param hasMoreRecords whether the loss concerns records that no row shows
+   */
+  public record Section(
+      Optional<Finding> loss, boolean hasOtherCauses, List<Row> rows, boolean hasMoreRecords) {}
 
-/**
- * Adjacent records that each replica treats alike, or the lost record.
- *
- * @param offsets for the lost record, a range that contains its offset; null if none is known
- * @param cells in the order of the columns
- */
-public record Row(OffsetRange offsets, RecordType type, boolean isLostRecord, boolean isOffsetInferred, List<Ruling> cells) {}
+  /**
+   * Adjacent records that each replica treats alike, or the lost record.
+   *
+   * @param offsets for the lost record, a range that contains its offset; null if none is known
+   * @param cells in the order of the columns
+   */
+  public record Row(
+      OffsetRange offsets,
+      RecordType type,
+      boolean isLostRecord,
+      boolean isOffsetInferred,
+      List<Ruling> cells) {}
 }

@@ -1,150 +1,228 @@
 package org.logdiff.analysis.cleaner.table;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import org.logdiff.analysis.replica.request.BrokerNames;
-import org.logdiff.analysis.cleaner.CleanerConfig;
-import org.logdiff.analysis.cleaner.CleanerReplay;
-import org.logdiff.analysis.cleaner.obstacle.CleanerSettings;
-import org.logdiff.analysis.cleaner.CleaningRange;
-import org.logdiff.analysis.witness.ClusterMetadataLog;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.replica.EvidenceKind;
-import org.logdiff.format.disk.EvidenceView;
-import org.logdiff.analysis.fetched.FetchManifest;
-import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.cleaner.fate.Forecast;
-import org.logdiff.analysis.config.GivenConfig;
-import java.util.HashMap;
 import java.io.IOException;
-import java.util.List;
-import org.logdiff.analysis.cleaner.LogState;
-import org.logdiff.analysis.cleaner.LogStateReader;
-import java.util.function.LongConsumer;
-import java.util.Map;
-import org.logdiff.analysis.report.PartitionReport;
 import java.nio.file.Path;
-import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.cleaner.RecordForecasts;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.replica.ReplicaOpener;
-import org.logdiff.analysis.replica.ReplicaSource;
-import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.replica.request.RequestResolver;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
-import org.logdiff.analysis.config.TopicConfiguration;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.cleaner.CleanerConfig;
 import org.logdiff.analysis.cleaner.CleanerProfile;
+import org.logdiff.analysis.cleaner.CleanerReplay;
+import org.logdiff.analysis.cleaner.CleaningRange;
+import org.logdiff.analysis.cleaner.LogState;
+import org.logdiff.analysis.cleaner.LogStateReader;
+import org.logdiff.analysis.cleaner.RecordForecasts;
+import org.logdiff.analysis.cleaner.fate.Forecast;
+import org.logdiff.analysis.cleaner.obstacle.CleanerSettings;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.cleaner.table.CleanerTable.NextPass;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Section;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.replica.EvidenceKind;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.ReplicaOpener;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.replica.request.RequestResolver;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Reads the replicas of compared partitions again, to make their tables. */
 public final class CleanerTables {
-private static final int RECORD_ROWS_OF_EXAMPLE = 3;
-private static final List<ConfigKey> DECIDING_SETTINGS = List.of(ConfigKey.CLEANUP_POLICY, ConfigKey.DELETE_RETENTION_MS, ConfigKey.MIN_COMPACTION_LAG_MS, ConfigKey.MIN_CLEANABLE_DIRTY_RATIO);
-private static final List<EvidenceKind> DECIDING_FILES = List.of(EvidenceKind.CLEANER_CHECKPOINT, EvidenceKind.TRANSACTION_INDEXES, EvidenceKind.PRODUCER_SNAPSHOTS);
+  private static final int RECORD_ROWS_OF_EXAMPLE = 3;
+  private static final List<ConfigKey> DECIDING_SETTINGS =
+      List.of(
+          ConfigKey.CLEANUP_POLICY,
+          ConfigKey.DELETE_RETENTION_MS,
+          ConfigKey.MIN_COMPACTION_LAG_MS,
+          ConfigKey.MIN_CLEANABLE_DIRTY_RATIO);
+  private static final List<EvidenceKind> DECIDING_FILES =
+      List.of(
+          EvidenceKind.CLEANER_CHECKPOINT,
+          EvidenceKind.TRANSACTION_INDEXES,
+          EvidenceKind.PRODUCER_SNAPSHOTS);
 
-private final EvidenceView view;
-private final GivenConfig given;
-private final List<Path> logDirs;
-private final Map<Path, ReplicaSource> sources = new HashMap<>();
+  private final EvidenceView view;
+  private final GivenConfig given;
+  private final List<Path> logDirs;
+  private final Map<Path, ReplicaSource> sources = new HashMap<>();
 
-/** @param directories those that were compared */
-public CleanerTables(EvidenceView view, List<List<Path>> directories, BrokerNames names, GivenConfig given) {
-this.view = view;
-this.given = given;
-RequestResolver resolver = new RequestResolver(view, directories, names);
-resolver.held().values().stream().flatMap(List::stream).forEach(source -> sources.put(source.directory(), source));
-logDirs = List.copyOf(resolver.logDirs().keySet());
-}
+  /**
+   * @param directories those that were compared
+   */
+  public CleanerTables(
+      EvidenceView view, List<List<Path>> directories, BrokerNames names, GivenConfig given) {
+    this.view = view;
+    this.given = given;
+    RequestResolver resolver = new RequestResolver(view, directories, names);
+    resolver.held().values().stream()
+        .flatMap(List::stream)
+        .forEach(source -> sources.put(source.directory(), source));
+    logDirs = List.copyOf(resolver.logDirs().keySet());
+  }
 
-/** Whether a replica of the partition lacks a tombstone or a marker. */
-public static boolean hasLoss(PartitionReport report) { return report.findings().stream().anyMatch(ShownLoss::isLoss); }
+  /** Whether a replica of the partition lacks a tombstone or a marker. */
+  public static boolean hasLoss(PartitionReport report) {
+    return report.findings().stream().anyMatch(ShownLoss::isLoss);
+  }
 
-/** Whether all replicas are the brokers' own files, and none is a slim copy or was fetched. */
-public boolean hasOwnFiles(PartitionReport report) {
-return report.replicas().stream().map(replica -> sources.get(replica.directory())).allMatch(source -> source != null && source.logDir().slim().isEmpty() && !FetchManifest.isIn(view, source.logDir().path()));
-}
+  /** Whether all replicas are the brokers' own files, and none is a slim copy or was fetched. */
+  public boolean hasOwnFiles(PartitionReport report) {
+    return report.replicas().stream()
+        .map(replica -> sources.get(replica.directory()))
+        .allMatch(
+            source ->
+                source != null
+                    && source.logDir().slim().isEmpty()
+                    && !FetchManifest.isIn(view, source.logDir().path()));
+  }
 
-/**
- * Makes the table of a partition that was compared and {@link #hasOwnFiles}.
- *
- * @param compared says where the replicas are
- * @param shown the same report, possibly redacted or with fewer findings. Every name and sentence in the table comes from this one.
- * @throws IOException if a replica cannot be read
- */
-public CleanerTable of(PartitionReport compared, PartitionReport shown, TableRequest request, Progress progress) throws IOException {
-List<Finding> findings = shown.findings().stream().filter(ShownLoss::isLoss).toList();
-List<ShownLoss> losses = ShownLoss.among(findings, request);
-SortedSet<Long> offsets = new TreeSet<>();
-request.offset().ifPresent(offsets::add);
-for (ShownLoss loss : losses) {
-offsets.addAll(loss.recordOffsets());
-loss.exactOffset().ifPresent(offsets::add);
-}
-TopicConfiguration topic = configuration(compared);
-long totalBytes = compared.replicas().stream().mapToLong(ReplicaSummary::bytes).sum();
-AtomicLong doneBytes = new AtomicLong();
-LongConsumer bytesRead = bytes -> progress.advanced(shown.partition() + ": cleaning", doneBytes.addAndGet(bytes), 2 * totalBytes);
-List<Column> columns = new ArrayList<>();
-List<Map<Long, Forecast>> forecasts = new ArrayList<>();
-for (int i = 0; i < compared.replicas().size(); i++) {
-try (Replica replica = open(compared.replicas().get(i).directory())) {
-ReplicaConfig settings = topic.at(replica.nodeId(), request.atMs());
-CleanerConfig config = CleanerConfig.of(settings);
-LogState stored = LogStateReader.read(replica, config, request.atMs());
-LogState log = request.supposesPass() ? LogStateReader.supposingPass(stored) : stored;
-columns.add(column(shown.replicas().get(i).name(), replica, log, settings, request.atMs()));
-forecasts.add(new RecordForecasts(log, config, request.atMs()).of(offsets, bytesRead));
-}
-}
-boolean hasMore = request.offset().isEmpty() && !losses.isEmpty() && (shown.findingsNotListed() > 0 || findings.stream().map(ShownLoss::identity).distinct().count() > losses.size());
-return new CleanerTable(shown.partition(), request.atMs(), request.supposesPass(), columns, sections(new TableRows(shown, columns, forecasts), losses, request), hasMore);
-}
+  /**
+   * Makes the table of a partition that was compared and {@link #hasOwnFiles}.
+   *
+   * @param compared says where the replicas are
+   * @param shown the same report, possibly redacted or with fewer findings. Every name and sentence
+   *     in the table comes from this one.
+   * @throws IOException if a replica cannot be read
+   */
+  public CleanerTable of(
+      PartitionReport compared, PartitionReport shown, TableRequest request, Progress progress)
+      throws IOException {
+    List<Finding> findings = shown.findings().stream().filter(ShownLoss::isLoss).toList();
+    List<ShownLoss> losses = ShownLoss.among(findings, request);
+    SortedSet<Long> offsets = new TreeSet<>();
+    request.offset().ifPresent(offsets::add);
+    for (ShownLoss loss : losses) {
+      offsets.addAll(loss.recordOffsets());
+      loss.exactOffset().ifPresent(offsets::add);
+    }
+    TopicConfiguration topic = configuration(compared);
+    long totalBytes = compared.replicas().stream().mapToLong(ReplicaSummary::bytes).sum();
+    AtomicLong doneBytes = new AtomicLong();
+    LongConsumer bytesRead =
+        bytes ->
+            progress.advanced(
+                shown.partition() + ": cleaning", doneBytes.addAndGet(bytes), 2 * totalBytes);
+    List<Column> columns = new ArrayList<>();
+    List<Map<Long, Forecast>> forecasts = new ArrayList<>();
+    for (int i = 0; i < compared.replicas().size(); i++) {
+      try (Replica replica = open(compared.replicas().get(i).directory())) {
+        ReplicaConfig settings = topic.at(replica.nodeId(), request.atMs());
+        CleanerConfig config = CleanerConfig.of(settings);
+        LogState stored = LogStateReader.read(replica, config, request.atMs());
+        LogState log = request.supposesPass() ? LogStateReader.supposingPass(stored) : stored;
+        RecordForecasts cleaner = new RecordForecasts(log, config, request.atMs());
+        NextPass next = nextPass(log, settings, cleaner.isBlocked(), request.atMs());
+        columns.add(column(shown.replicas().get(i).name(), replica, log, settings, next));
+        forecasts.add(cleaner.of(offsets, bytesRead));
+      }
+    }
+    boolean hasMore =
+        request.offset().isEmpty()
+            && !losses.isEmpty()
+            && (shown.findingsNotListed() > 0
+                || findings.stream().map(ShownLoss::identity).distinct().count() > losses.size());
+    return new CleanerTable(
+        shown.partition(),
+        request.atMs(),
+        request.supposesPass(),
+        columns,
+        sections(new TableRows(shown, columns, forecasts), losses, request),
+        hasMore);
+  }
 
-private static List<Section> sections(TableRows rows, List<ShownLoss> losses, TableRequest request) {
-List<Section> sections = new ArrayList<>();
-losses.forEach(loss -> sections.add(rows.of(loss, Math.max(RECORD_ROWS_OF_EXAMPLE, request.listedRecords()))));
-request.offset().stream().filter(offset -> sections.stream().flatMap(section -> section.rows().stream()).noneMatch(row -> row.offsets() != null && row.offsets().contains(offset))).forEach(offset -> sections.add(0, rows.of(offset)));
-return sections;
-}
+  private static List<Section> sections(
+      TableRows rows, List<ShownLoss> losses, TableRequest request) {
+    List<Section> sections = new ArrayList<>();
+    losses.forEach(
+        loss ->
+            sections.add(rows.of(loss, Math.max(RECORD_ROWS_OF_EXAMPLE, request.listedRecords()))));
+    request.offset().stream()
+        .filter(
+            offset ->
+                sections.stream()
+                    .flatMap(section -> section.rows().stream())
+                    .noneMatch(row -> row.offsets() != null && row.offsets().contains(offset)))
+        .forEach(offset -> sections.add(0, rows.of(offset)));
+    return sections;
+  }
 
-/** A missed tombstone or marker shows that the topic is compacted, as a checkpoint does. */
-private TopicConfiguration configuration(PartitionReport report) {
-String topic = report.topic();
-ClusterMetadataLog metadata = ClusterMetadataLog.read(view, logDirs, Set.of(topic), given.isMigrating());
-boolean wasCleaned = hasLoss(report) || report.replicas().stream().anyMatch(replica -> sources.get(replica.directory()).logDir().hasCleaned(topic));
-return TopicConfiguration.of(topic, given, metadata, metadata.topic(topic), wasCleaned);
-}
+  /** A missed tombstone or marker shows that the topic is compacted, as a checkpoint does. */
+  private TopicConfiguration configuration(PartitionReport report) {
+    String topic = report.topic();
+    ClusterMetadataLog metadata =
+        ClusterMetadataLog.read(view, logDirs, Set.of(topic), given.isMigrating());
+    boolean wasCleaned =
+        hasLoss(report)
+            || report.replicas().stream()
+                .anyMatch(replica -> sources.get(replica.directory()).logDir().hasCleaned(topic));
+    return TopicConfiguration.of(topic, given, metadata, metadata.topic(topic), wasCleaned);
+  }
 
-/** The comparison has opened the same files, and has reported the notes on them. */
-private Replica open(Path directory) throws IOException {
-List<String> failures = new ArrayList<>();
-return ReplicaOpener.open(sources.get(directory), new ArrayList<>(), failures).filter(replica -> !replica.segments().isEmpty()).orElseThrow(() -> new IOException(failures.isEmpty() ? directory + ": has no segment" : String.join("; ", failures)));
-}
+  /** The comparison has opened the same files, and has reported the notes on them. */
+  private Replica open(Path directory) throws IOException {
+    List<String> failures = new ArrayList<>();
+    return ReplicaOpener.open(sources.get(directory), new ArrayList<>(), failures)
+        .filter(replica -> !replica.segments().isEmpty())
+        .orElseThrow(
+            () ->
+                new IOException(
+                    failures.isEmpty()
+                        ? directory + ": has no segment"
+                        : String.join("; ", failures)));
+  }
 
-private static Column column(String name, Replica replica, LogState log, ReplicaConfig settings, long atMs) throws IOException {
-return new Column(name, nextPass(log, settings, atMs), log.logStartOffset(), log.logEndOffset(), log.lastStableOffset(), settings.longValue(ConfigKey.DELETE_RETENTION_MS), settings.isDeleted(),
-DECIDING_SETTINGS.stream().filter(key -> !settings.value(key).isKnown()).map(ConfigKey::kafkaName).toList(),
-DECIDING_FILES.stream().filter(kind -> !replica.inventory().knows(kind)).toList());
-}
+  private static Column column(
+      String name, Replica replica, LogState log, ReplicaConfig settings, NextPass next) {
+    return new Column(
+        name,
+        next,
+        log.logStartOffset(),
+        log.logEndOffset(),
+        log.lastStableOffset(),
+        settings.longValue(ConfigKey.DELETE_RETENTION_MS),
+        settings.isDeleted(),
+        DECIDING_SETTINGS.stream()
+            .filter(key -> !settings.value(key).isKnown())
+            .map(ConfigKey::kafkaName)
+            .toList(),
+        DECIDING_FILES.stream().filter(kind -> !replica.inventory().knows(kind)).toList());
+  }
 
-private static NextPass nextPass(LogState log, ReplicaConfig settings, long atMs) throws IOException {
-if (CleanerSettings.switchedOffBy(settings).isPresent()) { return NextPass.CLEANER_DISABLED; }
-// All profiles choose the range alike.
-CleaningRange range = new CleanerReplay(CleanerConfig.of(settings), CleanerProfile.V4_4, bytes -> {}).range(log, atMs);
-return switch (range.choice()) {
-case DIRTY_ENOUGH, OVERDUE -> NextPass.DUE;
-case SUPPOSED -> NextPass.SUPPOSED;
-case NOT_COMPACTED -> NextPass.NOT_COMPACTED;
-case NOTHING_DIRTY, NOT_DIRTY_ENOUGH -> switch (range.stop()) {
-case LAST_STABLE_OFFSET -> NextPass.AFTER_OPEN_TRANSACTION;
-case MIN_COMPACTION_LAG -> NextPass.AFTER_COMPACTION_LAG;
-case ACTIVE_SEGMENT -> range.dirtyBytes() == 0 ? NextPass.AFTER_ROLL : NextPass.AFTER_DIRTY_RATIO;
-};
-};
-}
+  private static NextPass nextPass(
+      LogState log, ReplicaConfig settings, boolean isBlocked, long atMs) throws IOException {
+    if (CleanerSettings.switchedOffBy(settings).isPresent()) {
+      return NextPass.CLEANER_DISABLED;
+    }
+    // All profiles choose the range alike.
+    CleaningRange range =
+        new CleanerReplay(CleanerConfig.of(settings), CleanerProfile.V4_4, bytes -> {})
+            .range(log, atMs);
+    return switch (range.choice()) {
+      case DIRTY_ENOUGH, OVERDUE -> NextPass.DUE;
+      case SUPPOSED -> NextPass.SUPPOSED;
+      case NOT_COMPACTED -> NextPass.NOT_COMPACTED;
+      case NOTHING_DIRTY, NOT_DIRTY_ENOUGH ->
+          switch (isBlocked ? CleaningRange.Stop.LAST_STABLE_OFFSET : range.stop()) {
+            case LAST_STABLE_OFFSET -> NextPass.AFTER_OPEN_TRANSACTION;
+            case MIN_COMPACTION_LAG -> NextPass.AFTER_COMPACTION_LAG;
+            case ACTIVE_SEGMENT ->
+                range.dirtyBytes() == 0 ? NextPass.AFTER_ROLL : NextPass.AFTER_DIRTY_RATIO;
+          };
+    };
+  }
 }

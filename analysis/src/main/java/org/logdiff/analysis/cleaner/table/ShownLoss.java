@@ -2,23 +2,25 @@ package org.logdiff.analysis.cleaner.table;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.stream.Collectors;
-import org.logdiff.analysis.report.Finding;
+import java.util.Comparator;
 import java.util.HashSet;
-import org.logdiff.analysis.assess.KindMeaning;
-import org.logdiff.analysis.assess.KindTable;
-import org.logdiff.analysis.assess.Lack;
-import org.logdiff.analysis.report.LifeEvent;
 import java.util.List;
-import java.util.stream.LongStream;
 import java.util.Map;
 import java.util.Objects;
-import org.logdiff.analysis.report.OffsetRange;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.OffsetRange;
+
 /**
  * A lost tombstone or marker that a table shows.
  *
@@ -26,65 +28,113 @@ import java.util.TreeSet;
  * @param recordOffsets of the first records that the loss concerns
  */
 record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOffsets) {
-private static final int MOST_EXAMPLES = 3;
+  private static final int MOST_EXAMPLES = 3;
 
-/** More than are shown, because compaction may have removed some from all replicas. */
-private static final int RECORDS_OF_EXAMPLE = 16;
+  /** More than are shown, because compaction may have removed some from all replicas. */
+  private static final int RECORDS_OF_EXAMPLE = 16;
 
-static boolean isLoss(Finding finding) {
-return KindMeaning.of(finding).isWorsenedByCompaction() && finding.replica() != null && finding.fault() != null && !finding.mayBeOfIncompleteCopy();
-}
+  /** Certain causes come first, and a marker before the tombstones of its transaction's keys. */
+  private static final Comparator<Finding> ORDER =
+      Comparator.comparing(Finding::severity)
+          .thenComparing(finding -> finding.readings().size() > 1)
+          .thenComparing(finding -> !KindTable.of(finding.kind()).lack().isMarker());
 
-/** By default one example of each kind and replica, because an outage loses thousands alike. */
-static List<ShownLoss> among(List<Finding> losses, TableRequest request) {
-List<ShownLoss> shown = new ArrayList<>();
-Set<List<?>> kinds = new HashSet<>();
-boolean listsAll = request.listedRecords() > 0;
-int room = listsAll ? request.listedRecords() : MOST_EXAMPLES;
-Map<List<?>, Set<String>> lacking = losses.stream().collect(Collectors.groupingBy(ShownLoss::identity, Collectors.mapping(Finding::replica, Collectors.toSet())));
-for (Finding finding : losses) {
-if (room <= 0) { break; }
-if (request.offset().stream().allMatch(offset -> concerns(finding, offset)) && (listsAll || kinds.add(List.of(finding.kind(), finding.replica()))) && lacking.containsKey(identity(finding))) {
-SortedSet<Long> offsets = offsets(finding, request.offset(), listsAll ? room : RECORDS_OF_EXAMPLE);
-shown.add(new ShownLoss(finding, lacking.remove(identity(finding)), offsets));
-room -= listsAll ? offsets.size() + 1 : 1;
-}
-}
-return shown;
-}
+  static boolean isLoss(Finding finding) {
+    return KindMeaning.of(finding).isWorsenedByCompaction()
+        && finding.replica() != null
+        && finding.fault() != null
+        && !finding.mayBeOfIncompleteCopy();
+  }
 
-/** Equal for the findings of several replicas that lack the same record. */
-static List<?> identity(Finding finding) {
-return Arrays.asList(KindTable.of(finding.kind()).lack().isMarker(), finding.producerId(), finding.fault().records());
-}
+  /** By default one example of each kind and replica, because an outage loses thousands alike. */
+  static List<ShownLoss> among(List<Finding> losses, TableRequest request) {
+    List<ShownLoss> shown = new ArrayList<>();
+    Set<List<?>> kinds = new HashSet<>();
+    boolean listsAll = request.listedRecords() > 0;
+    int room = listsAll ? request.listedRecords() : MOST_EXAMPLES;
+    Map<List<?>, Set<String>> lacking =
+        losses.stream()
+            .collect(
+                Collectors.groupingBy(
+                    ShownLoss::identity, Collectors.mapping(Finding::replica, Collectors.toSet())));
+    for (Finding finding : losses.stream().sorted(ORDER).toList()) {
+      if (room <= 0) {
+        break;
+      }
+      if (request.offset().stream().allMatch(offset -> concerns(finding, offset))
+          && (listsAll
+              || (!repeats(finding, shown)
+                  && kinds.add(List.of(finding.kind(), finding.replica()))))
+          && lacking.containsKey(identity(finding))) {
+        SortedSet<Long> offsets =
+            offsets(finding, request.offset(), listsAll ? room : RECORDS_OF_EXAMPLE);
+        shown.add(new ShownLoss(finding, lacking.remove(identity(finding)), offsets));
+        room -= listsAll ? offsets.size() + 1 : 1;
+      }
+    }
+    return shown;
+  }
 
-private static boolean concerns(Finding finding, long offset) {
-return isRecord(finding, offset) || Objects.equals(finding.offset(), offset);
-}
+  private static boolean repeats(Finding finding, List<ShownLoss> shown) {
+    return shown.stream()
+        .filter(loss -> loss.lackedBy.contains(finding.replica()))
+        .flatMap(loss -> loss.recordOffsets.stream())
+        .anyMatch(offset -> isRecord(finding, offset));
+  }
 
-private static boolean isRecord(Finding finding, long offset) {
-return finding.fault().records().stream().anyMatch(range -> range.contains(offset));
-}
+  /** Equal for the findings of several replicas that lack the same record. */
+  static List<?> identity(Finding finding) {
+    return Arrays.asList(
+        KindTable.of(finding.kind()).lack().isMarker(),
+        finding.producerId(),
+        finding.fault().records());
+  }
 
-private static SortedSet<Long> offsets(Finding finding, OptionalLong asked, int most) {
-long from = asked.stream().filter(offset -> isRecord(finding, offset)).findAny().orElse(0);
-return finding.fault().records().stream().flatMapToLong(range -> LongStream.rangeClosed(Math.max(from, range.first()), range.last())).limit(most).boxed().collect(Collectors.toCollection(TreeSet::new));
-}
+  private static boolean concerns(Finding finding, long offset) {
+    return isRecord(finding, offset) || Objects.equals(finding.offset(), offset);
+  }
 
-Lack lack() { return KindTable.of(finding.kind()).lack(); }
+  private static boolean isRecord(Finding finding, long offset) {
+    return finding.fault().records().stream().anyMatch(range -> range.contains(offset));
+  }
 
-/** From the first to the last offset that the lost record can have had. */
-Optional<OffsetRange> place() {
-List<OffsetRange> candidates = finding.candidateOffsets();
-return candidates.isEmpty() ? Optional.empty() : Optional.of(new OffsetRange(candidates.get(0).first(), candidates.get(candidates.size() - 1).last()));
-}
+  private static SortedSet<Long> offsets(Finding finding, OptionalLong asked, int most) {
+    long from = asked.stream().filter(offset -> isRecord(finding, offset)).findAny().orElse(0);
+    return finding.fault().records().stream()
+        .flatMapToLong(range -> LongStream.rangeClosed(Math.max(from, range.first()), range.last()))
+        .limit(most)
+        .boxed()
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
 
-Optional<Long> exactOffset() { return place().filter(range -> range.count() == 1).map(OffsetRange::first); }
+  Lack lack() {
+    return KindTable.of(finding.kind()).lack();
+  }
 
-/** Whether the records are committed ones that aborted records have replaced. */
-boolean isOfReplacedRecords() { return lack() == Lack.ABORT && finding.fault().event() == LifeEvent.MISLED_CLEANER; }
+  /** From the first to the last offset that the lost record can have had. */
+  Optional<OffsetRange> place() {
+    List<OffsetRange> candidates = finding.candidateOffsets();
+    return candidates.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new OffsetRange(
+                candidates.get(0).first(), candidates.get(candidates.size() - 1).last()));
+  }
 
-boolean hasOtherCauses() { return finding.readings().size() > 1; }
+  Optional<Long> exactOffset() {
+    return place().filter(range -> range.count() == 1).map(OffsetRange::first);
+  }
 
-long recordCount() { return finding.fault().records().stream().mapToLong(OffsetRange::count).sum(); }
+  /** Whether the records are committed ones that aborted records have replaced. */
+  boolean isOfReplacedRecords() {
+    return lack() == Lack.ABORT && finding.fault().event() == LifeEvent.MISLED_CLEANER;
+  }
+
+  boolean hasOtherCauses() {
+    return finding.readings().size() > 1;
+  }
+
+  long recordCount() {
+    return finding.fault().records().stream().mapToLong(OffsetRange::count).sum();
+  }
 }

@@ -159,14 +159,18 @@ public final class Intake {
         put(GivenEntry.notUsed(path, "", true));
         return List.of(unknown);
       }
-      if (RedpandaFiles.isSegment(entry)) { return refuseRedpanda(path); }
-if (!entry.isDirectory()
+      if (RedpandaFiles.isSegment(entry)) {
+        return refuseRedpanda(path);
+      }
+      if (!entry.isDirectory()
           && (view.unpack(shown, shown).isEmpty() || !view.describe(shown).isDirectory())) {
         put(GivenEntry.used(path));
         return List.of(new Place(shown, Place.Kind.UNKNOWN));
       }
       List<Place> found = finder.in(shown);
-if (found.isEmpty() && finder.hasRedpandaIn(shown)) { return refuseRedpanda(path); }
+      if (found.isEmpty() && finder.hasRedpandaIn(shown)) {
+        return refuseRedpanda(path);
+      }
       if (finder.hasGivenUp()) {
         failures.add(path + ": has too many directories to search; name the log dirs");
         put(GivenEntry.notUsed(path, "", true));
@@ -191,12 +195,12 @@ if (found.isEmpty() && finder.hasRedpandaIn(shown)) { return refuseRedpanda(path
   }
 
   private List<Place> refuseRedpanda(Path path) {
-failures.add(path + ": " + RedpandaFiles.REFUSAL);
-put(GivenEntry.notUsed(path, "", true));
-return List.of();
-}
+    failures.add(path + ": " + RedpandaFiles.REFUSAL);
+    put(GivenEntry.notUsed(path, "", true));
+    return List.of();
+  }
 
-private static GivenEntry entryOf(EvidenceView view, Path path, Path shown, List<Place> found) {
+  private static GivenEntry entryOf(EvidenceView view, Path path, Path shown, List<Place> found) {
     String what =
         found.size() == 1
                 && (found.get(0).path().equals(path)

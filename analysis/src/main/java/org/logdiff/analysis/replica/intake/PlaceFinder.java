@@ -38,7 +38,7 @@ public final class PlaceFinder {
   private final EvidenceView view;
   private final List<GivenEntry> unread = new ArrayList<>();
   private final List<Path> ofRedpanda = new ArrayList<>();
-private int looked;
+  private int looked;
 
   public PlaceFinder(EvidenceView view) {
     this.view = view;
@@ -50,9 +50,11 @@ private int looked;
   }
 
   /** Whether the search has met Redpanda's segments in or below a directory. */
-boolean hasRedpandaIn(Path directory) { return ofRedpanda.stream().anyMatch(each -> each.startsWith(directory)); }
+  boolean hasRedpandaIn(Path directory) {
+    return ofRedpanda.stream().anyMatch(each -> each.startsWith(directory));
+  }
 
-/** Whether there was too much to look through. */
+  /** Whether there was too much to look through. */
   boolean hasGivenUp() {
     return looked > MOST_DIRECTORIES;
   }
@@ -72,8 +74,10 @@ boolean hasRedpandaIn(Path directory) { return ofRedpanda.stream().anyMatch(each
     if (holdsLogs(entries)) {
       return List.of(new Place(directory, Place.Kind.PARTITION));
     }
-    if (entries.stream().anyMatch(RedpandaFiles::isSegment)) { ofRedpanda.add(directory); }
-if (depth == DEEPEST) {
+    if (entries.stream().anyMatch(RedpandaFiles::isSegment)) {
+      ofRedpanda.add(directory);
+    }
+    if (depth == DEEPEST) {
       return List.of();
     }
     List<Place> partitions = new ArrayList<>();
@@ -116,8 +120,7 @@ if (depth == DEEPEST) {
    *
    * @param neighbours the names of the folders beside it that hold something of a broker
    */
-  private GivenEntry withoutBroker(
-      DirectoryEntry entry, boolean isEmpty, List<String> neighbours) {
+  private GivenEntry withoutBroker(DirectoryEntry entry, boolean isEmpty, List<String> neighbours) {
     boolean isAccident =
         (isEmpty
                 && neighbours.size() > 1
@@ -128,7 +131,11 @@ if (depth == DEEPEST) {
                 .anyMatch(withoutNumbers(entry.name())::equals);
     return GivenEntry.notUsed(
         entry.path(),
-        (isEmpty ? "is empty" : hasRedpandaIn(entry.path()) ? RedpandaFiles.REFUSAL : "contains no log dir and no partition directory")
+        (isEmpty
+                ? "is empty"
+                : hasRedpandaIn(entry.path())
+                    ? RedpandaFiles.REFUSAL
+                    : "contains no log dir and no partition directory")
             + (isAccident
                 ? "; if it should be a broker's, check whether the mount or the copy failed"
                 : ""),

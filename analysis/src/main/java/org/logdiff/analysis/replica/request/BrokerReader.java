@@ -92,7 +92,10 @@ final class BrokerReader {
       failures.add(
           path
               + (entry.sizeBytes() == 0 ? ": is an empty file" : ": is a file")
-              + "; give the broker's log dir (log.dirs), or a partition directory in it" + (LogFileName.parse(entry.name()).kind() == LogFileName.Kind.UNRECOGNISED ? "" : ". To read this one file, use logdiff inspect FILE"));
+              + "; give the broker's log dir (log.dirs), or a partition directory in it"
+              + (LogFileName.parse(entry.name()).kind() == LogFileName.Kind.UNRECOGNISED
+                  ? ""
+                  : ". To read this one file, use logdiff inspect FILE"));
       return;
     }
     List<DirectoryEntry> entries = view.list(path);

@@ -1,11 +1,11 @@
 package org.logdiff.analysis.witness.group;
 
-import java.util.function.UnaryOperator;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.analysis.witness.GroupPosition;
 import org.logdiff.format.TopicPartition;
@@ -32,18 +32,20 @@ public final class CommittedOffsets {
 
   private CommittedOffsets() {}
 
-/** The same offsets under other names of the groups. */
-public CommittedOffsets renamed(UnaryOperator<String> names) {
-CommittedOffsets renamed = new CommittedOffsets();
-byPartition.forEach((partition, groups) -> {
-Map<String, Commit> own = new HashMap<>(groups);
-own.replaceAll((group, commit) -> new Commit(names.apply(group), commit.offset(), commit.atMs()));
-renamed.byPartition.put(partition, own);
-});
-return renamed;
-}
+  /** The same offsets under other names of the groups. */
+  public CommittedOffsets renamed(UnaryOperator<String> names) {
+    CommittedOffsets renamed = new CommittedOffsets();
+    byPartition.forEach(
+        (partition, groups) -> {
+          Map<String, Commit> own = new HashMap<>(groups);
+          own.replaceAll(
+              (group, commit) -> new Commit(names.apply(group), commit.offset(), commit.atMs()));
+          renamed.byPartition.put(partition, own);
+        });
+    return renamed;
+  }
 
-private void add(String partition, GroupPosition position) {
+  private void add(String partition, GroupPosition position) {
     if (position.isShareGroup()) {
       return;
     }

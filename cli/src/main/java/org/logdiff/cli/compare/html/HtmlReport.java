@@ -41,7 +41,7 @@ public final class HtmlReport {
   private final RunJson run;
   private final KeyDisclosure keys;
   private boolean provesAll;
-private CleanerSection cleaners = CleanerSection.NONE;
+  private CleanerSection cleaners = CleanerSection.NONE;
   private final BrokerNames brokerNames;
 
   public HtmlReport(ToolJson tool, RunJson run, KeyDisclosure keys, BrokerNames brokerNames) {
@@ -58,9 +58,12 @@ private CleanerSection cleaners = CleanerSection.NONE;
   }
 
   /** Adds the decisions of the brokers' cleaners. */
-public HtmlReport with(CleanerSection section) { cleaners = section; return this; }
+  public HtmlReport with(CleanerSection section) {
+    cleaners = section;
+    return this;
+  }
 
-/** Writes the page. */
+  /** Writes the page. */
   public void render(Result<ComparisonReport> result, Appendable out) throws IOException {
     render(result, List.of(), out);
   }
@@ -103,7 +106,7 @@ public HtmlReport with(CleanerSection section) { cleaners = section; return this
     }
     FindingArticle article = new FindingArticle(html, keyLine, new ExhibitItem(html, keys));
     findings.write(html, article, keyLine);
-cleaners.write(html);
+    cleaners.write(html);
     sections(html, ordered.subList(0, sections), article, findings);
     overview(html, reports(ordered), sections);
     html.begin("section");

@@ -27,7 +27,7 @@ public final class AnswerRenderer {
 
   /** The first few, or all with the full plan; each names its key if there are several. */
   public void render(List<Answer> answers, boolean showsAll) throws IOException {
-int most = showsAll ? answers.size() : MOST_ANSWERS;
+    int most = showsAll ? answers.size() : MOST_ANSWERS;
     for (Answer answer : answers.stream().limit(most).toList()) {
       page.blank();
       findings(answer);

@@ -1,7 +1,5 @@
 package org.logdiff.cli.key.cause;
 
-import org.logdiff.cli.output.decode.NumberKeys;
-import org.logdiff.cli.output.key.WellFormedText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +18,9 @@ import org.logdiff.analysis.deletion.TopicFacts;
 import org.logdiff.analysis.deletion.Write;
 import org.logdiff.analysis.inspect.Explained.Outcome;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.output.decode.NumberKeys;
 import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.message.InternalTopic;
@@ -67,10 +67,15 @@ public final class AnswerWords {
           case DELETED -> deleted();
         });
     Bytes stored = subject.key().bytes();
-if (typed.flatMap(WellFormedText::of).filter(text -> NumberKeys.of(text).contains(stored)).isPresent()) {
-answer.detail("The key is stored as a number of %d bytes, as Kafka's %sSerializer writes it.".formatted(stored.length(), stored.length() == Long.BYTES ? "Long" : "Integer"));
-}
-otherValues();
+    if (typed
+        .flatMap(WellFormedText::of)
+        .filter(text -> NumberKeys.of(text).contains(stored))
+        .isPresent()) {
+      answer.detail(
+          "The key is stored as a number of %d bytes, as Kafka's %sSerializer writes it."
+              .formatted(stored.length(), stored.length() == Long.BYTES ? "Long" : "Integer"));
+    }
+    otherValues();
     ReaderWords.limits(List.of(topic), answer);
     if (InternalTopic.of(topic.name()).isPresent()
         && subject.value().isPresent()

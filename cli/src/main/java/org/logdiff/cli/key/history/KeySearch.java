@@ -1,6 +1,5 @@
 package org.logdiff.cli.key.history;
 
-import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -17,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.fetched.FetchedReplica;
@@ -264,8 +264,12 @@ public record KeySearch(
     }
   }
 
-/** The same result with the sentences and the brokers' names rewritten, as for redaction. */
-public KeySearch rewritten(UnaryOperator<String> rewriting) {
-return new KeySearch(histories.stream().map(history -> history.renamed(rewriting)).toList(), replicasSearched, failures.stream().map(rewriting).toList(), gaps.stream().map(rewriting).toList());
-}
+  /** The same result with the sentences and the brokers' names rewritten, as for redaction. */
+  public KeySearch rewritten(UnaryOperator<String> rewriting) {
+    return new KeySearch(
+        histories.stream().map(history -> history.renamed(rewriting)).toList(),
+        replicasSearched,
+        failures.stream().map(rewriting).toList(),
+        gaps.stream().map(rewriting).toList());
+  }
 }

@@ -1,85 +1,148 @@
 package org.logdiff.cli.output.cleaner;
 
 import java.util.ArrayList;
-import org.logdiff.analysis.cleaner.table.CleanerTable;
-import org.logdiff.analysis.cleaner.fate.Fate;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
-import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.cleaner.fate.Ruling;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.logdiff.cli.output.text.Times;
-import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.cleaner.fate.Fate;
+import org.logdiff.analysis.cleaner.fate.Ruling;
+import org.logdiff.analysis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Row;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Section;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.output.text.Times;
 
 /**
  * The cleaners' table in words. The text and the HTML page lay out these same cells.
  *
  * @param notes the sentences below the table
  */
-public record CleanerGrid(String title, List<String> headings, List<Block> blocks, List<String> notes) {
-/** Why a partition has no table. */
-public static final String NEEDS_OWN_FILES = "the cleaners' decisions need the brokers' own log dirs, not slim copies or fetched replicas";
+public record CleanerGrid(
+    String title, List<String> headings, List<Block> blocks, List<String> notes) {
+  /** Why a partition has no table. */
+  public static final String NEEDS_OWN_FILES =
+      "the cleaners' decisions need the brokers' own log dirs, not slim copies or fetched replicas";
 
-/** Rows below one sentence, which may be empty. Each row begins with its label. */
-public record Block(String caption, List<List<String>> rows) {}
+  /** Rows below one sentence, which may be empty. Each row begins with its label. */
+  public record Block(String caption, List<List<String>> rows) {}
 
-public static CleanerGrid of(CleanerTable table) {
-List<Block> blocks = new ArrayList<>();
-for (Section section : table.sections()) {
-blocks.add(new Block(caption(section), section.rows().stream().map(row -> cells(row, table)).toList()));
-}
-blocks.add(new Block("", List.of(labelled("next pass", table.columns().stream().map(CellWords::nextPass)))));
-return new CleanerGrid(table.partition() + ": what each broker's cleaner has removed, and will remove", labelled("record", table.columns().stream().map(Column::replica)), blocks, notes(table));
-}
+  public static CleanerGrid of(CleanerTable table) {
+    List<Block> blocks = new ArrayList<>();
+    for (Section section : table.sections()) {
+      blocks.add(
+          new Block(
+              caption(section), section.rows().stream().map(row -> cells(row, table)).toList()));
+    }
+    blocks.add(
+        new Block(
+            "", List.of(labelled("next pass", table.columns().stream().map(CellWords::nextPass)))));
+    return new CleanerGrid(
+        table.partition() + ": what each broker's cleaner has removed, and will remove",
+        labelled("record", table.columns().stream().map(Column::replica)),
+        blocks,
+        notes(table));
+  }
 
-private static List<String> labelled(String label, Stream<String> cells) { return Stream.concat(Stream.of(label), cells).toList(); }
+  private static List<String> labelled(String label, Stream<String> cells) {
+    return Stream.concat(Stream.of(label), cells).toList();
+  }
 
-private static String caption(Section section) {
-return section.loss().map(loss -> section.hasOtherCauses() ? "Of several causes that fit the files, this is the most likely: " + loss.summary() + "." : "Finding: " + loss.summary() + ".").orElse("");
-}
+  private static String caption(Section section) {
+    return section
+        .loss()
+        .map(
+            loss ->
+                section.hasOtherCauses()
+                    ? "Finding: "
+                        + loss.summary()
+                        + ". Other causes fit the files too, and these rows follow the most likely one."
+                    : "Finding: " + loss.summary() + ".")
+        .orElse("");
+  }
 
-private static List<String> cells(Row row, CleanerTable table) {
-return labelled(label(row), IntStream.range(0, row.cells().size()).mapToObj(i -> CellWords.of(row.cells().get(i), table.columns().get(i), table.atMs())));
-}
+  private static List<String> cells(Row row, CleanerTable table) {
+    return labelled(
+        label(row),
+        IntStream.range(0, row.cells().size())
+            .mapToObj(i -> CellWords.of(row.cells().get(i), table.columns().get(i), table)));
+  }
 
-private static String label(Row row) {
-OffsetRange offsets = row.offsets();
-boolean isRange = offsets != null && offsets.count() > 1;
-String plural = isRange && !row.isLostRecord() ? "s" : "";
-String type = switch (row.type()) {
-case VALUE -> "value" + plural;
-case TOMBSTONE -> "tombstone" + plural;
-case COMMIT, ABORT -> row.type() + " marker";
-case MARKER -> "marker";
-case OTHER_CONTROL -> "control record";
-case UNKNOWN -> "record" + plural;
-};
-if (offsets == null) { return type + " at an unknown offset"; }
-return type + (isRange && row.isLostRecord() ? " within " : " at ") + offsets.first() + (isRange ? "-" + offsets.last() : "") + (row.isOffsetInferred() ? CellWords.INFERRED : "");
-}
+  private static String label(Row row) {
+    OffsetRange offsets = row.offsets();
+    boolean isRange = offsets != null && offsets.count() > 1;
+    String plural = isRange && !row.isLostRecord() ? "s" : "";
+    String type =
+        switch (row.type()) {
+          case VALUE -> "value" + plural;
+          case TOMBSTONE -> "tombstone" + plural;
+          case COMMIT, ABORT -> row.type() + " marker";
+          case MARKER -> "marker";
+          case OTHER_CONTROL -> "control record";
+          case UNKNOWN -> "record" + plural;
+        };
+    if (offsets == null) {
+      return type + " at an unknown offset";
+    }
+    return type
+        + (isRange && row.isLostRecord() ? " within " : " at ")
+        + offsets.first()
+        + (isRange ? "-" + offsets.last() : "")
+        + (row.isOffsetInferred() ? CellWords.INFERRED : "");
+  }
 
-private static List<String> notes(CleanerTable table) {
-List<Row> rows = table.sections().stream().flatMap(section -> section.rows().stream()).toList();
-List<Fate> fates = rows.stream().flatMap(row -> row.cells().stream()).map(Ruling::fate).toList();
-List<String> notes = new ArrayList<>();
-if (fates.stream().anyMatch(Fate::isInferred) || rows.stream().anyMatch(Row::isOffsetInferred)) {
-notes.add(CellWords.INFERRED + " Inferred: the files show only that the record is absent. A follower can also have fetched a log that its leader had already compacted.");
-}
-if (fates.contains(Fate.KEPT_AS_LATEST)) { notes.add("Only a new record of its key would let the cleaner remove a value that is kept."); }
-if (table.isPassSupposed()) { notes.add("Supposed: the active segments have rolled, and a pass is due at " + Times.readable(table.atMs()) + "."); }
-if (table.hasMoreLosses() || table.sections().stream().anyMatch(Section::hasMoreRecords)) {
-notes.add("More records are affected than are shown. logdiff clean lists them with --records and --limit, and shows any one with --explain OFFSET.");
-}
-List<String> assumed = table.columns().stream().flatMap(column -> column.assumedSettings().stream()).distinct().toList();
-if (!assumed.isEmpty()) { notes.add("The files do not confirm " + Words.and(assumed) + "; --config gives settings."); }
-List<String> incomplete = table.columns().stream().filter(column -> !column.missingEvidence().isEmpty()).map(Column::replica).toList();
-if (!incomplete.isEmpty()) {
-notes.add("The forecasts for " + Words.and(incomplete) + " may be wrong, because these files may not have been copied: " + Words.and(table.columns().stream().flatMap(column -> column.missingEvidence().stream()).distinct().map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')).toList()) + ".");
-}
-return notes;
-}
+  private static List<String> notes(CleanerTable table) {
+    List<Row> rows = table.sections().stream().flatMap(section -> section.rows().stream()).toList();
+    List<Fate> fates =
+        rows.stream().flatMap(row -> row.cells().stream()).map(Ruling::fate).toList();
+    List<String> notes = new ArrayList<>();
+    if (fates.stream().anyMatch(Fate::isInferred)
+        || rows.stream().anyMatch(Row::isOffsetInferred)) {
+      notes.add(
+          CellWords.INFERRED
+              + " Inferred: the files show only that the record is absent. A follower can also have fetched a log that its leader had already compacted.");
+    }
+    if (fates.contains(Fate.KEPT_AS_LATEST)) {
+      notes.add("The forecasts assume that these keys are not written again.");
+    }
+    if (table.isPassSupposed()) {
+      notes.add(
+          "Supposed: the active segments have rolled, and a pass is due at "
+              + Times.readable(table.atMs())
+              + ".");
+    }
+    if (table.hasMoreLosses() || table.sections().stream().anyMatch(Section::hasMoreRecords)) {
+      notes.add(
+          "These rows are examples. logdiff clean lists more with --records and --limit, and shows any one with --explain OFFSET.");
+    }
+    List<String> assumed =
+        table.columns().stream()
+            .flatMap(column -> column.assumedSettings().stream())
+            .distinct()
+            .toList();
+    if (!assumed.isEmpty()) {
+      notes.add("The files do not confirm " + Words.and(assumed) + "; --config gives settings.");
+    }
+    List<String> incomplete =
+        table.columns().stream()
+            .filter(column -> !column.missingEvidence().isEmpty())
+            .map(Column::replica)
+            .toList();
+    if (!incomplete.isEmpty()) {
+      notes.add(
+          "The forecasts for "
+              + Words.and(incomplete)
+              + " may be wrong, because these files may not have been copied: "
+              + Words.and(
+                  table.columns().stream()
+                      .flatMap(column -> column.missingEvidence().stream())
+                      .distinct()
+                      .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                      .toList())
+              + ".");
+    }
+    return notes;
+  }
 }

@@ -20,7 +20,7 @@ final class DecodedKeyFilter implements RecordFilter {
   private final RecordDecoder decoder;
   private final KeyFilter asTyped;
   private final KeyFilter asJsonText;
-private final boolean isNumber;
+  private final boolean isNumber;
   private final Optional<JsonKey> asJson;
 
   /** The note of one doubtful key for each topic. */
@@ -29,7 +29,7 @@ private final boolean isNumber;
   DecodedKeyFilter(RecordDecoder decoder, String typed, KeyFilter asTyped) {
     this.decoder = decoder;
     this.asTyped = asTyped;
-isNumber = !NumberKeys.of(typed).isEmpty();
+    isNumber = !NumberKeys.of(typed).isEmpty();
     asJsonText = JsonOutput.compact(typed).map(KeyFilter::parse).orElse(asTyped);
     asJson = JsonKey.of(typed);
   }
@@ -41,9 +41,9 @@ isNumber = !NumberKeys.of(typed).isEmpty();
     }
     Decoded key = decoder.translate(Part.KEY, topic, record);
     if (isNumber && key.json().isEmpty() && NumberKeys.isOne(record)) {
-return false; // it was compared as a number
-}
-key.note().ifPresent(note -> doubts.putIfAbsent(topic, note));
+      return false; // it was compared as a number
+    }
+    key.note().ifPresent(note -> doubts.putIfAbsent(topic, note));
     if (asJson.isEmpty()) {
       return key.json().filter(this::matchesText).isPresent();
     }

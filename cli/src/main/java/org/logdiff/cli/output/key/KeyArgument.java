@@ -1,19 +1,20 @@
 package org.logdiff.cli.output.key;
 
-import java.util.List;
-import org.logdiff.cli.output.decode.NumberKeys;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.cli.output.decode.NumberKeys;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.Bytes;
 
 /**
- * A key as it is typed: text, a number, hexadecimal bytes, a regular expression, or a report's hash of it.
+ * A key as it is typed: text, a number, hexadecimal bytes, a regular expression, or a report's hash
+ * of it.
  */
 public final class KeyArgument {
   private static final Pattern HASH =
@@ -31,11 +32,11 @@ public final class KeyArgument {
       return ofHash(typed, hash.group(1).equals(Salt.PREFIX), hash.group(2).length(), salt);
     }
     List<Bytes> numbers = NumberKeys.of(typed);
-if (!numbers.isEmpty()) {
-Bytes text = Bytes.ofUtf8(typed);
-return KeyFilter.of(key -> key.equals(text) || numbers.contains(key));
-}
-try {
+    if (!numbers.isEmpty()) {
+      Bytes text = Bytes.ofUtf8(typed);
+      return KeyFilter.of(key -> key.equals(text) || numbers.contains(key));
+    }
+    try {
       return KeyFilter.parse(typed);
     } catch (PatternSyntaxException e) {
       throw new IllegalArgumentException(

@@ -1,10 +1,9 @@
 package org.logdiff.cli.output.redact;
 
-import java.util.HashMap;
-import org.logdiff.analysis.deletion.KeyDiagnosis;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +18,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.invariant.MisplacedGroups;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.ReplicaSummaries;
@@ -211,17 +211,26 @@ public final class Redaction {
   }
 
   /** Hides the groups and the transactional ids, before they become parts of sentences. */
-public KeyDiagnosis of(KeyDiagnosis diagnosis) {
-if (salt == null) { return diagnosis; }
-Map<Long, String> ids = new HashMap<>(diagnosis.transactionalIds());
-ids.replaceAll((producerId, id) -> names.transactionalId(id));
-return new KeyDiagnosis(diagnosis.answers(), diagnosis.topics(), diagnosis.mayHaveLostTombstones(), diagnosis.groups().map(groups -> groups.renamed(names::group)), ids);
-}
+  public KeyDiagnosis of(KeyDiagnosis diagnosis) {
+    if (salt == null) {
+      return diagnosis;
+    }
+    Map<Long, String> ids = new HashMap<>(diagnosis.transactionalIds());
+    ids.replaceAll((producerId, id) -> names.transactionalId(id));
+    return new KeyDiagnosis(
+        diagnosis.answers(),
+        diagnosis.topics(),
+        diagnosis.mayHaveLostTombstones(),
+        diagnosis.groups().map(groups -> groups.renamed(names::group)),
+        ids);
+  }
 
-/** Hides the paths and the hosts in a sentence. */
-public String ofSentence(String sentence) { return salt == null ? sentence : of(sentence); }
+  /** Hides the paths and the hosts in a sentence. */
+  public String ofSentence(String sentence) {
+    return salt == null ? sentence : of(sentence);
+  }
 
-private String of(String text) {
+  private String of(String text) {
     return text == null ? null : names.in(text);
   }
 

@@ -1,0 +1,163 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.analysis.cleaner.fate.Fate;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.samples.Effort;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/** The cleaners' table, against what the captures recorded. ForecastOracleTest has the future. */
+@Tag(Effort.SLOW)
+class CleanerTableTest {
+  private static final String LOST = "samples/captured/lost-tombstone";
+
+  @TempDir Path folder;
+
+  private static String run(int status, String line, String... more) {
+    TestConsole test = TestConsole.pipe();
+    assertEquals(
+        status,
+        Program.run(
+            test.console,
+            Stream.concat(Stream.of(line.split(" ", -1)), Stream.of(more)).toArray(String[]::new)),
+        test::err);
+    return test.err() + test.out();
+  }
+
+  private static void assertHas(String pattern, String text) {
+    assertTrue(Pattern.compile(pattern).matcher(text).find(), text);
+  }
+
+  static Stream<Sample> losses() {
+    return Samples.all().stream()
+        .filter(
+            sample ->
+                sample.name().matches("(lost-(tombstone|abort|commit)|stuck|last-surv|two-late).*"))
+        .filter(sample -> Files.isDirectory(sample.broker("kafka1").resolve("foo-0")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("losses")
+  void aBrokerNeverReceivedOnlyWhatItReallyMissed(Sample sample) throws IOException {
+    JsonNode table = JsonRun.of("clean", sample.directory(), "-p", "foo-0", "--records");
+    JsonNode truths = new ObjectMapper().readTree(sample.truthJson().toFile()).get("findings");
+    assertFalse(table.get("sections").isEmpty());
+    for (JsonNode row : table.findParents("lost")) {
+      for (int i = 0; row.get("lost").asBoolean() && i < row.get("cells").size(); i++) {
+        boolean hasMissed = false;
+        for (JsonNode truth : truths) {
+          long offset = truth.path("offset").asLong();
+          hasMissed |=
+              table
+                      .get("replicas")
+                      .get(i)
+                      .get("name")
+                      .asText()
+                      .equals("kafka" + truth.get("broker"))
+                  && row.get("firstOffset").asLong() <= offset
+                  && offset <= row.get("lastOffset").asLong();
+        }
+        String fate = row.get("cells").get(i).get("fate").asText();
+        assertEquals(
+            hasMissed,
+            Set.of("never-received", "received-empty", "beyond-log-end").contains(fate),
+            row::toString);
+      }
+    }
+  }
+
+  @Test
+  void theShellAndThePageShowTheSameTable() {
+    String text = run(1, "clean " + LOST);
+    assertEquals(text, run(1, "shell " + LOST + " -p foo-0 -c clean"));
+    String why = run(0, "shell " + LOST + " -p foo-0 -c", "why 1");
+    assertTrue(text.startsWith(why.substring(0, why.indexOf("The comparison")).strip()), why);
+    String section = section(run(1, LOST + " --report -"));
+    assertEquals(
+        words(text.substring(0, text.indexOf("The verdict")).replace(" (kafka2)", "")),
+        words(section.replaceAll("<[^>]+>", " ").replace("&#39;", "'")));
+  }
+
+  private static String section(String page) {
+    int start = page.indexOf("<h3>", page.indexOf("<section class=\"cleaners\">"));
+    return page.substring(start, page.indexOf("</section>", start));
+  }
+
+  private static List<String> words(String text) {
+    return Stream.of(text.strip().split("\\s+", -1)).sorted().toList();
+  }
+
+  @Test
+  void aRedactedPageHasTheTableWithoutNames() throws IOException {
+    Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef");
+    String section = section(run(1, LOST + " --report - --redact-topics --redact " + secret));
+    assertHas("Kept for ever", section);
+    assertFalse(section.matches("(?s).*(foo|kafka\\d).*"), section);
+  }
+
+  @Test
+  void manyLossesGetOneExample() throws IOException {
+    ManyFindingsTest.write(folder, "foo-0", 500);
+    JsonNode table = JsonRun.of("clean", folder);
+    assertEquals(1, table.get("sections").size());
+    assertTrue(table.get("moreLosses").asBoolean());
+    assertEquals(5, JsonRun.of("clean", folder, "--records", "--limit", 10).get("sections").size());
+    assertEquals(
+        321,
+        JsonRun.of("clean", folder, "--explain", 321)
+            .at("/sections/0/rows/0/firstOffset")
+            .asLong());
+  }
+
+  @Test
+  void retentionMeansThatNothingIsKeptForEver() {
+    String text = run(1, "clean " + LOST + " --config cleanup.policy=compact,delete");
+    assertHas("Kept until retention", text);
+    assertFalse(text.contains("for ever"), text);
+  }
+
+  @Test
+  void aLostSegmentIsNotCalledCompaction() throws IOException {
+    Sample copy = Samples.named("lost-tombstone").copyTo(folder);
+    Files.write(copy.broker("kafka1").resolve("foo-0/00000000000000000000.log"), new byte[0]);
+    assertEquals(
+        "unknown",
+        JsonRun.of("clean", copy.broker("kafka1"), copy.broker("kafka3"), "--explain", 2)
+            .at("/sections/0/rows/0/cells/0/fate")
+            .asText());
+  }
+
+  @Test
+  void aSupposedPassListsDecisionsWhereNoneIsDue() {
+    assertHas("add --suppose-pass", run(0, "clean " + LOST + "/kafka1 --records"));
+    assertHas(
+        "1 kept: the latest value", run(0, "clean " + LOST + "/kafka2 --records --suppose-pass"));
+    assertHas("give only one broker", run(2, "clean " + LOST + " --passes 2"));
+  }
+
+  @Test
+  void theManualListsEachFate() throws IOException {
+    String page = Files.readString(Path.of("docs/reference/clean.md"));
+    for (Fate fate : Fate.values()) {
+      assertTrue(page.contains("`" + Names.hyphenated(fate) + "`"), fate.name());
+    }
+  }
+}
