@@ -64,7 +64,7 @@ final class UnknownOption {
         OUTPUT_WORDS.contains(name)
             ? outputs(options, name, value)
             : ofOtherCommands(name, console).or(() -> nearest(name, options));
-    return "unknown option '" + name + "'" + advice.map("; "::concat).orElse("");
+    return "Unknown option: '" + name + "'" + advice.map("; "::concat).orElse("");
   }
 
   private static List<String> namesIn(CommandLine command) {

@@ -378,7 +378,7 @@ class InspectCommandTest {
         "--limit 0 | is not at least 1",
         "--tail 0 | is not at least 1",
         "--limit 1 --tail 1 | cannot be combined",
-        "--batches --records | mutually exclusive",
+        "--batches --records | cannot be combined",
         "--cut -1 | must be at least 0",
         "--payload foo | is not one of __consumer_offsets",
       })

@@ -1,5 +1,6 @@
 package org.logdiff.cli;
 
+import com.networknt.schema.Error;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -80,7 +81,7 @@ class ProgramTest {
         "/a /b --bogus | Unknown option: '--bogus'",
         "/a /b --partition foo | --partition: 'foo' is not a partition; write foo-0, foo:0 or --topic foo --partition 0",
         "/a /b --partition | Missing required parameter for option '--partition' (T-P)",
-        "/a /b --json x --json y | option '--json' (FILE) should be specified only once",
+        "/a /b --json x --json y | --json takes one value, but was given 'x' and 'y'",
         "/a /b --threads 0 | --threads must be at least 1, not 0",
         "/a /b --threads many | Invalid value for option '--threads': 'many' is not an int",
         "/a /b --memory 1x | Invalid value for option '--memory': '1x' is not a size such as 512m or 2g",
@@ -96,7 +97,7 @@ class ProgramTest {
     String commands = String.join(", ", CommandTree.names());
     assertEquals("logdiff: " + complaint.replace("COMMANDS", commands), lines[0]);
     assertTrue(
-        lines[1].matches("Try 'logdiff (--help|help help)' for more information\\."), test.err());
+        lines[1].matches("Try 'logdiff (--help|help help|help compare)' for more information\\."), test.err());
     assertEquals(2, lines.length, test.err());
   }
 
