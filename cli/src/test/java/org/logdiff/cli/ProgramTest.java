@@ -1,6 +1,5 @@
 package org.logdiff.cli;
 
-import com.networknt.schema.Error;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -97,7 +96,8 @@ class ProgramTest {
     String commands = String.join(", ", CommandTree.names());
     assertEquals("logdiff: " + complaint.replace("COMMANDS", commands), lines[0]);
     assertTrue(
-        lines[1].matches("Try 'logdiff (--help|help help|help compare)' for more information\\."), test.err());
+        lines[1].matches("Try 'logdiff (--help|help help|help compare)' for more information\\."),
+        test.err());
     assertEquals(2, lines.length, test.err());
   }
 
