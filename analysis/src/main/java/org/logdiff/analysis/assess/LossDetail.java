@@ -2,8 +2,10 @@ package org.logdiff.analysis.assess;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.TimelineEntry;
@@ -30,6 +32,12 @@ public record LossDetail(Offsets possible, Period written, String transactionalI
    * @param isCountExact false if the count is only an upper bound
    */
   public record Offsets(OffsetRange span, long count, boolean isCountExact) {
+    /** Those of a finding's lost record, before any assumption narrows them; empty if unknown. */
+    public static Optional<Offsets> possibleFor(Finding finding) {
+      return Optional.ofNullable(finding.detail().loss().possible())
+          .or(() -> Optional.ofNullable(of(new Candidates(finding.candidateOffsets(), false))));
+    }
+
     /** Null if there are no candidates. */
     public static Offsets of(Candidates candidates) {
       List<OffsetRange> ranges = candidates.ranges();

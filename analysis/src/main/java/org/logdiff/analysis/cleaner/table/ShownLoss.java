@@ -17,6 +17,7 @@ import java.util.stream.LongStream;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.OffsetRange;
@@ -113,12 +114,7 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
 
   /** From the first to the last offset that the lost record can have had. */
   Optional<OffsetRange> place() {
-    List<OffsetRange> candidates = finding.candidateOffsets();
-    return candidates.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new OffsetRange(
-                candidates.get(0).first(), candidates.get(candidates.size() - 1).last()));
+    return LossDetail.Offsets.possibleFor(finding).map(LossDetail.Offsets::span);
   }
 
   Optional<Long> exactOffset() {

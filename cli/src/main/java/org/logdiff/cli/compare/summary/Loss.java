@@ -14,7 +14,6 @@ import org.logdiff.analysis.assess.LossDetail.Keys;
 import org.logdiff.analysis.assess.LossDetail.Offsets;
 import org.logdiff.analysis.assess.LossDetail.Period;
 import org.logdiff.analysis.assess.MissedKinds;
-import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.KeyEvidence;
@@ -97,10 +96,7 @@ public record Loss(List<PlacedFinding> findings) {
   }
 
   private static Optional<Offsets> possible(Finding finding) {
-    return Optional.ofNullable(finding.detail().loss().possible())
-        .or(
-            () ->
-                Optional.ofNullable(Offsets.of(new Candidates(finding.candidateOffsets(), false))));
+    return Offsets.possibleFor(finding);
   }
 
   /** The part of {@link #offsets} that the assumptions leave; empty if they narrow nothing. */
