@@ -68,7 +68,8 @@ jobs:
         run: |
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          docker push "$IMAGE:$VERSION"
+          bin/build-image "$DIST/logdiff-$VERSION.tar.gz" "$IMAGE:$VERSION" \
+            "-Djib.container.labels=org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
           helm push "$DIST/logdiff-$VERSION.tgz" "$CHARTS"
           gh release create "$GITHUB_REF_NAME" "$DIST"/* --verify-tag --title "logdiff $VERSION" \
             --notes "The changes are in CHANGELOG.md. The image is $IMAGE:$VERSION, and the Helm chart is $CHARTS/logdiff."

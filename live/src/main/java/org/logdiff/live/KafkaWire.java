@@ -2,6 +2,7 @@ package org.logdiff.live;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -161,6 +162,7 @@ final class KafkaWire implements Brokers {
     }
     plugins = settings.plugins();
     Map<String, Object> properties = new HashMap<>(settings.properties());
+    Certificates.trustFiles(properties);
     properties.putIfAbsent(AdminClientConfig.CLIENT_ID_CONFIG, "logdiff");
     properties.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, settings.toString());
     ClassLoader before = Thread.currentThread().getContextClassLoader();
@@ -220,7 +222,10 @@ final class KafkaWire implements Brokers {
     }
     String text = secrets.removedFrom(String.join(": ", messages));
     if (text.matches("(?s).*(could not be found|No LoginModule found|NoClassDefFoundError).*")) {
-      return text + "; give the jars of a login plug-in with --class-path";
+      return text
+          + "; "
+          + LoginProblems.ofMissingClass(
+              text, module -> ModuleLayer.boot().findModule(module).isPresent());
     }
     return text.contains("system property") ? text + "; set it with -D in LOGDIFF_OPTS" : text;
   }
@@ -319,7 +324,11 @@ final class KafkaWire implements Brokers {
           startMs,
           Refusal.Kind.LOGIN_REFUSED,
           LoginProblems.ofBroker(config, e)
-              .orElseGet(() -> "could not be authenticated with: " + explain(e, secrets)));
+              .orElseGet(
+                  () ->
+                      "could not be authenticated with: "
+                          + explain(e, secrets)
+                          + invalidCertificate()));
     } catch (IOException e) {
       throw down(
           peer,
@@ -327,7 +336,7 @@ final class KafkaWire implements Brokers {
           Refusal.Kind.UNREACHABLE,
           System.currentTimeMillis() - startMs >= timeoutMs
               ? "did not answer within " + timeoutMs + " ms (request.timeout.ms)"
-              : "cannot be reached, or closed the connection");
+              : "cannot be reached, or closed the connection" + invalidCertificate());
     } catch (RuntimeException | LinkageError e) {
       throw down(
           peer,
@@ -337,6 +346,10 @@ final class KafkaWire implements Brokers {
     } finally {
       Thread.currentThread().setContextClassLoader(before);
     }
+  }
+
+  private String invalidCertificate() {
+    return Certificates.whyInvalid(config, Instant.now()).map(why -> "; " + why).orElse("");
   }
 
   /** Each further partition would wait as long, so a broker is left alone for a while. */

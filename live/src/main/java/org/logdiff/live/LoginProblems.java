@@ -3,6 +3,7 @@ package org.logdiff.live;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -32,7 +33,38 @@ final class LoginProblems {
           KAFKA + "oauthbearer.OAuthBearerLoginModule",
           List.of("OAUTHBEARER"));
 
+  /** The parts of Java that logins use, and that a trimmed runtime can lack. */
+  private static final Map<String, String> MODULES_BY_PACKAGE =
+      Map.of(
+          "com.sun.security.auth.",
+          "jdk.security.auth",
+          "com.sun.security.jgss.",
+          "jdk.security.jgss",
+          "java.net.http.",
+          "java.net.http",
+          "java.sql.",
+          "java.sql",
+          "java.beans.",
+          "java.desktop");
+
   private LoginProblems() {}
+
+  /**
+   * What to do about a message that names a missing class. No jar can supply a class of Java
+   * itself.
+   */
+  static String ofMissingClass(String message, Predicate<String> hasModule) {
+    String dotted = message.replace('/', '.');
+    return MODULES_BY_PACKAGE.entrySet().stream()
+        .filter(each -> dotted.contains(each.getKey()) && !hasModule.test(each.getValue()))
+        .findAny()
+        .map(
+            each ->
+                "this Java runtime lacks the module "
+                    + each.getValue()
+                    + ", so use logdiff's archive without Java, with a complete Java 17 or later")
+        .orElse("give the jars of a login plug-in with --class-path");
+  }
 
   /**
    * Says so if one of Kafka's own login modules cannot serve the mechanism. The client itself would

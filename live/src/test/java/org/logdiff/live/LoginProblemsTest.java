@@ -73,4 +73,19 @@ public class LoginProblemsTest {
       assertFalse(message.contains("hunter2"), message);
     }
   }
+
+  @Test
+  void aClassOfJavaItselfIsNotSoughtOnTheClassPath() {
+    String kerberos = "No LoginModule found for com.sun.security.auth.module.Krb5LoginModule";
+    assertTrue(
+        LoginProblems.ofMissingClass(kerberos, module -> false)
+            .contains("module jdk.security.auth"));
+    assertTrue(
+        LoginProblems.ofMissingClass(
+                "NoClassDefFoundError: java/net/http/HttpClient", module -> false)
+            .contains("module java.net.http"));
+    assertTrue(
+        LoginProblems.ofMissingClass("No LoginModule found for org.example.Login", module -> false)
+            .contains("--class-path"));
+  }
 }
