@@ -9,9 +9,16 @@ import java.util.Set;
  * it. Slim copies store it by these names.
  *
  * @param hazard what the same file does to a start; null for nothing
+ * @param aliases the fingerprints that the same fault gets from other evidence; see {@code
+ *     Fingerprint.aliases}
  */
-public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations, LossDetail loss) {
-  public static final Detail NONE = new Detail(null, Set.of(), List.of(), null);
+public record Detail(
+    Hazard hazard,
+    Set<Fact> facts,
+    List<Citation> citations,
+    LossDetail loss,
+    List<String> aliases) {
+  public static final Detail NONE = new Detail(null, Set.of(), List.of(), null, List.of());
 
   /**
    * A line of a broker's text log.
@@ -24,6 +31,7 @@ public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations, L
   public Detail {
     facts = facts == null || facts.isEmpty() ? Set.of() : EnumSet.copyOf(facts);
     loss = loss == null ? LossDetail.NONE : loss;
+    aliases = aliases == null ? List.of() : aliases;
   }
 
   /** Something that is so. */
@@ -96,11 +104,11 @@ public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations, L
   }
 
   public static Detail of(Fact... facts) {
-    return new Detail(null, Set.copyOf(List.of(facts)), List.of(), null);
+    return new Detail(null, Set.copyOf(List.of(facts)), List.of(), null, List.of());
   }
 
   public static Detail of(Hazard hazard) {
-    return new Detail(hazard, Set.of(), List.of(), null);
+    return new Detail(hazard, Set.of(), List.of(), null, List.of());
   }
 
   public static Detail of(LossDetail loss) {
@@ -118,24 +126,32 @@ public record Detail(Hazard hazard, Set<Fact> facts, List<Citation> citations, L
     }
     Set<Fact> all = EnumSet.of(fact);
     all.addAll(facts);
-    return new Detail(hazard, all, citations, loss);
+    return new Detail(hazard, all, citations, loss, aliases);
   }
 
   public Detail without(Fact fact) {
     return new Detail(
-        hazard, Set.copyOf(facts.stream().filter(each -> each != fact).toList()), citations, loss);
+        hazard,
+        Set.copyOf(facts.stream().filter(each -> each != fact).toList()),
+        citations,
+        loss,
+        aliases);
   }
 
   /** The same with another hazard. */
   public Detail with(Hazard other) {
-    return new Detail(other, facts, citations, loss);
+    return new Detail(other, facts, citations, loss, aliases);
   }
 
   public Detail with(LossDetail other) {
-    return new Detail(hazard, facts, citations, other);
+    return new Detail(hazard, facts, citations, other, aliases);
   }
 
   public Detail citing(List<Citation> lines) {
-    return new Detail(hazard, facts, List.copyOf(lines), loss);
+    return new Detail(hazard, facts, List.copyOf(lines), loss, aliases);
+  }
+
+  public Detail withAliases(List<String> others) {
+    return new Detail(hazard, facts, citations, loss, List.copyOf(others));
   }
 }

@@ -28,6 +28,7 @@ public final class FindingBuilder {
   private List<Reading> readings = List.of();
   private Picture picture;
   private Detail detail = Detail.NONE;
+  private List<String> aliases = List.of();
   private LifeEvent event;
   private boolean isPlaceAssumed;
   private List<OffsetRange> records = List.of();
@@ -118,6 +119,12 @@ public final class FindingBuilder {
     return this;
   }
 
+  /** The fingerprints that the same fault gets from other evidence. */
+  public FindingBuilder aliases(List<String> fingerprints) {
+    aliases = fingerprints;
+    return this;
+  }
+
   public FindingBuilder timeline(List<TimelineEntry> clauses) {
     timeline = clauses;
     return this;
@@ -167,6 +174,6 @@ public final class FindingBuilder {
         event == null
             ? null
             : new Fault(event, producerId, candidateOffsets, isPlaceAssumed, records),
-        detail);
+        aliases.isEmpty() ? detail : detail.withAliases(aliases));
   }
 }

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.report;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -8,9 +7,9 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
@@ -66,17 +65,7 @@ public record FindingGroup(List<Finding> findings) {
 
   /** Stands for just these findings: with one more or one fewer it is another. */
   public String fingerprint() {
-    return findings.size() == 1
-        ? first().fingerprint()
-        : UUID.nameUUIDFromBytes(
-                findings.stream()
-                    .map(Finding::fingerprint)
-                    .sorted()
-                    .collect(Collectors.joining())
-                    .getBytes(StandardCharsets.UTF_8))
-            .toString()
-            .replace("-", "")
-            .substring(0, 24);
+    return Aliases.ofGroup(findings.stream().map(Finding::fingerprint).toList());
   }
 
   /** In one sentence. */
@@ -130,6 +119,7 @@ public record FindingGroup(List<Finding> findings) {
           .filter(group -> known.contains(group.fingerprint()))
           .forEach(group -> group.findings().forEach(f -> fingerprints.add(f.fingerprint())));
     }
+    Aliases.meantBy(known, findings).values().forEach(fingerprints::addAll);
     return fingerprints;
   }
 }

@@ -131,13 +131,9 @@ public final class KnownInReport {
   }
 
   private List<Finding> unknown(List<Finding> findings) {
-    List<Finding> unknown = new ArrayList<>(findings);
-    for (FindingGroup group : FindingGroup.of(findings)) {
-      if (known.contains(group.fingerprint())) {
-        unknown.removeAll(group.findings());
-      }
-    }
-    unknown.removeIf(finding -> known.contains(finding.fingerprint()));
+    Set<String> muted = FindingGroup.knownAmong(findings, known);
+    List<Finding> unknown =
+        findings.stream().filter(finding -> !muted.contains(finding.fingerprint())).toList();
     leftOut += findings.size() - unknown.size();
     return unknown;
   }

@@ -281,4 +281,14 @@ public record PartitionContext(
     String node = replica == null ? "-" : Fingerprint.node(replica.nodeId(), replica.name());
     return Fingerprint.of(kind, partition(), topicId(), node, key, offset);
   }
+
+  /** See {@link Fingerprint#aliases}. */
+  public List<String> aliases(FindingKind kind, Replica replica, long firstOffset) {
+    return Fingerprint.aliases(
+        kind,
+        partition(),
+        topicId(),
+        Fingerprint.node(replica.nodeId(), replica.name()),
+        firstOffset);
+  }
 }

@@ -138,6 +138,7 @@ public final class InheritedOpenFindings {
             context.fingerprint(kind, replica, null, loss.open().firstOffset()),
             replica.name(),
             summary(loss, kind, replica, mayBeJoined(loss) ? null : offset, reopened))
+        .aliases(context.aliases(kind, replica, loss.open().firstOffset()))
         .event(reopened.event())
         .readings(reopened.readings(kind, replica.name()))
         .assumedPlace(mayBeJoined(loss))

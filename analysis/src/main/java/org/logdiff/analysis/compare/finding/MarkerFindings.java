@@ -172,6 +172,7 @@ public final class MarkerFindings {
                 replica.name(),
                 part,
                 place.assumptions().isEmpty() ? place.offset() : null))
+        .aliases(context.aliases(kind.kind(), replica, part.firstOffset()))
         .assumedPlace(!place.assumptions().isEmpty())
         .records(dataOf(part))
         .confidence(kind.confidence())
@@ -295,6 +296,7 @@ public final class MarkerFindings {
             replica.name(),
             summary(
                 kind, replica.name(), part, place.assumptions().isEmpty() ? place.offset() : null))
+        .aliases(context.aliases(kind, replica, part.firstOffset()))
         .assumedPlace(!place.assumptions().isEmpty())
         .records(dataOf(part))
         .confidence(confidence)

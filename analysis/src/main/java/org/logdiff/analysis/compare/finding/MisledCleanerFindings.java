@@ -85,6 +85,7 @@ public final class MisledCleanerFindings {
                 + " missed an ABORT marker"
                 + ofProducers(producers)
                 + ", and its cleaner has since removed committed records in favour of aborted ones")
+        .aliases(context.aliases(FindingKind.LOST_ABORT_MARKER, replica, first.offset()))
         .confidence(Confidence.INFERRED)
         .among(places.only().isPresent() ? places.only().getAsLong() : null, places.ranges())
         .producerId(producers.size() == 1 ? producers.get(0) : null)

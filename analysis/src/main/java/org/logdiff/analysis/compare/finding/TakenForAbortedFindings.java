@@ -98,6 +98,7 @@ final class TakenForAbortedFindings {
             context.fingerprint(FindingKind.LOST_COMMIT_MARKER, replica, null, part.firstOffset()),
             replica.name(),
             replica.name() + " missed the COMMIT marker of " + transaction)
+        .aliases(context.aliases(FindingKind.LOST_COMMIT_MARKER, replica, part.firstOffset()))
         .confidence(confidence)
         .event(LifeEvent.MISLED_CLEANER)
         .records(List.of(data))

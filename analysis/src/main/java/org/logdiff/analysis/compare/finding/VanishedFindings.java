@@ -143,6 +143,7 @@ public final class VanishedFindings {
                 + producerId
                 + "'s transaction at offset "
                 + where)
+        .aliases(context.aliases(kind, replica, firstOffset))
         .producerId(producerId);
   }
 

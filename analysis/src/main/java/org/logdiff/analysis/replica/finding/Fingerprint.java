@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.replica.BrokerId;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.report.FindingKind;
@@ -15,6 +17,12 @@ import org.logdiff.analysis.report.FindingKind;
  */
 public final class Fingerprint {
   private static final int BYTES = 12;
+
+  private static final List<FindingKind> LOST_MARKERS =
+      List.of(
+          FindingKind.LOST_COMMIT_MARKER,
+          FindingKind.LOST_ABORT_MARKER,
+          FindingKind.LOST_END_MARKER);
 
   private Fingerprint() {}
 
@@ -54,5 +62,28 @@ public final class Fingerprint {
             () ->
                 "name "
                     + (BrokerId.of(name) instanceof BrokerId.Directory own ? own.name() : name));
+  }
+
+  /** Of a transaction that a broker reports as open although it has ended on another broker. */
+  public static String ofStuck(String partition, String topicId, String node, long firstOffset) {
+    return of(
+        FindingKind.LOST_END_MARKER, partition, topicId, "stuck on " + node, null, firstOffset);
+  }
+
+  /**
+   * All fingerprints that one lost marker can get, always in the same order; empty for other kinds.
+   * The kind is part of a fingerprint, and the cluster forgets a marker's type when the
+   * transactional id expires.
+   */
+  public static List<String> aliases(
+      FindingKind kind, String partition, String topicId, String node, long firstOffset) {
+    if (!LOST_MARKERS.contains(kind)) {
+      return List.of();
+    }
+    return Stream.concat(
+            LOST_MARKERS.stream()
+                .map(each -> of(each, partition, topicId, node, null, firstOffset)),
+            Stream.of(ofStuck(partition, topicId, node, firstOffset)))
+        .toList();
   }
 }

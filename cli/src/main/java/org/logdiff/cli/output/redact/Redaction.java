@@ -475,6 +475,7 @@ public final class Redaction {
         id == null
             ? plain
             : plain.with(plain.loss().withTransactionalId(names.transactionalId(id)));
+    detail = detail.withAliases(plain.aliases().stream().map(this::fingerprint).toList());
     Hazard hazard = detail.hazard();
     if (hazard == null) {
       return detail;
