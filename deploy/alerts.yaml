@@ -52,7 +52,7 @@ groups:
             Kafka cluster {{ $labels.run }}: broker {{ $labels.broker }} is out of the ISR, and can miss tombstones
             {{- with printf "logdiff_risk_endangered_topics{run=%q,broker=%q}" $labels.run $labels.broker | query }}
             of topic {{ first . | label "topic" }}{{ if gt (first . | value) 1.0 }} (the first of {{ first . | value }} topics){{ end }}{{ end }}
-            {{- with printf "logdiff_risk_seconds_left{run=%q,broker=%q}" $labels.run $labels.broker | query }}
+            {{- with printf "floor(logdiff_risk_deadline_timestamp_seconds{run=%[1]q,broker=%[2]q} - time()) or logdiff_risk_seconds_left{run=%[1]q,broker=%[2]q}" $labels.run $labels.broker | query }}
             {{ if gt (first . | value) 0.0 }}in {{ first . | value | humanizeDuration }}{{ else }}now{{ end }}{{ end }}.
           description: Start the broker, or pause compaction with the command from the status page or from logdiff risk --metadata-only.
           runbook_url: docs/reference/alerts.md#kafkabrokerisabouttomisstombstones
@@ -104,11 +104,13 @@ groups:
           runbook_url: docs/reference/alerts.md#logdiffdoesnotobserve
           status_page_url: *page
       - alert: LogdiffCannotObserve
-        expr: max by (run) (logdiff_risk_exit_status) == 2 and on (run) logdiff_watch_start_timestamp_seconds
+        expr: >-
+          (max by (run) (logdiff_risk_exit_status) == 2 and on (run) logdiff_watch_start_timestamp_seconds)
+          or (max by (run) (logdiff_risk_hidden_partitions) > 0 and on (run) logdiff_risk_observed_partitions == 0)
         for: 15m
         labels: {severity: critical}
         annotations:
-          summary: "Kafka cluster {{ $labels.run }}: the observations of logdiff fail."
+          summary: "Kafka cluster {{ $labels.run }}: the observations of logdiff fail, or see none of the watched topics."
           description: No warning can come before a loss. The status page says why.
           runbook_url: docs/reference/alerts.md#logdiffcannotobserve
           status_page_url: *page

@@ -15,6 +15,7 @@ kafka:
   # Required, as in my-cluster-kafka-bootstrap:9093.
   bootstrapServer: ""
   # Turns TLS on. A Secret with the key ca.crt, such as Strimzi's my-cluster-cluster-ca-cert.
+  # Each further key ca*.crt is trusted too.
   caSecret: ""
   # The Secret of a Strimzi KafkaUser, which has the user's name.
   userSecret: ""
@@ -26,7 +27,7 @@ kafka:
   # that those settings name. The pod sees them in /etc/logdiff.
   propertiesSecret: ""
 
-# How many bytes of replicas one comparison may fetch.
+# How many bytes of replicas one comparison may fetch: a whole number with K, M, G or T. 200G and 200Gi are the same.
 budget: 200G
 # When the daily comparison begins, in UTC.
 compareAt: "01:00"
@@ -44,7 +45,7 @@ resources:
     cpu: 100m
     memory: 512Mi
   limits:
-    memory: 2Gi
+    memory: 3Gi
 
 # The state file and the last reports. helm uninstall keeps this volume.
 state:
@@ -55,6 +56,18 @@ state:
 scratch:
   size: 50Gi
   storageClass: ""
+
+# A pod with Kafka's tools, for the commands and the repair script of the status page. It runs only
+# after you have started it, and shares the values resources, env, extraVolumes and the like with watch.
+repair:
+  # Turns it on. An image with bash, Java 17 or later and Kafka's tools in /opt/kafka/bin, such as that of Strimzi's brokers.
+  image: ""
+  # As kafka.userSecret or kafka.propertiesSecret, for a user who may change the topics.
+  userSecret: ""
+  propertiesSecret: ""
+  # For the backup and the new comparison: three times the size of all replicas of the repaired
+  # partitions. The volume has the class state.storageClass, and stays until you delete its claim.
+  size: 50Gi
 
 # A Service in front of the status page, which has neither TLS nor a login.
 service:
@@ -70,6 +83,8 @@ prometheusRule:
   labels: {}
   # Added to each alert, for Alertmanager's routes.
   alertLabels: {}
+  # Fires the critical alert LogdiffTestAlert for this cluster, to try the way to your phone.
+  testAlert: false
 # Where your team reads the folder docs. Each runbook_url begins with it.
 docsUrl: ""
 
@@ -92,6 +107,8 @@ podAnnotations: {}
 serviceAccountName: ""
 env: []
 envFrom: []
+# For example, to copy the jars of a login plug-in into one of the extraVolumes.
+initContainers: []
 extraVolumes: []
 extraVolumeMounts: []
 nodeSelector: {}

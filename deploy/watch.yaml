@@ -47,9 +47,13 @@ spec:
             - "--compare-at=$(COMPARE_AT)"
             - "--run-name=$(RUN_NAME)"
             - --listen=0.0.0.0:9404
+          # The status page puts these names into its kubectl commands.
+          env:
+            - {name: LOGDIFF_POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+            - {name: LOGDIFF_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
           envFrom:
-          - configMapRef:
-              name: logdiff
+            - configMapRef:
+                name: logdiff
           ports:
             - {name: metrics, containerPort: 9404}
           # The health check fails only if the observations hang, never because of the cluster.
@@ -64,7 +68,7 @@ spec:
           # The comparisons are further processes in this container.
           resources:
             limits:
-              memory: 2Gi
+              memory: 3Gi
             requests:
               cpu: 100m
               memory: 512Mi

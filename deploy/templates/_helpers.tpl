@@ -13,14 +13,19 @@ app.kubernetes.io/name: {{ include "logdiff.name" . }}
 app.kubernetes.io/component: watch
 {{- end }}
 
-{{/* Kafka's DirectoryConfigProvider reads the Secrets at each login, so a renewal needs no restart. */}}
+{{/*
+Kafka's DirectoryConfigProvider reads the Secrets at each login, so a renewal needs no restart.
+The argument is the value "kafka", and as "trust" the settings that name the CA's certificates.
+*/}}
 {{- define "logdiff.clientProperties" -}}
-{{- $kafka := .Values.kafka }}
+{{- $kafka := .kafka }}
 {{- $settings := dict }}
 {{- if $kafka.caSecret }}
   {{- $_ := set $settings "security.protocol" "SSL" }}
   {{- $_ := set $settings "ssl.truststore.type" "PEM" }}
-  {{- $_ := set $settings "ssl.truststore.location" "/etc/kafka/ca/ca.crt" }}
+  {{- if not (hasKey $kafka.properties "ssl.truststore.location") }}
+    {{- $_ := merge $settings .trust }}
+  {{- end }}
 {{- end }}
 {{- if $kafka.userSecret }}
   {{- $_ := set $settings "config.providers" "dir" }}
@@ -39,4 +44,35 @@ app.kubernetes.io/component: watch
 {{- range $name, $value := mergeOverwrite $settings $kafka.properties }}
 {{ $name }}={{ $value | replace "\\" "\\\\" | replace "\n" "\\n" }}
 {{- end }}
+{{- end }}
+
+{{- define "logdiff.image" -}}
+{{- printf "%s:%s" (required "set image.repository to the image of logdiff" .Values.image.repository) (default .Chart.AppVersion .Values.image.tag) | quote }}
+{{- end }}
+
+{{/* Empty without a repair pod. A StatefulSet's name may have 52 characters. */}}
+{{- define "logdiff.repairName" -}}
+{{- if (.Values.repair).image }}{{ include "logdiff.name" . | trunc 45 | trimSuffix "-" }}-repair{{ end }}
+{{- end }}
+
+{{- define "logdiff.podSettings" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+securityContext:
+  {{- toYaml .Values.podSecurityContext | nindent 2 }}
+{{- range $field, $value := pick .Values "serviceAccountName" "imagePullSecrets" "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
+{{- if $value }}
+{{ dict $field $value | toYaml }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "logdiff.containerLimits" -}}
+resources:
+  {{- toYaml .Values.resources | nindent 2 }}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities:
+    drop: [ALL]
 {{- end }}

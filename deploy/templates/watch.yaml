@@ -31,18 +31,14 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        {{- toYaml .Values.podSecurityContext | nindent 8 }}
-      {{- range $field, $value := pick .Values "serviceAccountName" "imagePullSecrets" "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
-      {{- if $value }}
-      {{- dict $field $value | toYaml | nindent 6 }}
-      {{- end }}
+      {{- include "logdiff.podSettings" . | nindent 6 }}
+      {{- with .Values.initContainers }}
+      initContainers:
+        {{- toYaml . | nindent 8 }}
       {{- end }}
       containers:
         - name: logdiff
-          image: {{ printf "%s:%s" (required "set image.repository to the image of logdiff" .Values.image.repository) (default .Chart.AppVersion .Values.image.tag) | quote }}
+          image: {{ include "logdiff.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args:
             - watch
@@ -62,10 +58,19 @@ spec:
             {{- range .Values.extraArgs }}
             - {{ quote . }}
             {{- end }}
-          {{- range $field, $value := pick .Values "env" "envFrom" }}
-          {{- if $value }}
-          {{- dict $field $value | toYaml | nindent 10 }}
-          {{- end }}
+          # The status page puts these names into its kubectl commands.
+          env:
+            - {name: LOGDIFF_POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+            - {name: LOGDIFF_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            {{- with include "logdiff.repairName" . }}
+            - {name: LOGDIFF_REPAIR_STATEFULSET, value: {{ quote . }}}
+            {{- end }}
+            {{- with .Values.env }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          {{- with .Values.envFrom }}
+          envFrom:
+            {{- toYaml . | nindent 12 }}
           {{- end }}
           ports:
             - {name: metrics, containerPort: 9404}
@@ -79,13 +84,7 @@ spec:
             periodSeconds: 30
             timeoutSeconds: 10
           # The comparisons are further processes in this container.
-          resources:
-            {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+          {{- include "logdiff.containerLimits" . | nindent 10 }}
           # Without subPath, a renewed Secret reaches the running pod.
           volumeMounts:
             - {name: state, mountPath: /state}

@@ -142,3 +142,33 @@ tests:
       - expr: group by (run) (ALERTS{alertname="LogdiffMetricsAreAbsent",alertstate="firing"})
         eval_time: 20m
         exp_samples: [{labels: '{run="orders"}', value: 1}]
+
+  - name: the countdown goes by the deadline, although no further observation comes
+    interval: 1m
+    input_series:
+      - {series: 'logdiff_risk_outages{run="orders",broker="3",stage="due"}', values: 1x5}
+      - {series: 'logdiff_risk_seconds_left{run="orders",broker="3"}', values: 113x5}
+      - {series: 'logdiff_risk_deadline_timestamp_seconds{run="orders",broker="3"}', values: 113x5}
+    alert_rule_test:
+      - alertname: KafkaBrokerIsAboutToMissTombstones
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: *due
+            exp_annotations: {<<: *dueText, summary: "Kafka cluster orders: broker 3 is out of the ISR, and can miss tombstones in 53s.", status_page_url: ""}
+      - alertname: KafkaBrokerIsAboutToMissTombstones
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: *due
+            exp_annotations: {<<: *dueText, summary: "Kafka cluster orders: broker 3 is out of the ISR, and can miss tombstones now.", status_page_url: ""}
+
+  - name: the loss of all permissions pages, and one hidden topic does not
+    interval: 1m
+    input_series:
+      - {series: 'logdiff_risk_hidden_partitions{run="orders"}', values: 9x20}
+      - {series: 'logdiff_risk_observed_partitions{run="orders"}', values: 0x20}
+      - {series: 'logdiff_risk_hidden_partitions{run="other"}', values: 1x20}
+      - {series: 'logdiff_risk_observed_partitions{run="other"}', values: 8x20}
+    promql_expr_test:
+      - expr: group by (run) (ALERTS{alertname="LogdiffCannotObserve",alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{labels: '{run="orders"}', value: 1}]

@@ -29,11 +29,13 @@ import org.logdiff.samples.Effort;
 /**
  * Random lives of a cluster with the scheduled runs, and with runs by hand. The model knows which
  * replicas have a deleted value or an aborted record without its marker, and nothing of the state
- * file. Two laws hold:
+ * file. These laws hold:
  *
  * <ul>
  *   <li>While a loss that any run has found remains, the metrics of no run are green. That includes
  *       the log that a stopped broker has kept at a reassignment.
+ *   <li>The loss of the permissions on a topic ends no warning about an outage or a stuck
+ *       transaction.
  *   <li>Once the losses of a partition are repaired, one comparison of it ends its findings. A
  *       stuck transaction that only an observation has seen can need {@code --known}, because
  *       nothing tells how it should have ended.
@@ -46,6 +48,9 @@ class AlarmLawTest {
   private static final int EVENTS = 60;
   private static final List<Integer> BROKERS = List.of(1, 2, 3);
   private static final List<String> TOPICS = List.of("orders", "users");
+
+  private static final List<String> WARNINGS =
+      List.of("logdiff_risk_outages.*due", "logdiff_risk_stuck_transactions");
 
   @TempDir Path folder;
   private final Map<String, Integer> checked = new TreeMap<>();
@@ -91,11 +96,15 @@ class AlarmLawTest {
         if (seed % 4 == 2) {
           life.beginWithLossOnStoppedBroker();
         }
+        if (seed % 4 == 3) {
+          life.beginWithLostPermissions();
+        }
         life.live();
       }
     }
     System.out.println("Runs that were checked: " + checked);
     assertTrue(checked.containsKey("with a loss on an unassigned broker"), checked::toString);
+    assertTrue(checked.keySet().containsAll(WARNINGS), checked::toString);
     for (String kind : List.of("tombstone", "marker")) {
       assertTrue(
           checked.containsKey("with a lost " + kind + " on all replicas"), checked::toString);
@@ -348,10 +357,31 @@ class AlarmLawTest {
       losses.remove(loss);
     }
 
-    private void toggleHidden(String topic) {
+    void beginWithLostPermissions() throws IOException {
+      lose("orders", true);
+      observe();
+      toggleOutage();
+      observe();
+      cluster.idleFor(Duration.ofDays(2));
+      for (String topic : TOPICS) {
+        toggleHidden(topic);
+      }
+    }
+
+    private void toggleHidden(String topic) throws IOException {
+      Run before = observe();
       boolean isHidden = hidden.add(topic) || !hidden.remove(topic);
       events.add((isHidden ? "hide " : "show ") + topic);
       cluster.brokers.setHidden(topic, isHidden);
+      if (isHidden) {
+        Run after = observe();
+        for (String warning : WARNINGS) {
+          assertTrue(after.gauge(warning) >= before.gauge(warning), () -> describe(after));
+          if (before.gauge(warning) > 0) {
+            checked.merge(warning, 1, Integer::sum);
+          }
+        }
+      }
     }
 
     private void changeSettings(Map<String, String> settings, String topic) {

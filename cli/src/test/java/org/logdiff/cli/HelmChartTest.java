@@ -59,7 +59,7 @@ class HelmChartTest {
   void watchTakesTheArgumentsAndFindsItsFiles() throws Exception {
     Map<String, JsonNode> all =
         render(
-            "externalUrl=https://example.com/a,known={2df81bbd3c2c4a8ba42d37fe},extraArgs={--topic=a*}");
+            "budget=200Gi,externalUrl=https://example.com/a,known={2df81bbd3c2c4a8ba42d37fe},extraArgs={--topic=a*}");
     JsonNode container = all.get(DEPLOYMENT).at(POD + "/containers/0");
     String[] words =
         container.get("args").valueStream().map(JsonNode::asText).toArray(String[]::new);
@@ -110,11 +110,45 @@ class HelmChartTest {
         "image.repository= | set image.repository",
         "kafka.bootstrapServers=kafka:9092 | bootstrapServers",
         "kafka.authentication=plain | authentication",
+        "budget=1.5T | budget",
+        "budget=0G | budget",
+        "compareAt=24:00 | compareAt",
+        "kafka.userSecret=user,repair.image=kafka | set repair.userSecret",
         "kafka.propertiesSecret=all,kafka.userSecret=user | excludes",
       })
   void aMistakeInTheValuesIsNamed(String values, String words) throws Exception {
     String printed = run(1, "helm", "template", "deploy", "--set=" + REQUIRED + "," + values);
     assertTrue(printed.contains(words), printed);
+  }
+
+  @Test
+  void theRepairPodIsStoppedAndHasItsOwnUser() throws Exception {
+    Map<String, JsonNode> all =
+        render(
+            "kafka.caSecret=ca,kafka.userSecret=reader,repair.image=kafka,repair.userSecret=writer,initContainers[0].name=plugins");
+    JsonNode watch = all.get(DEPLOYMENT).at(POD);
+    JsonNode repair =
+        all.get(
+            "StatefulSet "
+                + with(watch.at("/containers/0/env"), "name", "LOGDIFF_REPAIR_STATEFULSET")
+                    .get("value")
+                    .asText());
+    assertEquals("0", repair.at("/spec/replicas").asText());
+    assertEquals(List.of("ca", "writer"), repair.findValuesAsText("secretName"));
+    assertEquals(List.of("ca", "reader"), watch.findValuesAsText("secretName"));
+    assertEquals("plugins", watch.at("/initContainers/0/name").asText());
+    assertEquals("plugins", repair.at(POD + "/initContainers/1/name").asText());
+  }
+
+  @Test
+  void theTestAlertTakesTheRouteOfTheRealOnes() throws Exception {
+    JsonNode rule =
+        render(
+                "prometheusRule.testAlert=true,prometheusRule.labels.release=monitoring,prometheusRule.alertLabels.team=kafka")
+            .get("PrometheusRule orders-logdiff-test");
+    assertEquals("monitoring", rule.at("/metadata/labels/release").asText());
+    assertEquals(
+        tree("{severity: critical, team: kafka}"), rule.at("/spec/groups/0/rules/0/labels"));
   }
 
   @Test

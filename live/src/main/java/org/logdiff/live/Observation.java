@@ -2,7 +2,9 @@ package org.logdiff.live;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
@@ -76,5 +78,12 @@ public record Observation(
 
   public Set<Integer> runningBrokers() {
     return addresses.keySet();
+  }
+
+  /** The brokers' namespace, if their addresses show Strimzi. */
+  public Optional<String> strimziNamespace() {
+    return addresses.values().stream()
+        .flatMap(each -> FetchManifest.strimziNamespaceOf(each).stream())
+        .findFirst();
   }
 }

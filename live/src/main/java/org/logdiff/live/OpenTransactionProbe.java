@@ -66,7 +66,7 @@ final class OpenTransactionProbe {
         (each.endedOn().isEmpty() ? onAll : differing).add(each);
       }
     }
-    return new OpenTransactions(confirmed(differing), onAll, unanswered);
+    return new OpenTransactions(confirmed(differing), onAll, differing, unanswered);
   }
 
   private static List<Transaction> transactions(

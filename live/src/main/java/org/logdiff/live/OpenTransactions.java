@@ -10,11 +10,13 @@ import org.logdiff.format.TopicPartition;
  *
  * @param stuck open on a replica whose log has passed the end of the transaction on another one
  * @param openOnAll open on every replica that has answered
+ * @param openOnSome open on only some replicas, whether stuck or just ending
  * @param unanswered the partitions of which a replica has not answered, by the reason
  */
 public record OpenTransactions(
     List<Transaction> stuck,
     List<Transaction> openOnAll,
+    List<Transaction> openOnSome,
     Map<Unanswered, Set<TopicPartition>> unanswered) {
 
   /**

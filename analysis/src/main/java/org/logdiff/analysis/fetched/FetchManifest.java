@@ -77,7 +77,14 @@ public record FetchManifest(
    * brokers are POD.CLUSTER-kafka-brokers.NAMESPACE.svc, with or without the cluster's domain.
    */
   public static String operatorOf(String address) {
-    return address.matches("[^.]+\\.[^.]+-kafka-brokers\\.[^.]+\\.svc[.:].*") ? STRIMZI : null;
+    return strimziNamespaceOf(address).isPresent() ? STRIMZI : null;
+  }
+
+  /** The NAMESPACE of such an address. */
+  public static Optional<String> strimziNamespaceOf(String address) {
+    return address.matches("[^.]+\\.[^.]+-kafka-brokers\\.[^.]+\\.svc[.:].*")
+        ? Optional.of(address.split("\\.", -1)[2])
+        : Optional.empty();
   }
 
   /**

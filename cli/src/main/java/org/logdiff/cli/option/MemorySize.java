@@ -6,9 +6,10 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A number of bytes, written as the JVM takes it: {@code 512m}, {@code 2g}. */
+/** A number of bytes, written as the JVM or Kubernetes takes it: {@code 512m}, {@code 2Gi}. */
 public final class MemorySize implements ITypeConverter<Long> {
-  private static final Pattern SIZE = Pattern.compile("([0-9]{1,18})([kmgt]?)(?:i?b)?");
+  private static final Pattern SIZE =
+      Pattern.compile("([0-9]{1,18})([kmgt]?)(?:i?b|(?<=[kmgt])i)?");
   private static final String UNITS = "kmgt";
 
   /** Less would only ever make more passes. */

@@ -109,9 +109,14 @@ public final class ForecastMonitoring {
   }
 
   public static MonitoringOptions.Measured measured(OutageForecast forecast) {
+    return measured(forecast, forecast.observation().atMs());
+  }
+
+  /** With the time that is left at some time since the observation. */
+  public static MonitoringOptions.Measured measured(OutageForecast forecast, long nowMs) {
     return new MonitoringOptions.Measured(
         summary(forecast),
-        metrics -> addGauges(forecast, metrics),
+        metrics -> addGauges(forecast, nowMs, metrics),
         ExitStatus.of(forecast.answer()).code());
   }
 
@@ -137,8 +142,10 @@ public final class ForecastMonitoring {
   }
 
   /** The gauges beside those that every run of {@code risk} has. */
-  private static void addGauges(OutageForecast forecast, Metrics metrics) throws IOException {
+  private static void addGauges(OutageForecast forecast, long nowMs, Metrics metrics)
+      throws IOException {
     Map<String, Long> secondsLeft = new TreeMap<>();
+    Map<String, Long> deadlines = new TreeMap<>();
     Map<String, Long> outages = new TreeMap<>();
     for (OutageWords words : OutageWords.of(forecast)) {
       String broker = label("broker", Integer.toString(words.node()));
@@ -146,7 +153,8 @@ public final class ForecastMonitoring {
           broker + "," + label("stage", Names.hyphenated(words.stage())),
           (long) words.outages().size());
       if (words.stage().isCountingDown()) {
-        secondsLeft.merge(broker, words.first().secondsLeft(), Math::min);
+        secondsLeft.merge(broker, Math.max(0, words.leftMs(nowMs) / 1000), Math::min);
+        deadlines.merge(broker, words.first().deadlineSeconds(), Math::min);
       }
     }
     Map<String, Long> stuck = new TreeMap<>();
@@ -173,6 +181,7 @@ public final class ForecastMonitoring {
         "seconds_left",
         "Until compaction can remove a tombstone or marker that a broker out of the ISR lacks.",
         secondsLeft);
+    metrics.gauge("deadline_timestamp_seconds", "When the time of seconds_left is up.", deadlines);
     metrics.gauge(
         "endangered_topics",
         "Topics whose time runs for this broker. The label names the one with the least time left.",

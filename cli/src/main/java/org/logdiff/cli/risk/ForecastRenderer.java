@@ -7,9 +7,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Result;
-import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
-import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.analysis.report.Words;
@@ -241,7 +239,7 @@ final class ForecastRenderer {
 
   private void advice(OutageForecast forecast, Plan plan) throws IOException {
     List<Action> urgent = plan.actions().stream().filter(each -> each.phase().isUrgent()).toList();
-    steps(urgent);
+    steps(forecast, urgent);
     if (!urgent.isEmpty()) {
       page.paragraph(
           2, "While compaction is paused, logdiff risk --metadata-only shows how to resume it.");
@@ -260,37 +258,20 @@ final class ForecastRenderer {
               + Words.some(forecast.pausedTopics(), 3)
               + " is paused, so the logs grow.");
     }
-    steps(plan.actions().stream().filter(each -> !each.phase().isUrgent()).toList());
+    steps(forecast, plan.actions().stream().filter(each -> !each.phase().isUrgent()).toList());
   }
 
-  /** The credentials of this run need only read, so the commands do not repeat them. */
-  private void steps(List<Action> actions) throws IOException {
+  private void steps(OutageForecast forecast, List<Action> actions) throws IOException {
     if (actions.isEmpty()) {
       return;
     }
     page.blank();
-    Command variables = Command.of("BOOTSTRAP_SERVER=" + Shell.word(given.bootstrapServer()));
-    if (given.commandConfig().isEmpty()) {
-      page.paragraph(2, "For the following commands, set:");
-      page.command(4, variables);
-    } else {
-      page.paragraph(
-          2,
-          "For the following commands, replace admin.properties with the file of a client that has the AlterConfigs permission on the topics:");
-      page.command(4, variables.and("COMMAND_CONFIG=admin.properties"));
-    }
-    for (Action action : actions) {
-      Advice advice = PlanWords.of(action);
-      String lead = advice.title() + ". ";
-      for (Advice.Instruction instruction : advice.instructions()) {
-        page.paragraph(2, lead + instruction.text());
-        lead = "";
-        for (Command command : instruction.commands()) {
-          page.command(4, command);
-        }
-      }
-      if (advice.risk() != null) {
-        page.paragraph(2, "Risk: " + advice.risk());
+    ShownStep forTools =
+        ForecastSteps.forTools(given.bootstrapServer(), given.commandConfig().isPresent());
+    for (ShownStep each : ForecastSteps.of(actions, forecast.observation(), forTools)) {
+      page.paragraph(2, each.text());
+      for (Command command : each.commands()) {
+        page.command(4, command);
       }
     }
   }

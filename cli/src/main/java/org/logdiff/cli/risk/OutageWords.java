@@ -93,6 +93,17 @@ public record OutageWords(
 
   /** What has happened. */
   public String fact() {
+    return first().isHidden() && !first().absence().isOver()
+        ? factOfStage()
+            + " This assumes that nothing has changed since "
+            + Times.readable(first().absence().lastMs())
+            + ", when this client could last see "
+            + first().partition()
+            + "."
+        : factOfStage();
+  }
+
+  private String factOfStage() {
     ObservedAbsence absence = first().absence();
     String out = "Broker " + node + " has been out of the ISR of " + partitions();
     String kept =
@@ -180,6 +191,9 @@ public record OutageWords(
   }
 
   private String remedy() {
+    if (isRunning && first().isHidden()) {
+      return "Check that broker " + node + " is back in the ISR";
+    }
     return !isRunning
         ? "Start broker " + node
         : first().absence().isNewReplica()

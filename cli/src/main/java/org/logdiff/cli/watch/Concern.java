@@ -1,7 +1,7 @@
 package org.logdiff.cli.watch;
 
 import java.util.List;
-import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.cli.risk.ShownStep;
 
 /**
  * One thing that the status page has to say about the present.
@@ -10,9 +10,7 @@ import org.logdiff.analysis.plan.words.Command;
  * @param facts paragraphs
  * @param actions what to do, in order; empty only if all is well
  */
-record Concern(Level level, String headline, List<String> facts, List<Step> actions) {
-  /** Whole sentences, and the commands that follow them. */
-  record Step(String text, List<Command> commands) {}
+record Concern(Level level, String headline, List<String> facts, List<ShownStep> actions) {
 
   /** The gravest first. The names are the values of the label of {@code logdiff_watch_status}. */
   enum Level {

@@ -6,20 +6,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
-import org.logdiff.analysis.plan.words.PlanWords;
-import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.cli.output.text.WithoutVerdict;
+import org.logdiff.cli.risk.ForecastAnswer;
+import org.logdiff.cli.risk.ForecastSteps;
 import org.logdiff.cli.risk.OutageWords;
+import org.logdiff.cli.risk.ShownStep;
 import org.logdiff.cli.watch.Concern.Level;
-import org.logdiff.cli.watch.Concern.Step;
 import org.logdiff.cli.watch.Observer.Observed;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.OutageForecast;
@@ -27,21 +25,21 @@ import org.logdiff.live.state.Standing;
 import org.logdiff.live.state.StateSummary;
 
 /**
- * Turns what the runs have found into the concerns of the status page. The first one is the
- * verdict, also in the metrics. It is healthy only if the exit statuses of both runs are 0.
+ * Turns what the runs have found into the concerns of the status page. The gravest one is the
+ * verdict in the metrics. It is healthy only if the exit statuses of both runs are 0.
  */
 final class Concerns {
-  private static final int MOST_PARTITIONS = 10;
+
   private static final int MOST_OUTAGES = 3;
 
   private final WatchStatus status;
-  private final RunArguments arguments;
+  private final PageCommands commands;
   private final long nowMs;
   private final List<Concern> all = new ArrayList<>();
 
   private Concerns(WatchStatus status, long nowMs) {
     this.status = status;
-    arguments = status.setup().arguments();
+    commands = status.setup().commands();
     this.nowMs = nowMs;
   }
 
@@ -50,9 +48,9 @@ final class Concerns {
     Concerns concerns = new Concerns(status, nowMs);
     status
         .state()
-        .ifPresent(
-            state -> concerns.all.addAll(new ErrorConcerns(state, concerns.arguments).all()));
+        .ifPresent(state -> concerns.all.addAll(new ErrorConcerns(state, concerns.commands).all()));
     concerns.ofObserver();
+    status.forecast().filter(OutageForecast::isBlind).ifPresent(concerns::ofHidden);
     status.forecast().ifPresent(concerns::ofOutages);
     status.summary().ifPresent(concerns::ofVerdicts);
     concerns.ofComparisons();
@@ -63,7 +61,7 @@ final class Concerns {
     return concerns.all.stream().sorted(Comparator.comparing(Concern::level)).toList();
   }
 
-  private void add(Level level, String headline, List<String> facts, Step action) {
+  private void add(Level level, String headline, List<String> facts, ShownStep action) {
     all.add(new Concern(level, headline, facts, List.of(action)));
   }
 
@@ -114,7 +112,32 @@ final class Concerns {
     }
   }
 
+  private void ofHidden(OutageForecast forecast) {
+    if (forecast.hidden().isEmpty()) {
+      add(
+          Level.BLIND,
+          "the brokers show no topic to this client.",
+          List.of("No warning can come before a loss."),
+          step(
+              "If the cluster has topics, give the client of logdiff watch the permissions Read and DescribeConfigs on them."));
+      return;
+    }
+    add(
+        Level.BLIND,
+        "the brokers hide %d of %s from this client."
+            .formatted(
+                forecast.hidden().size(),
+                Phrases.count(forecast.partitions().size(), "partition", "partitions")),
+        List.of(
+            "Hidden, and not known to be deleted: "
+                + names(forecast.hidden())
+                + ". This page shows their last known state, and cannot warn of a new outage."),
+        step(
+            "Give the client of logdiff watch the permissions Read and DescribeConfigs on these topics again, or give up a topic with --exclude-topic."));
+  }
+
   private void ofOutages(OutageForecast forecast) {
+    boolean isPauseShown = false;
     List<OutageWords> outages = OutageWords.of(forecast);
     for (Answer answer : List.of(Answer.AT_RISK, Answer.UNDETERMINED)) {
       List<OutageWords> own =
@@ -123,9 +146,13 @@ final class Concerns {
         continue;
       }
       OutageWords first = own.get(0);
-      List<Step> actions = new ArrayList<>(List.of(step(first.action())));
+      List<ShownStep> actions = new ArrayList<>(List.of(step(first.action())));
       if (first.stage().isCountingDown()) {
-        actions.addAll(steps(true));
+        actions.addAll(
+            isPauseShown
+                ? List.of(step("The commands above pause these topics too."))
+                : steps(true));
+        isPauseShown = true;
       } else if (first.stage() == OutageForecast.Stage.RETURNED) {
         actions.set(0, step(whenCompared()));
       }
@@ -150,37 +177,26 @@ final class Concerns {
   }
 
   /** The planner's steps that pause compaction, or those that resume it. */
-  private List<Step> steps(boolean areUrgent) {
-    List<Step> steps = new ArrayList<>();
-    for (Action action : status.answer().orElseThrow().plan().actions()) {
-      if (action.phase().isUrgent() == areUrgent) {
-        Advice advice = PlanWords.of(action);
-        String lead = advice.title() + ". ";
-        for (Advice.Instruction each : advice.instructions()) {
-          steps.add(new Step(lead + each.text(), each.commands()));
-          lead = "";
-        }
-        Optional.ofNullable(advice.risk()).ifPresent(risk -> steps.add(step("Risk: " + risk)));
-      }
-    }
-    if (!steps.isEmpty()) {
-      steps.add(
-          0,
-          step(
-              "For the next command, set these variables. Replace admin.properties with an administrator's client properties, or leave it out if the brokers need no login:",
-              Command.of(
-                  "BOOTSTRAP_SERVER=" + Shell.word(arguments.bootstrapServer()),
-                  "COMMAND_CONFIG=admin.properties")));
-    }
-    return steps;
+  private List<ShownStep> steps(boolean areUrgent) {
+    ForecastAnswer answer = status.answer().orElseThrow();
+    return ForecastSteps.of(
+        answer.plan().actions().stream()
+            .filter(each -> each.phase().isUrgent() == areUrgent)
+            .toList(),
+        answer.forecast().observation(),
+        commands.forTools());
   }
 
   private void ofVerdicts(StateSummary state) {
     List<WithoutVerdict> groups = WithoutVerdict.of(state);
-    if (groups.isEmpty()) {
+    boolean isHidingShown = status.forecast().filter(OutageForecast::isBlind).isPresent();
+    Optional<WithoutVerdict> first =
+        groups.stream()
+            .filter(each -> !isHidingShown || each.standing() != Standing.HIDDEN)
+            .findFirst();
+    if (first.isEmpty()) {
       return;
     }
-    WithoutVerdict first = groups.get(0);
     add(
         Level.UNDETERMINED,
         "%d of %s %s no current verdict."
@@ -189,10 +205,10 @@ final class Concerns {
                 Phrases.count(state.total(), "partition", "partitions"),
                 state.withoutVerdict() == 1 ? "has" : "have"),
         groups.stream().map(each -> each.why() + ": " + names(each.partitions()) + ".").toList(),
-        toGetVerdicts(state, first));
+        toGetVerdicts(state, first.get()));
   }
 
-  private Step toGetVerdicts(StateSummary state, WithoutVerdict first) {
+  private ShownStep toGetVerdicts(StateSummary state, WithoutVerdict first) {
     if (first.standing() == Standing.HIDDEN) {
       return step("Let the client read the topic again; " + StateSummary.IF_HIDDEN + ".");
     }
@@ -208,11 +224,10 @@ final class Concerns {
     if (isComparisonNear()) {
       return step(whenCompared());
     }
-    return comparison(
+    return commands.comparison(
         first.standing() == Standing.UNDETERMINED
             ? "Compare the replicas. The report says what is missing for a verdict."
             : whenCompared() + " To get the verdicts now, compare the replicas yourself.",
-        arguments,
         first.partitions());
   }
 
@@ -271,9 +286,10 @@ final class Concerns {
                           .distinct()
                           .toList())
                   + "."),
-          step(
-              "Find out whether the coordinator will end the transaction:",
-              Command.of("logdiff txns").and(words(arguments.ofTransactions())).and("--open")));
+          commands.openTransactions("Find out whether the coordinator will end the transaction."));
+    }
+    if (forecast.isBlind() && forecast.observation().partitions().isEmpty()) {
+      return; // the notes would only repeat that
     }
     List<String> notes =
         forecast.notExamined().stream()
@@ -299,7 +315,7 @@ final class Concerns {
   private void healthy(StateSummary state, OutageForecast forecast) {
     List<OutageWords> outages = OutageWords.of(forecast);
     List<String> facts = new ArrayList<>(facts(outages));
-    List<Step> actions = new ArrayList<>();
+    List<ShownStep> actions = new ArrayList<>();
     outages.stream()
         .filter(each -> each.stage().isCountingDown())
         .limit(1)
@@ -327,7 +343,10 @@ final class Concerns {
           "--known leaves out "
               + Phrases.count(
                   Math.max(state.knownFindings(), forecast.known()), "finding", "findings")
-              + ".");
+              + "."
+              + (state.muted().isEmpty()
+                  ? ""
+                  : " Muted, and not repaired: " + names(state.muted()) + "."));
     }
     if (actions.isEmpty()) {
       facts.add(0, "Nothing needs to be done.");
@@ -345,30 +364,12 @@ final class Concerns {
             actions));
   }
 
-  /** The command that compares some partitions with the same cluster and state file. */
-  static Step comparison(
-      String why, RunArguments arguments, List<TopicPartition> partitions, String... options) {
-    List<String> selection =
-        partitions.stream().limit(MOST_PARTITIONS).map(each -> "--partition=" + each).toList();
-    return step(
-        why
-            + (partitions.size() > MOST_PARTITIONS
-                ? " The command names the first " + MOST_PARTITIONS + " partitions."
-                : "")
-            + " Run this where logdiff watch runs, as its user or as root:",
-        Command.of("logdiff").and(words(arguments.ofCluster())).and(words(selection)).and(options));
-  }
-
-  static Step step(String text, Command... commands) {
-    return new Step(text, List.of(commands));
+  static ShownStep step(String text, Command... commands) {
+    return new ShownStep(text, List.of(commands));
   }
 
   static String names(Collection<TopicPartition> partitions) {
     return Phrases.partitions(partitions.stream().map(Object::toString).toList());
-  }
-
-  private static List<String> words(List<String> words) {
-    return words.stream().map(Shell::word).toList();
   }
 
   private static String sentence(String clause) {

@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.RememberedText;
 import org.logdiff.cli.output.text.Times;
-import org.logdiff.cli.watch.Concern.Step;
+import org.logdiff.cli.risk.ShownStep;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.StateSummary.Remembered;
 import org.logdiff.live.state.StoredVerdict.Doubt;
 
 /** What the status page says about the errors of the state file. */
-record ErrorConcerns(StateView state, RunArguments arguments) {
+record ErrorConcerns(StateView state, PageCommands commands) {
   private static final int MOST_NAMED = 4;
 
   /** Errors of one situation have one way out. The most harmful situation comes first. */
@@ -49,7 +49,7 @@ record ErrorConcerns(StateView state, RunArguments arguments) {
                     Concern.Level.WRONG,
                     headline(each.getKey(), each.getValue()),
                     facts(each.getKey(), each.getValue()),
-                    List.of(action(each.getKey(), each.getValue()))))
+                    actions(each.getKey(), each.getValue())))
         .toList();
   }
 
@@ -87,6 +87,12 @@ record ErrorConcerns(StateView state, RunArguments arguments) {
                         .mapToLong(each -> each.stored().firstFoundAtMs())
                         .min()
                         .orElseThrow())));
+    List<Remembered> released = errors.stream().filter(Remembered::isReleased).toList();
+    if (!released.isEmpty()) {
+      facts.add(
+          "The transaction that held back the consumers of %s is no longer open on any replica. The error counts until a comparison proves the repair."
+              .formatted(Concerns.names(partitions(released))));
+    }
     if (situation != Situation.REPAIRABLE) {
       facts.add(
           (errors.size() > 1 ? errors.get(0).partition() + ": " : "")
@@ -102,7 +108,9 @@ record ErrorConcerns(StateView state, RunArguments arguments) {
       facts.add(
           "No replica with an error is the leader now. An election, as in a rolling restart, can change that.");
     }
-    if (errors.stream().anyMatch(each -> !each.stored().stuckAndPerhapsCommitted().isEmpty())) {
+    if (errors.stream()
+        .anyMatch(
+            each -> !each.isReleased() && !each.stored().stuckAndPerhapsCommitted().isEmpty())) {
       facts.add(
           "A replica has a stuck transaction. Do not abort the transaction: it may have been committed.");
     }
@@ -114,22 +122,17 @@ record ErrorConcerns(StateView state, RunArguments arguments) {
     return errors.stored().node().stream().anyMatch(node -> node == leader);
   }
 
-  private Step action(Situation situation, List<Remembered> errors) {
+  private List<ShownStep> actions(Situation situation, List<Remembered> errors) {
     return switch (situation) {
-      case REPAIRABLE ->
-          Concerns.comparison(
-              "Compare the replicas. The report says which replicas are correct, and the command writes the repair script plan.sh.",
-              arguments,
-              partitions(errors),
-              "--plan-script=plan.sh");
+      case REPAIRABLE -> commands.repair(partitions(errors));
       case ON_ALL_REPLICAS, UNPROVEN ->
-          Concerns.comparison(
-              RememberedText.IF_ON_ALL_REPLICAS + " The comparison has the details.",
-              arguments,
-              partitions(errors),
-              "--plan");
-      case HIDDEN -> step("Give the client of logdiff watch that permission again.");
-      case LEFT_ON_BROKER -> step(RememberedText.IF_LEFT_ON_BROKER);
+          List.of(
+              commands.comparison(
+                  RememberedText.IF_ON_ALL_REPLICAS + " The comparison has the details.",
+                  partitions(errors),
+                  "--plan"));
+      case HIDDEN -> List.of(step("Give the client of logdiff watch that permission again."));
+      case LEFT_ON_BROKER -> List.of(step(RememberedText.IF_LEFT_ON_BROKER));
     };
   }
 

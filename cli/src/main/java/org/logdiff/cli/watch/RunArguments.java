@@ -71,6 +71,10 @@ record RunArguments(ParseResult given) {
         Set.of("--bootstrap-server", "--command-config", "--class-path", "--state")::contains);
   }
 
+  boolean hasLogin() {
+    return given.hasMatchedOption("--command-config");
+  }
+
   String bootstrapServer() {
     return given.matchedOptionValue("--bootstrap-server", "");
   }

@@ -1,6 +1,8 @@
 package org.logdiff.cli.watch;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -8,7 +10,7 @@ import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.html.PageHead;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.text.Times;
-import org.logdiff.cli.watch.Concern.Step;
+import org.logdiff.cli.risk.ShownStep;
 import org.logdiff.cli.watch.WatchStatus.Comparisons;
 
 /** The page {@code /}: one verdict and what to do about it, and then the tables behind it. */
@@ -30,18 +32,25 @@ final class StatusPage {
   }
 
   private void write() throws IOException {
-    List<Concern> concerns = Concerns.of(status, nowMs);
+    List<Concern> concerns = new ArrayList<>(Concerns.of(status, nowMs));
+    Concern gravest = concerns.get(0);
+    // The reader must learn first that the rest of the page may be out of date.
+    concerns.sort(Comparator.comparing(each -> each.level() != Concern.Level.BLIND));
     Concern verdict = concerns.get(0);
     html.doctype();
     PageHead.writeOfStatus(
         html.begin("html", "lang", "en"), status.setup().runName() + ": " + verdict.sentence());
     html.begin("body").begin("header", "id", "verdict", "class", Names.hyphenated(verdict.level()));
-    html.element("h1", verdict.sentence()).element("p", subtitle(), "class", "kind").endLine();
+    html.element("h1", verdict.sentence());
+    if (!gravest.equals(verdict)) {
+      html.element("p", "Still " + gravest.sentence());
+    }
+    html.element("p", subtitle(), "class", "kind").endLine();
     html.begin("main");
     for (int i = 0; i < concerns.size(); i++) {
       concern(concerns.get(i), i == 0);
     }
-    StatusTables tables = new StatusTables(html, nowMs);
+    StatusTables tables = new StatusTables(html, nowMs, verdict.level() == Concern.Level.BLIND);
     if (status.state().isPresent()) {
       tables.topics(status.state().get());
     }
@@ -87,9 +96,9 @@ final class StatusPage {
     html.endLine();
   }
 
-  private void actions(List<Step> steps) throws IOException {
+  private void actions(List<ShownStep> steps) throws IOException {
     html.begin("div", "class", "plan").element("h3", "What to do");
-    for (Step each : steps) {
+    for (ShownStep each : steps) {
       html.element("p", each.text());
       for (Command command : each.commands()) {
         html.element("pre", command.text(), "class", "command");

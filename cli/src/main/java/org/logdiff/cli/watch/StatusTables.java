@@ -1,12 +1,12 @@
 package org.logdiff.cli.watch;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
 import org.logdiff.analysis.report.Severity;
@@ -24,7 +24,7 @@ import org.logdiff.live.state.Standing;
 import org.logdiff.live.state.StateSummary.Remembered;
 
 /** The tables of the status page. None of them grows with the cluster beyond a few screens. */
-record StatusTables(HtmlWriter html, long nowMs) {
+record StatusTables(HtmlWriter html, long nowMs, boolean isBlind) {
   private static final int MOST_TOPICS = 25;
   private static final int MOST_BROKERS = 12;
   private static final int MOST_OUTAGES = 25;
@@ -49,14 +49,14 @@ record StatusTables(HtmlWriter html, long nowMs) {
             .limit(MOST_BROKERS)
             .sorted()
             .toList();
-    beginSection("topics", "Topics and brokers");
+    beginSection("topics", isBlind ? "Topics and brokers, as last seen" : "Topics and brokers");
     beginTable(
         Stream.concat(
                 Stream.of("topic", "partitions"), brokers.stream().map(node -> "broker " + node))
             .toList());
     for (Row row : rows) {
       html.begin("tr").element("th", row.topic(), "scope", "row");
-      standings(row.standings());
+      standings(row);
       for (int node : brokers) {
         cell(row.cells().get(node));
       }
@@ -91,20 +91,22 @@ record StatusTables(HtmlWriter html, long nowMs) {
     html.endLine();
   }
 
-  private void standings(Map<Standing, Integer> standings) throws IOException {
+  private void standings(Row row) throws IOException {
     String level =
-        switch (standings.keySet().iterator().next()) {
+        switch (row.standings().keySet().stream().findFirst().orElse(Standing.CONSISTENT)) {
           case INCONSISTENT -> "wrong";
-          case CONSISTENT -> "healthy";
+          case CONSISTENT -> row.muted() > 0 ? "muted" : "healthy";
           default -> "undetermined";
         };
-    html.element(
-        "td",
-        standings.entrySet().stream()
-            .map(each -> each.getValue() + " " + Names.hyphenated(each.getKey()).replace('-', ' '))
-            .collect(Collectors.joining(", ")),
-        "class",
-        level);
+    List<String> counts = new ArrayList<>();
+    row.standings()
+        .forEach(
+            (standing, count) ->
+                counts.add(count + " " + Names.hyphenated(standing).replace('-', ' ')));
+    if (row.muted() > 0) {
+      counts.add(row.muted() + " muted");
+    }
+    html.element("td", String.join(", ", counts), "class", level);
   }
 
   /** A replica without a finding is not called correct, because only a report can say that. */
@@ -122,6 +124,8 @@ record StatusTables(HtmlWriter html, long nowMs) {
       html.end();
     } else if (cell.outOfSync() > 0) {
       html.element("td", absent, "class", "at-risk");
+    } else if (cell.muted() > 0) {
+      html.element("td", cell.muted() + " with muted errors", "class", "muted");
     } else {
       html.element("td", cell.assigned() + " in the ISR", "class", "calm");
     }
@@ -129,8 +133,10 @@ record StatusTables(HtmlWriter html, long nowMs) {
 
   void outages(OutageForecast forecast) throws IOException {
     List<OutageWords> all = OutageWords.of(forecast);
-    beginSection("outages", "Outages");
-    if (all.isEmpty()) {
+    beginSection("outages", isBlind ? "Outages, as last seen" : "Outages");
+    if (all.isEmpty() && isBlind) {
+      html.element("p", "Unknown: a broker may have left an ISR that logdiff watch cannot see.");
+    } else if (all.isEmpty()) {
       html.element(
           "p",
           "The last observation showed no outage"
@@ -198,36 +204,36 @@ record StatusTables(HtmlWriter html, long nowMs) {
 
   void history(StateView state) throws IOException {
     List<Remembered> open = state.summary().findings();
+    List<Remembered> muted = state.summary().mutedErrors();
     beginSection("history", "Findings");
-    if (open.isEmpty() && state.endedErrors().isEmpty()) {
+    if (open.isEmpty() && muted.isEmpty() && state.endedErrors().isEmpty()) {
       html.element(
           "p",
           state.summary().knownFindings() > 0
               ? "--known mutes all findings."
               : "The state file has no finding.");
     } else {
-      beginTable(List.of("partition", "now", "finding", "replica", "first seen"));
+      beginTable(List.of("partition", "replica", "now", "finding", "first seen"));
       for (Remembered each : open.stream().limit(MOST_FINDINGS).toList()) {
         boolean isError = each.stored().severity() == Severity.ERROR;
-        beginFinding(
-            each.partition(),
-            isError ? "not repaired" : "warning",
-            isError ? "wrong" : "undetermined");
-        html.begin("td").text(counted(each.stored().id(), each.count()));
-        html.element("span", "fingerprint " + each.stored().fingerprint(), "class", "note").end();
-        endFinding(each.stored().replica(), each.stored().firstFoundAtMs());
+        finding(each, isError ? "not repaired" : "warning", isError ? "wrong" : "undetermined");
+      }
+      for (Remembered each :
+          muted.stream().limit(Math.max(0, MOST_FINDINGS - open.size())).toList()) {
+        finding(each, "muted", "muted");
       }
       for (ErrorHistory.Ended each : state.endedErrors()) {
         beginFinding(
             each.partition(),
+            each.replica(),
             (each.isTopicDeleted() ? "topic deleted, seen at " : "ended at ")
                 + Times.readable(each.endedAtMs()),
             each.isTopicDeleted() ? "calm" : "healthy");
         html.element("td", counted(each.id(), each.count()));
-        endFinding(each.replica(), each.firstFoundAtMs());
+        html.element("td", Times.readable(each.firstFoundAtMs())).endLine();
       }
       endTable();
-      more(open.size() - MOST_FINDINGS);
+      more(open.size() + muted.size() - MOST_FINDINGS);
     }
     html.endLine();
   }
@@ -236,15 +242,20 @@ record StatusTables(HtmlWriter html, long nowMs) {
     return count == 1 ? id : id + " (" + count + ")";
   }
 
-  private void beginFinding(TopicPartition partition, String now, String level) throws IOException {
-    html.begin("tr")
-        .element("th", partition.toString(), "scope", "row")
-        .element("td", now, "class", level);
+  private void finding(Remembered findings, String now, String level) throws IOException {
+    beginFinding(findings.partition(), findings.stored().replica(), now, level);
+    html.begin("td").text(counted(findings.stored().id(), findings.count()));
+    html.element("span", "fingerprint " + findings.stored().fingerprint(), "class", "note").end();
+    html.element("td", Times.readable(findings.stored().firstFoundAtMs())).endLine();
   }
 
-  private void endFinding(String replica, long firstFoundAtMs) throws IOException {
-    html.element("td", Objects.requireNonNullElse(replica, "no single one"));
-    html.element("td", Times.readable(firstFoundAtMs)).endLine();
+  /** These columns come first, so that a phone shows them. */
+  private void beginFinding(TopicPartition partition, String replica, String now, String level)
+      throws IOException {
+    html.begin("tr")
+        .element("th", partition.toString(), "scope", "row")
+        .element("td", Objects.requireNonNullElse(replica, "no single one"))
+        .element("td", now, "class", level);
   }
 
   private void more(int count) throws IOException {

@@ -139,7 +139,12 @@ public final class WatchCommand extends ConsoleCommand {
             () -> known.given(command, remark -> {}));
     WatchStatus.Setup setup =
         new WatchStatus.Setup(
-            runName(), externalUrl(), arguments(), timetable, System.currentTimeMillis());
+            runName(),
+            externalUrl(),
+            arguments(),
+            PageCommands.of(arguments(), Pod.of(console::variable), stateFile()),
+            timetable,
+            System.currentTimeMillis());
     return new Watcher(setup, source, runs, stateFile(), log);
   }
 

@@ -39,7 +39,7 @@ final class WatchDirectory implements AutoCloseable {
    * @throws IOException if it cannot be written, or another process watches with this state file
    */
   static WatchDirectory beside(Path stateFile) throws IOException {
-    Path path = Path.of(stateFile + ".watch").toAbsolutePath();
+    Path path = pathBeside(stateFile);
     FileChannel lock;
     boolean isLocked;
     try {
@@ -68,6 +68,10 @@ final class WatchDirectory implements AutoCloseable {
           "another logdiff watch uses " + stateFile + ". One is enough for a cluster");
     }
     return new WatchDirectory(path, lock);
+  }
+
+  static Path pathBeside(Path stateFile) {
+    return Path.of(stateFile + ".watch").toAbsolutePath();
   }
 
   Path file(ComparisonKind kind, String extension) {

@@ -8,9 +8,9 @@ import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.cli.option.MemoryBudget;
 
 /**
- * Divides one budget among the JVMs of {@code watch}: its own, and that of each kind of comparison.
- * Kubernetes kills every process of a container that exceeds its limit, so the shares must hold
- * when all of them are full at once.
+ * Divides one budget among the JVMs of {@code watch}: its own, that of each kind of comparison, and
+ * that of a command which a person takes from the status page. Kubernetes kills every process of a
+ * container that exceeds its limit, so the shares must hold when all of them are full at once.
  *
  * @param budgetBytes for all JVMs together
  * @param ownHeapBytes the heap of {@code watch} itself, which the launcher has fixed
@@ -21,7 +21,7 @@ public record WatchMemory(long budgetBytes, long ownHeapBytes, long heapBytes, l
   /** Of one JVM, for its classes, compiled code, thread stacks and network buffers. */
   static final long OVERHEAD_BYTES = 128L << 20;
 
-  private static final int COMPARISONS = ComparisonKind.values().length;
+  private static final int COMPARISONS = ComparisonKind.values().length + 1;
   private static final long LEAST_HEAP_BYTES = 96L << 20;
   private static final long LEAST_TABLE_BYTES = 32L << 20;
 
@@ -54,9 +54,7 @@ public record WatchMemory(long budgetBytes, long ownHeapBytes, long heapBytes, l
         .anyMatch(option -> option.startsWith("-Xmx") || option.startsWith("-XX:MaxHeapSize="));
   }
 
-  /**
-   * A follow-up can meet the same large partition as the scheduled comparison, so both get half.
-   */
+  /** Each comparison can meet the same large partition, so their shares are equal. */
   static WatchMemory divide(
       long budgetBytes, long ownHeapBytes, OptionalLong givenHeap, OptionalLong givenTables) {
     long share = (budgetBytes - ownHeapBytes - OVERHEAD_BYTES) / COMPARISONS - OVERHEAD_BYTES;
@@ -73,7 +71,11 @@ public record WatchMemory(long budgetBytes, long ownHeapBytes, long heapBytes, l
 
   /** To follow the options that a comparison inherits. */
   public List<String> jvmOptions() {
-    return isHeapGiven() ? List.of() : List.of("-Xmx" + (heapBytes >> 20) + "m");
+    return isHeapGiven() ? List.of() : List.of(heapOption());
+  }
+
+  String heapOption() {
+    return "-Xmx" + (heapBytes >> 20) + "m";
   }
 
   /** The arguments of a comparison, with its share as {@code --memory}. */
@@ -86,7 +88,7 @@ public record WatchMemory(long budgetBytes, long ownHeapBytes, long heapBytes, l
 
   void tell(WatchLog log) {
     log.say(
-        "Of %s of memory, watch has a heap of %s, and each of its %d comparisons has a heap of %s and --memory %s."
+        "Of %s of memory, watch has a heap of %s, and each of %d comparisons, including one that you start from the status page, has a heap of %s and --memory %s."
             .formatted(
                 Figures.bytes(budgetBytes),
                 Figures.bytes(ownHeapBytes),

@@ -33,7 +33,7 @@ final class WatchMetrics {
     WatchMetrics metrics = new WatchMetrics(status);
     metrics.ofComparisons();
     if (status.observed().isPresent()) {
-      metrics.ofObservations(status.observed().get());
+      metrics.ofObservations(status.observed().get(), nowMs);
     }
     metrics.ofWatch(Concerns.of(status, nowMs).get(0).level());
     return metrics.text.toString();
@@ -55,13 +55,14 @@ final class WatchMetrics {
   }
 
   /** A warning does not end because the cluster has stopped answering. */
-  private void ofObservations(Observed last) throws IOException {
+  private void ofObservations(Observed last, long nowMs) throws IOException {
     Instant ended = Instant.ofEpochMilli(last.endedAtMs());
     if (status.forecast().isEmpty()) {
       new Metrics(text, "logdiff_risk_", label("run", run)).ending(last.status().code(), ended);
       return;
     }
-    MonitoringOptions.Measured measured = ForecastMonitoring.measured(status.forecast().get());
+    MonitoringOptions.Measured measured =
+        ForecastMonitoring.measured(status.forecast().get(), nowMs);
     Metrics.write(
         measured.summary(),
         measured.more(),

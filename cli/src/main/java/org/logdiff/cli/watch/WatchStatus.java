@@ -38,6 +38,7 @@ record WatchStatus(
       String runName,
       String externalUrl,
       RunArguments arguments,
+      PageCommands commands,
       Timetable timetable,
       long startedAtMs) {}
 

@@ -16,7 +16,7 @@ class WatchMemoryTest {
   void allJvmsTogetherKeepToTheBudget() {
     Random random = new Random(1);
     for (int i = 0; i < 10_000; i++) {
-      long budget = 800 * MIB + random.nextLong(MIB << random.nextInt(1, 19));
+      long budget = 1121 * MIB + random.nextLong(MIB << random.nextInt(1, 19));
       WatchMemory memory = WatchMemory.divide(budget, budget / 5, NOT_GIVEN, NOT_GIVEN);
       assertTrue(memory.totalBytes() <= budget, memory.toString());
       assertTrue(memory.totalBytes() > budget - MIB, memory.toString());
@@ -25,9 +25,9 @@ class WatchMemoryTest {
 
   @Test
   void aGivenSizeStaysAndTheOtherGetsTheRest() {
-    WatchMemory tables = WatchMemory.divide(2048 * MIB, 400 * MIB, NOT_GIVEN, mib(500));
+    WatchMemory tables = WatchMemory.divide(2808 * MIB, 400 * MIB, NOT_GIVEN, mib(500));
     assertEquals(List.of(132 * MIB, 500 * MIB), List.of(tables.heapBytes(), tables.tableBytes()));
-    WatchMemory heap = WatchMemory.divide(2048 * MIB, 400 * MIB, mib(400), NOT_GIVEN);
+    WatchMemory heap = WatchMemory.divide(2808 * MIB, 400 * MIB, mib(400), NOT_GIVEN);
     assertEquals(List.of(400 * MIB, 232 * MIB), List.of(heap.heapBytes(), heap.tableBytes()));
   }
 

@@ -17,8 +17,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.brokers.capture.ProtocolMock;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.Released;
@@ -49,7 +53,7 @@ class WatcherTest implements Runs {
   @TempDir Path folder;
   private WatchedCluster cluster;
   private Watcher watcher;
-  private final TestConsole log = TestConsole.pipe();
+  private TestConsole log = TestConsole.pipe();
   private final List<List<String>> comparisons = new ArrayList<>();
 
   /** Shell commands that stand in for the next comparisons. */
@@ -220,6 +224,110 @@ class WatcherTest implements Runs {
   }
 
   @Test
+  void aWarningOutlastsLostPermissionsAndARestart() throws Exception {
+    cluster.brokerIsDownFor(Duration.ofHours(18));
+    start();
+    settle();
+    cluster.brokers.setHidden("orders", true);
+    watcher.close();
+    cluster.idleFor(Duration.ofHours(7));
+    start();
+    watcher.round();
+    assertEquals(3, value("logdiff_risk_outages.*overdue"));
+    assertEquals(1, value("logdiff_watch_status.*at-risk"));
+    assertPageHas(
+        "<h1>NOT WATCHING: the brokers hide 3 of 3 partitions",
+        "Still AT RISK",
+        "could last see orders-0",
+        "kafka-configs.sh");
+    cluster.brokers.startAll();
+    cluster.brokers.setHidden("orders", false);
+    roundsUntil(() -> value("logdiff_watch_status.*healthy") == 1);
+    cluster.brokers.setHidden("orders", true);
+    watcher.round();
+    assertVerdict("blind", "a broker may have left an ISR");
+  }
+
+  @Test
+  void theCountdownRunsBetweenObservations() throws Exception {
+    cluster.brokerIsDownFor(Duration.ofHours(18));
+    start();
+    settle();
+    long deadlineMs = 1000 * value("logdiff_risk_deadline_timestamp_seconds");
+    String series = "logdiff_risk_seconds_left{run=\"orders\",broker=\"2\"} ";
+    assertTrue(WatchMetrics.of(watcher.status(), deadlineMs - 90_000).contains(series + "90\n"));
+    assertTrue(WatchMetrics.of(watcher.status(), deadlineMs + 7_000).contains(series + "0\n"));
+  }
+
+  @Test
+  void thePauseIsShownOnceForAllOutages() throws Exception {
+    cluster.orders.partitions().get(0).setIsr(1, 2);
+    cluster.observed(Duration.ofHours(1));
+    cluster.brokers.createTopic("quick", 1).settings().put("delete.retention.ms", "600000");
+    cluster.brokerIsDownFor(Duration.ofMinutes(30));
+    start();
+    settle();
+    assertVerdict("at-risk", "UNDETERMINED: broker 3 may have missed");
+    assertEquals(2, watcher.page().split("Set both compaction lags", -1).length);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theEndOfAStuckTransactionIsFollowedUpOnce(boolean leavesEmptyBatch) throws Exception {
+    ProtocolMock.Partition partition = cluster.orders.partitions().get(0);
+    partition.appendInTransaction(7, "paid", "v");
+    partition.appendMarker(7, true, 1, 3);
+    if (leavesEmptyBatch) {
+      partition.replaceByEmptyControlBatch(2, 2, 7);
+    }
+    partition.append("later", "v");
+    start();
+    settle();
+    assertVerdict("wrong", "A replica has a stuck transaction");
+    partition.reassign(List.of(2));
+    partition.reassign(List.of(2, 1, 3));
+    roundsUntil(() -> comparisons.size() == 2);
+    settle();
+    assertFalse(watcher.page().contains("no longer open"));
+    partition.appendMarker(7, true);
+    watcher.round();
+    assertPageHas("no longer open on any replica");
+    roundsUntil(() -> comparisons.size() == 3);
+    settle();
+    settle();
+    assertEquals(3, comparisons.size());
+    assertEquals(0, watcher.status().awaitingFollowUp());
+    assertFalse(watcher.page().contains("has a stuck transaction"));
+    assertEquals(leavesEmptyBatch, value(ERRORS) > 0);
+  }
+
+  @Test
+  void inAPodTheScriptIsWrittenToTheStateVolumeAndRunInTheRepairPod() throws Exception {
+    log =
+        new TestConsole(
+            false,
+            Map.of(
+                "LOGDIFF_POD_NAMESPACE",
+                "kafka",
+                "LOGDIFF_POD_NAME",
+                "watcher",
+                "LOGDIFF_REPAIR_STATEFULSET",
+                "repair"));
+    startWithLoss();
+    Path script = folder.resolve("orders.state.watch/plan.sh");
+    assertPageHas(
+        "kubectl -n kafka exec -it watcher ",
+        " -Xmx",
+        " --memory=",
+        "-- cat " + script,
+        "exec -it repair-0 ");
+    Matcher command = Pattern.compile(" logdiff (--\\w[^<]*)</pre>").matcher(watcher.page());
+    assertTrue(command.find());
+    assertEquals(1, inThisProcess(log.console, List.of(command.group(1).split(" "))), log::err);
+    assertTrue(Files.readString(script).contains("orders"));
+  }
+
+  @Test
   void aFindingOutlastsARestartAndADamagedStateFile() throws Exception {
     startWithLoss();
     long endedSeconds = value("logdiff_last_run_timestamp_seconds");
@@ -257,6 +365,11 @@ class WatcherTest implements Runs {
     Files.writeString(known, cluster.compare().out());
     watcher.round();
     assertEquals(0, value(ERRORS));
+    assertVerdict(
+        "healthy",
+        "Muted, and not repaired: orders-0",
+        "class=\"muted\">2 consistent, 1 muted",
+        "1 with muted errors");
     Files.delete(known);
     watcher.round();
     assertEquals(1, value(ERRORS));
@@ -487,6 +600,11 @@ class WatcherTest implements Runs {
     assertTrue(page.contains("id=\"verdict\" class=\"" + level + "\""), page);
     assertEquals(1, value("logdiff_watch_status.*\"" + level + "\""));
     assertEquals(1, value("logdiff_watch_status"));
+    assertPageHas(phrases);
+  }
+
+  private void assertPageHas(String... phrases) throws IOException {
+    String page = watcher.page();
     for (String phrase : phrases) {
       assertTrue(
           page.contains(phrase),

@@ -82,6 +82,10 @@ public record FollowUps(
       return OptionalLong.of(Math.max(changedMs, repeatedMs(partition, repeatMs)));
     }
     Standing standing = Standing.of(partition, cadence, Long.MIN_VALUE, known);
+    long releasedAtMs = partition.blockage().releasedAtMs();
+    if (standing == Standing.INCONSISTENT && releasedAtMs > partition.verdict().triedAtMs()) {
+      return OptionalLong.of(Math.max(changedMs, releasedAtMs));
+    }
     // A repair pauses compaction, and the end of the pause is a change.
     if ((standing != Standing.INCONSISTENT && standing != Standing.UNDETERMINED)
         || partition.history().last().isPaused()) {

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.plan.OutagePlanner;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.PartitionRisk.Answer;
@@ -29,24 +28,38 @@ public final class ForecastResults {
             .sorted(Comparator.comparingLong(OutageForecast.Outage::leftMs))
             .map(OutageForecast.Outage::partition)
             .distinct();
+    // The lags that end a pause are encoded in the topic's settings, which a hidden topic
+    // withholds.
     Stream<TopicPartition> paused =
-        forecast.partitions().stream().filter(each -> pausedTopics.contains(each.topic()));
+        forecast.partitions().stream()
+            .filter(
+                each ->
+                    pausedTopics.contains(each.topic()) && observation.settingsOf(each) != null);
     return OutagePlanner.resultOf(
         forecast, observed(endangered, observation), observed(paused, observation));
   }
 
   private static List<OutagePlanner.Observed> observed(
       Stream<TopicPartition> names, Observation observation) {
-    boolean isUnderStrimzi =
-        observation.addresses().values().stream()
-            .anyMatch(address -> FetchManifest.STRIMZI.equals(FetchManifest.operatorOf(address)));
+    boolean isUnderStrimzi = observation.strimziNamespace().isPresent();
     Map<TopicPartition, Observation.Partition> byName =
         Stream.concat(observation.partitions().stream(), observation.others().stream())
             .collect(Collectors.toMap(Observation.Partition::name, each -> each));
     return names
-        .filter(byName::containsKey)
-        .map(name -> observed(byName.get(name), observation, isUnderStrimzi))
+        .map(
+            name ->
+                byName.containsKey(name)
+                    ? observed(byName.get(name), observation, isUnderStrimzi)
+                    : hidden(name, isUnderStrimzi))
         .toList();
+  }
+
+  private static OutagePlanner.Observed hidden(TopicPartition name, boolean isUnderStrimzi) {
+    return new OutagePlanner.Observed(
+        name.toString(),
+        null,
+        isUnderStrimzi ? Placement.UNKNOWN.underStrimzi() : Placement.UNKNOWN,
+        null);
   }
 
   private static OutagePlanner.Observed observed(

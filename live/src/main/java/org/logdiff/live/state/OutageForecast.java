@@ -41,8 +41,10 @@ import org.logdiff.live.state.StoredVerdict.StoredFindings;
  * @param gaps of the partitions that no comparison has read since
  * @param longOpen the transactions that have been open on all replicas for too long
  * @param errors the stored errors, without those of the stuck transactions
- * @param hidden the partitions that the brokers no longer show to this client
+ * @param hidden the partitions that the brokers no longer show to this client. They keep their last
+ *     observed outages, stuck transactions and pause, and their time runs on
  * @param shortTopics the topics whose horizon is too short for a warning, in order
+ * @param pausedTopics the topics whose compaction is paused, in order
  * @param known how many outages, transactions and stored errors {@code --known} mutes
  */
 public record OutageForecast(
@@ -56,6 +58,7 @@ public record OutageForecast(
     List<Remembered> errors,
     List<TopicPartition> hidden,
     List<String> shortTopics,
+    List<String> pausedTopics,
     int known,
     List<NotExamined> notExamined) {
 
@@ -110,6 +113,7 @@ public record OutageForecast(
    *     time has passed. If the start of the absence is unknown, there may be less time
    * @param fingerprint the same for all replicas that one observation saw leave a broker's ISRs; it
    *     changes when the replica is back
+   * @param isHidden whether the partition is hidden, so that the replica may have returned unseen
    */
   public record Outage(
       TopicPartition partition,
@@ -117,7 +121,13 @@ public record OutageForecast(
       Stage stage,
       long horizonMs,
       long leftMs,
-      String fingerprint) {
+      String fingerprint,
+      boolean isHidden) {
+    /** When the time is up, in seconds since 1970. The sum in milliseconds could overflow. */
+    public long deadlineSeconds() {
+      return absence.sinceMs() / 1000 + horizonMs / 1000;
+    }
+
     /** Never negative. */
     public long secondsLeft() {
       return Math.max(0, leftMs / 1000);
@@ -175,7 +185,8 @@ public record OutageForecast(
       List<TopicPartition> partitions = new ArrayList<>();
       List<TopicPartition> hidden = new ArrayList<>();
       List<Remembered> errors = new ArrayList<>();
-      List<Stuck> stuck = stuck();
+      SortedSet<String> paused = new TreeSet<>();
+      List<Stuck> stuck = stuck(name -> isWanted.test(name) && !scope.excludes(name));
       Set<String> ofStuck =
           stuck.stream().flatMap(each -> each.fingerprints().stream()).collect(Collectors.toSet());
       int compacted = 0;
@@ -188,13 +199,19 @@ public record OutageForecast(
         partitions.add(name);
         addErrors(name, own, ofStuck, errors);
         Observation.TopicSettings settings = observation.settingsOf(name);
-        if (own.presence() == Presence.HIDDEN) {
+        boolean isHidden = own.presence() == Presence.HIDDEN;
+        boolean isObserved =
+            !isHidden && settings != null && settings.mayBeCompacted() && !scope.excludes(name);
+        if (isHidden) {
           hidden.add(name);
-        } else if (settings != null && settings.mayBeCompacted() && !scope.excludes(name)) {
-          compacted++;
-          if (own.history().last().replicas().size() > 1) {
-            addOutages(name, own);
-          }
+        }
+        compacted += isObserved ? 1 : 0;
+        if (isHidden ? own.history().last().isPaused() : settings != null && settings.isPaused()) {
+          paused.add(name.topic());
+        }
+        if ((isObserved || (isHidden && !scope.excludes(name)))
+            && own.history().last().replicas().size() > 1) {
+          addOutages(name, own);
         }
       }
       outages.sort(Comparator.comparing(Outage::stage).thenComparingLong(Outage::leftMs));
@@ -210,6 +227,7 @@ public record OutageForecast(
           errors,
           hidden,
           List.copyOf(shortTopics),
+          List.copyOf(paused),
           muted,
           notes(observation, open, outages, hidden));
     }
@@ -227,9 +245,15 @@ public record OutageForecast(
       }
     }
 
-    private List<Stuck> stuck() {
+    private List<Stuck> stuck(Predicate<TopicPartition> isWanted) {
+      List<Transaction> lastSeen =
+          state.partitions.values().stream()
+              .filter(own -> own.presence() != Presence.DELETED)
+              .flatMap(own -> own.blockage().stuck().stream())
+              .filter(each -> isWanted.test(each.partition()))
+              .toList();
       List<Stuck> all = new ArrayList<>();
-      for (Transaction each : open.stuck()) {
+      for (Transaction each : lastSeen) {
         PartitionState own = state.of(each.partition()).orElseThrow();
         List<String> fingerprints =
             each.openOn().stream()
@@ -316,7 +340,8 @@ public record OutageForecast(
               observation.clusterId(),
               "node " + absence.node(),
               null,
-              absence.firstMs()));
+              absence.firstMs()),
+          own.presence() == Presence.HIDDEN);
     }
 
     private Stage stage(PartitionState own, ObservedAbsence absence, long horizonMs, long goneMs) {
@@ -414,14 +439,9 @@ public record OutageForecast(
         : Answer.NOT_AT_RISK;
   }
 
-  /** The topics whose compaction is paused, in order. */
-  public List<String> pausedTopics() {
-    return partitions.stream()
-        .map(TopicPartition::topic)
-        .distinct()
-        .filter(topic -> observation.settings().containsKey(topic))
-        .filter(topic -> observation.settings().get(topic).isPaused())
-        .sorted()
-        .toList();
+  /** Whether the brokers hide a watched partition from this client, or show it no topic at all. */
+  public boolean isBlind() {
+    return !hidden.isEmpty()
+        || (observation.partitions().isEmpty() && observation.others().isEmpty());
   }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.logdiff.analysis.fetched.ObservedAbsence;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.analysis.fetched.ObservedPeriod;
+import org.logdiff.live.OpenTransactions;
 
 /**
  * All that is remembered of one partition.
@@ -22,10 +23,22 @@ public record PartitionState(
     Presence presence,
     CompactionDelay delay,
     FetchedSize size,
-    long emptyAtMs) {
+    long emptyAtMs,
+    Blockage blockage) {
 
   /** A transaction, and the time since which it is known to be open. */
   public record OpenSince(long producerId, long firstOffset, long sinceMs) {}
+
+  /**
+   * What the observations have seen of the partition's stuck transactions.
+   *
+   * @param stuck as each replica last reported them
+   * @param releasedAtMs since when no replica has a transaction of the stored findings open, or
+   *     {@link StoredVerdict#NEVER}
+   */
+  public record Blockage(List<OpenTransactions.Transaction> stuck, long releasedAtMs) {
+    static final Blockage NONE = new Blockage(List.of(), StoredVerdict.NEVER);
+  }
 
   /** How the last run saw the partition. */
   public enum Presence {
@@ -72,7 +85,8 @@ public record PartitionState(
         Presence.COMPACTED,
         CompactionDelay.NONE,
         FetchedSize.UNKNOWN,
-        StoredVerdict.NEVER);
+        StoredVerdict.NEVER,
+        Blockage.NONE);
   }
 
   /** As in the history, but no replica has missed anything before the first record was written. */
@@ -124,31 +138,41 @@ public record PartitionState(
   }
 
   PartitionState with(ObservedHistory other) {
-    return new PartitionState(other, verdict, openTransactions, presence, delay, size, emptyAtMs);
+    return new PartitionState(
+        other, verdict, openTransactions, presence, delay, size, emptyAtMs, blockage);
   }
 
   PartitionState with(StoredVerdict other) {
-    return new PartitionState(history, other, openTransactions, presence, delay, size, emptyAtMs);
+    return new PartitionState(
+        history, other, openTransactions, presence, delay, size, emptyAtMs, blockage);
   }
 
   PartitionState with(Presence other) {
-    return new PartitionState(history, verdict, openTransactions, other, delay, size, emptyAtMs);
+    return new PartitionState(
+        history, verdict, openTransactions, other, delay, size, emptyAtMs, blockage);
   }
 
   PartitionState with(CompactionDelay other) {
-    return new PartitionState(history, verdict, openTransactions, presence, other, size, emptyAtMs);
+    return new PartitionState(
+        history, verdict, openTransactions, presence, other, size, emptyAtMs, blockage);
   }
 
   PartitionState with(FetchedSize other) {
     return new PartitionState(
-        history, verdict, openTransactions, presence, delay, other, emptyAtMs);
+        history, verdict, openTransactions, presence, delay, other, emptyAtMs, blockage);
+  }
+
+  PartitionState with(Blockage other) {
+    return new PartitionState(
+        history, verdict, openTransactions, presence, delay, size, emptyAtMs, other);
   }
 
   PartitionState emptyAt(long atMs) {
-    return new PartitionState(history, verdict, openTransactions, presence, delay, size, atMs);
+    return new PartitionState(
+        history, verdict, openTransactions, presence, delay, size, atMs, blockage);
   }
 
   PartitionState withOpen(Optional<List<OpenSince>> others) {
-    return new PartitionState(history, verdict, others, presence, delay, size, emptyAtMs);
+    return new PartitionState(history, verdict, others, presence, delay, size, emptyAtMs, blockage);
   }
 }

@@ -22,12 +22,14 @@ import org.logdiff.live.state.StateSummary.Remembered;
 public record ReplicaTable(List<Row> rows, Map<TopicPartition, Integer> leadersOfErrors) {
   /**
    * @param standings how many partitions have each, without those that none has
+   * @param muted how many further partitions have only errors that {@code --known} mutes
    * @param cells by node id
    */
   public record Row(
-      String topic, Map<Standing, Integer> standings, SortedMap<Integer, Cell> cells) {
+      String topic, Map<Standing, Integer> standings, int muted, SortedMap<Integer, Cell> cells) {
     public boolean needsAttention() {
-      return !standings.keySet().equals(Set.of(Standing.CONSISTENT))
+      return muted > 0
+          || !standings.keySet().equals(Set.of(Standing.CONSISTENT))
           || cells.values().stream().anyMatch(Cell::needsAttention);
     }
   }
@@ -35,30 +37,31 @@ public record ReplicaTable(List<Row> rows, Map<TopicPartition, Integer> leadersO
   /**
    * @param withErrors includes the logs that the broker may have kept after a reassignment
    */
-  public record Cell(int assigned, int withErrors, int outOfSync) {
+  public record Cell(int assigned, int withErrors, int outOfSync, int muted) {
     public boolean needsAttention() {
-      return withErrors > 0 || outOfSync > 0;
+      return withErrors > 0 || outOfSync > 0 || muted > 0;
     }
 
     private Cell plus(Cell other) {
       return new Cell(
-          assigned + other.assigned, withErrors + other.withErrors, outOfSync + other.outOfSync);
+          assigned + other.assigned,
+          withErrors + other.withErrors,
+          outOfSync + other.outOfSync,
+          muted + other.muted);
     }
   }
 
   /** Of the partitions that a summary of that state has. */
   public static ReplicaTable of(ClusterState state, StateSummary summary) {
-    Map<TopicPartition, Set<Integer>> faulty = new HashMap<>();
+    Map<TopicPartition, Set<Integer>> faulty = brokersOf(summary.errors(), state);
+    Map<TopicPartition, Set<Integer>> accepted = brokersOf(summary.mutedErrors(), state);
     Map<TopicPartition, Integer> leaders = new HashMap<>();
-    for (Remembered each : summary.errors()) {
-      ObservedPeriod now = state.partitions.get(each.partition()).history().last();
-      Set<Integer> nodes = faulty.computeIfAbsent(each.partition(), any -> new HashSet<>());
-      each.stored().node().ifPresent(nodes::add);
-      if (each.stored().doubt() == StoredVerdict.Doubt.ON_ALL_REPLICAS) {
-        nodes.addAll(now.replicas());
-      }
-      leaders.put(each.partition(), now.leader());
-    }
+    faulty
+        .keySet()
+        .forEach(name -> leaders.put(name, state.partitions.get(name).history().last().leader()));
+    Set<TopicPartition> muted = Set.copyOf(summary.muted());
+    Map<String, Integer> mutedByTopic = new HashMap<>();
+    muted.forEach(name -> mutedByTopic.merge(name.topic(), 1, Integer::sum));
     Map<String, Row> rows = new HashMap<>();
     summary
         .partitions()
@@ -68,15 +71,25 @@ public record ReplicaTable(List<Row> rows, Map<TopicPartition, Integer> leadersO
                 Row row =
                     rows.computeIfAbsent(
                         name.topic(),
-                        topic -> new Row(topic, new EnumMap<>(Standing.class), new TreeMap<>()));
-                row.standings().merge(standing, 1, Integer::sum);
+                        topic ->
+                            new Row(
+                                topic,
+                                new EnumMap<>(Standing.class),
+                                mutedByTopic.getOrDefault(topic, 0),
+                                new TreeMap<>()));
+                if (!muted.contains(name)) {
+                  row.standings().merge(standing, 1, Integer::sum);
+                }
                 ObservedPeriod now = state.partitions.get(name).history().last();
                 for (int node : now.replicas()) {
                   row.cells()
-                      .merge(node, new Cell(1, 0, now.isOutOfSync(node) ? 1 : 0), Cell::plus);
+                      .merge(node, new Cell(1, 0, now.isOutOfSync(node) ? 1 : 0, 0), Cell::plus);
                 }
                 for (int node : faulty.getOrDefault(name, Set.of())) {
-                  row.cells().merge(node, new Cell(0, 1, 0), Cell::plus);
+                  row.cells().merge(node, new Cell(0, 1, 0, 0), Cell::plus);
+                }
+                for (int node : accepted.getOrDefault(name, Set.of())) {
+                  row.cells().merge(node, new Cell(0, 0, 0, 1), Cell::plus);
                 }
               }
             });
@@ -89,5 +102,18 @@ public record ReplicaTable(List<Row> rows, Map<TopicPartition, Integer> leadersO
                     .thenComparing(Row::topic))
             .toList(),
         leaders);
+  }
+
+  private static Map<TopicPartition, Set<Integer>> brokersOf(
+      List<Remembered> errors, ClusterState state) {
+    Map<TopicPartition, Set<Integer>> brokers = new HashMap<>();
+    for (Remembered each : errors) {
+      Set<Integer> nodes = brokers.computeIfAbsent(each.partition(), any -> new HashSet<>());
+      each.stored().node().ifPresent(nodes::add);
+      if (each.stored().doubt() == StoredVerdict.Doubt.ON_ALL_REPLICAS) {
+        nodes.addAll(state.partitions.get(each.partition()).history().last().replicas());
+      }
+    }
+    return brokers;
   }
 }

@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.live.OpenTransactions;
+import org.logdiff.live.state.PartitionState.Blockage;
 import org.logdiff.live.state.PartitionState.CompactionDelay;
 import org.logdiff.live.state.PartitionState.FetchedSize;
 import org.logdiff.live.state.PartitionState.Presence;
@@ -89,6 +92,11 @@ final class StateJson {
         state.partitions.entrySet().stream().filter(each -> hasTimes(each.getValue())).toList(),
         each -> writeTimes(each.getKey(), each.getValue(), out),
         out);
+    writeEntries(
+        "markers",
+        state.partitions.entrySet().stream().filter(each -> hasMarkers(each.getValue())).toList(),
+        each -> writeMarkers(each.getKey(), each.getValue(), out),
+        out);
     writeEntries("endedErrors", state.errorHistory.ended, each -> write(each, out), out);
     if (state.shownTopics.atMs != StoredVerdict.NEVER) {
       out.writeRaw('\n');
@@ -117,6 +125,37 @@ final class StateJson {
       out.writeEndArray();
     }
     out.writeEndArray();
+  }
+
+  private static boolean hasMarkers(PartitionState state) {
+    return !state.blockage().equals(Blockage.NONE)
+        || state.verdict().findings().stream().anyMatch(each -> !each.aliases().isEmpty());
+  }
+
+  private static void writeMarkers(TopicPartition name, PartitionState state, JsonGenerator out)
+      throws IOException {
+    out.writeString(name.topic());
+    out.writeNumber(name.partition());
+    out.writeStartArray();
+    for (OpenTransactions.Transaction each : state.blockage().stuck()) {
+      out.writeStartArray();
+      out.writeNumber(each.producerId());
+      out.writeNumber(each.firstOffset());
+      out.writeNumber(each.lastTimestampMs());
+      write(each.openOn(), out);
+      write(each.endedOn(), out);
+      out.writeEndArray();
+    }
+    out.writeEndArray();
+    out.writeNumber(state.blockage().releasedAtMs());
+    for (StoredVerdict.StoredFindings each : state.verdict().findings()) {
+      out.writeStartObject();
+      for (Map.Entry<String, List<String>> alias : each.aliases().entrySet()) {
+        out.writeFieldName(alias.getKey());
+        out.writeArray(alias.getValue().toArray(String[]::new), 0, alias.getValue().size());
+      }
+      out.writeEndObject();
+    }
   }
 
   private static boolean hasTimes(PartitionState state) {
@@ -339,6 +378,11 @@ final class StateJson {
             addTimes(state);
           }
         }
+        case "markers" -> {
+          while (startsEntry()) {
+            addMarkers(state);
+          }
+        }
         case "endedErrors" -> state.errorHistory.ended.addAll(entries(this::endedErrors));
         case "shownTopics" -> {
           state.shownTopics =
@@ -397,6 +441,35 @@ final class StateJson {
                   return each.withTimes(own[0], own[1]);
                 });
     state.partitions.put(name, plain.emptyAt(emptyAtMs).with(verdict));
+  }
+
+  private void addMarkers(ClusterState state) throws IOException {
+    TopicPartition name = new TopicPartition(text(), (int) number());
+    PartitionState plain = state.partitions.get(name);
+    require(plain != null);
+    next(JsonToken.START_ARRAY);
+    Blockage blockage =
+        new Blockage(
+            entries(
+                () ->
+                    new OpenTransactions.Transaction(
+                        name, number(), number(), number(), nodes(), nodes())),
+            number());
+    Map<StoredVerdict.StoredFindings, Map<String, List<String>>> aliases = new HashMap<>();
+    for (StoredVerdict.StoredFindings each : plain.verdict().findings()) {
+      next(JsonToken.START_OBJECT);
+      Map<String, List<String>> own = new TreeMap<>();
+      for (String alias = in.nextFieldName(); alias != null; alias = in.nextFieldName()) {
+        own.put(alias, texts());
+      }
+      aliases.put(each, own);
+    }
+    next(JsonToken.END_ARRAY);
+    state.partitions.put(
+        name,
+        plain
+            .with(blockage)
+            .with(plain.verdict().withEach(each -> each.withAliases(aliases.get(each)))));
   }
 
   private ErrorHistory.Ended endedErrors() throws IOException {

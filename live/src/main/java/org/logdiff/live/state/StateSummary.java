@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -33,7 +34,8 @@ import org.logdiff.live.state.PartitionState.Presence;
  * @param oldestVerdictMs empty if no partition has a verdict
  * @param findings of earlier runs, which this run has neither reported again nor ended
  * @param errors all that {@code --known} does not mute, also those of this run
- * @param knownFindings how many further ones {@code --known} mutes
+ * @param mutedErrors with the number of errors that {@code --known} mutes as their count
+ * @param knownFindings how many findings of earlier runs {@code --known} mutes
  * @param withOneReplica how many partitions have nothing to compare
  * @param vanished the partitions with findings that are deleted, hidden or no longer compacted
  * @param outdated the reason for each partition with that standing
@@ -50,6 +52,7 @@ public record StateSummary(
     OptionalLong oldestVerdictMs,
     List<Remembered> findings,
     List<Remembered> errors,
+    List<Remembered> mutedErrors,
     long knownFindings,
     int withOneReplica,
     List<TopicPartition> vanished,
@@ -81,13 +84,15 @@ public record StateSummary(
    * @param count without those that {@code --known} mutes
    * @param isLeftOnBroker whether the blamed broker is no longer assigned, and may still have its
    *     log
+   * @param isReleased whether they had stuck transactions, which no replica has open any more
    */
   public record Remembered(
       TopicPartition partition,
       StoredVerdict.StoredFindings stored,
       int count,
       boolean isHidden,
-      boolean isLeftOnBroker) {
+      boolean isLeftOnBroker,
+      boolean isReleased) {
     static Remembered of(
         TopicPartition name, PartitionState state, StoredVerdict.StoredFindings stored, int count) {
       return new Remembered(
@@ -95,7 +100,9 @@ public record StateSummary(
           stored,
           count,
           state.presence() == Presence.HIDDEN,
-          stored.isLeftOnBroker(state.history().last().replicas()));
+          stored.isLeftOnBroker(state.history().last().replicas()),
+          !stored.symptoms().stuck().isEmpty()
+              && state.blockage().releasedAtMs() != StoredVerdict.NEVER);
     }
 
     /** Whether a comparison of its partition can give the proof and a plan. */
@@ -136,6 +143,7 @@ public record StateSummary(
     long oldestMs = Math.min(run.startMs(), nowMs - maxAgeMs);
     List<Remembered> findings = new ArrayList<>();
     List<Remembered> errors = new ArrayList<>();
+    List<Remembered> mutedErrors = new ArrayList<>();
     List<TopicPartition> vanished = new ArrayList<>();
     Map<TopicPartition, Recheck> outdated = new TreeMap<>();
     Map<TopicPartition, Gap> gaps = new TreeMap<>();
@@ -162,6 +170,9 @@ public record StateSummary(
         int count = each.countWithout(known);
         if (count > 0 && each.severity() == Severity.ERROR) {
           errors.add(Remembered.of(name, own, each, count));
+        }
+        if (count < each.count() && each.severity() == Severity.ERROR) {
+          mutedErrors.add(Remembered.of(name, own, each, each.count() - count));
         }
         if (each.foundAtMs() != reportedAtMs || each.isOfProbe()) {
           knownFindings += each.count() - count;
@@ -199,6 +210,7 @@ public record StateSummary(
         verdictTimesMs.build().min(),
         findings,
         errors,
+        mutedErrors,
         knownFindings,
         withOneReplica,
         vanished,
@@ -242,6 +254,13 @@ public record StateSummary(
 
   public int count(Standing standing) {
     return partitions.get(standing).size();
+  }
+
+  /** The partitions that count as consistent only because {@code --known} mutes their errors. */
+  public List<TopicPartition> muted() {
+    Set<TopicPartition> names =
+        mutedErrors.stream().map(Remembered::partition).collect(Collectors.toSet());
+    return partitions.get(Standing.CONSISTENT).stream().filter(names::contains).toList();
   }
 
   /** How many partitions have neither an error nor a verdict that counts. */

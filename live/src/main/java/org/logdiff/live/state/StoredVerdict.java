@@ -2,13 +2,16 @@ package org.logdiff.live.state;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Divergence;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
@@ -61,6 +64,8 @@ public record StoredVerdict(
    * @param firstFoundAtMs when a run first reported them, or the findings that they have replaced
    * @param logGoneAtMs when the blamed broker was first known to have deleted its log, after it had
    *     been taken out of the assignment; or {@link #NEVER}
+   * @param aliases by the fingerprints that other runs give the same lost markers, the fingerprint
+   *     of this group or those of some members
    */
   public record StoredFindings(
       String id,
@@ -73,8 +78,9 @@ public record StoredVerdict(
       Symptoms symptoms,
       Doubt doubt,
       long firstFoundAtMs,
-      long logGoneAtMs) {
-    private static final int MOST_MEMBERS = 100;
+      long logGoneAtMs,
+      Map<String, List<String>> aliases) {
+    static final int MOST_MEMBERS = 100;
     private static final Pattern BROKER = Pattern.compile("broker[ -](\\d{1,9})");
 
     public StoredFindings(
@@ -96,7 +102,8 @@ public record StoredVerdict(
           Symptoms.NONE,
           Doubt.NONE,
           foundAtMs,
-          NEVER);
+          NEVER,
+          Map.of());
     }
 
     private static StoredFindings of(FindingGroup group, PartitionReport report, long atMs) {
@@ -154,9 +161,13 @@ public record StoredVerdict(
 
     /** How many of them {@code --known} does not mute. */
     public int countWithout(Set<String> known) {
-      return known.contains(fingerprint)
-          ? 0
-          : count - (int) members.stream().filter(known::contains).count();
+      Set<String> byAlias =
+          aliases.keySet().stream()
+              .filter(known::contains)
+              .flatMap(alias -> aliases.get(alias).stream())
+              .collect(Collectors.toSet());
+      Predicate<String> isKnown = each -> known.contains(each) || byAlias.contains(each);
+      return isKnown.test(fingerprint) ? 0 : count - (int) members.stream().filter(isKnown).count();
     }
 
     private Optional<KindTable> kind() {
@@ -219,7 +230,8 @@ public record StoredVerdict(
           otherSymptoms,
           otherDoubt,
           firstFoundAtMs,
-          logGoneAtMs);
+          logGoneAtMs,
+          aliases);
     }
 
     StoredFindings withTimes(long otherFirstFoundAtMs, long otherLogGoneAtMs) {
@@ -234,7 +246,24 @@ public record StoredVerdict(
           symptoms,
           doubt,
           otherFirstFoundAtMs,
-          otherLogGoneAtMs);
+          otherLogGoneAtMs,
+          aliases);
+    }
+
+    StoredFindings withAliases(Map<String, List<String>> others) {
+      return new StoredFindings(
+          id,
+          severity,
+          replica,
+          count,
+          fingerprint,
+          members,
+          foundAtMs,
+          symptoms,
+          doubt,
+          firstFoundAtMs,
+          logGoneAtMs,
+          others);
     }
 
     /**
@@ -285,9 +314,12 @@ public record StoredVerdict(
   /** The errors and warnings of a report, in the form in which they are stored. */
   List<StoredFindings> foundIn(
       PartitionReport report, long atMs, UnaryOperator<StoredFindings> change) {
-    return FindingGroup.of(new StoredMarkers(findings).withKnownMarkers(report).findings()).stream()
+    List<Finding> found = new StoredMarkers(findings).withKnownMarkers(report).findings();
+    StoredAliases aliases = StoredAliases.of(found, findings);
+    return FindingGroup.of(found).stream()
         .filter(group -> group.first().severity() != Severity.INFO)
-        .map(group -> withKnownSymptoms(change.apply(StoredFindings.of(group, report, atMs))))
+        .map(group -> StoredFindings.of(group, report, atMs).withAliases(aliases.ofGroup(group)))
+        .map(each -> withKnownSymptoms(change.apply(each)))
         .toList();
   }
 

@@ -7,12 +7,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.Observation;
 import org.logdiff.live.OpenTransactions;
 import org.logdiff.live.OpenTransactions.Transaction;
+import org.logdiff.live.state.PartitionState.Blockage;
 import org.logdiff.live.state.PartitionState.OpenSince;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
 
@@ -53,6 +55,78 @@ final class TransactionRecords {
             before -> withStuck(before, each, partition.highWatermark(), observation.atMs()));
       }
     }
+    addBlockages(observation, open, state);
+  }
+
+  private static void addBlockages(
+      Observation observation, OpenTransactions open, ClusterState state) {
+    Set<TopicPartition> unanswered =
+        open.unanswered().values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+    Map<TopicPartition, List<Transaction>> stuck =
+        open.stuck().stream().collect(Collectors.groupingBy(Transaction::partition));
+    Map<TopicPartition, List<Transaction>> all =
+        Stream.concat(open.openOnAll().stream(), open.openOnSome().stream())
+            .collect(Collectors.groupingBy(Transaction::partition));
+    for (Observation.Partition seen : observation.partitions()) {
+      TopicPartition name = seen.name();
+      boolean isAnswered = seen.leader() >= 0 && !unanswered.contains(name);
+      List<Integer> silent =
+          seen.replicas().stream()
+              .filter(node -> !isAnswered || !seen.isr().contains(node))
+              .toList();
+      state.change(
+          name,
+          before ->
+              before.with(
+                  new Blockage(
+                      stillStuck(before, stuck.getOrDefault(name, List.of()), silent),
+                      releasedAtMs(
+                          before, all.getOrDefault(name, List.of()), silent, observation.atMs()))));
+    }
+  }
+
+  /** A transaction stays stuck on a replica that cannot be asked. */
+  private static List<Transaction> stillStuck(
+      PartitionState before, List<Transaction> seen, List<Integer> silent) {
+    List<Transaction> all = new ArrayList<>(seen);
+    for (Transaction old : before.blockage().stuck()) {
+      List<Integer> nodes = new ArrayList<>(old.openOn());
+      nodes.retainAll(silent);
+      seen.stream()
+          .filter(each -> each.firstOffset() == old.firstOffset())
+          .forEach(each -> nodes.removeAll(each.openOn()));
+      if (!nodes.isEmpty()) {
+        all.add(
+            new Transaction(
+                old.partition(),
+                old.producerId(),
+                old.firstOffset(),
+                old.lastTimestampMs(),
+                nodes,
+                old.endedOn()));
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  private static long releasedAtMs(
+      PartitionState before, List<Transaction> open, List<Integer> silent, long nowMs) {
+    List<Symptoms> stored =
+        before.verdict().findings().stream()
+            .map(StoredFindings::symptoms)
+            .filter(each -> !each.stuck().isEmpty())
+            .toList();
+    if (stored.isEmpty()
+        || open.stream()
+            .anyMatch(each -> stored.stream().anyMatch(symptoms -> isListedIn(symptoms, each)))) {
+      return StoredVerdict.NEVER;
+    }
+    long earlierMs = before.blockage().releasedAtMs();
+    return earlierMs == StoredVerdict.NEVER
+            && silent.isEmpty()
+            && before.brokersWithLeftLogs().isEmpty()
+        ? nowMs
+        : earlierMs;
   }
 
   /** When a run first saw a transaction open. A producer's timestamps can be anything. */
@@ -78,7 +152,11 @@ final class TransactionRecords {
       if (findingsOf(stuck, node, before).isEmpty()) {
         findings.add(
             StoredFindings.ofStuck(
-                fingerprint(FindingKind.LOST_END_MARKER, stuck, "stuck on node " + node, before),
+                Fingerprint.ofStuck(
+                    stuck.partition().toString(),
+                    before.history().topicId(),
+                    Fingerprint.node(Optional.of(node), null),
+                    stuck.firstOffset()),
                 node,
                 Symptoms.ofStuckTransaction(stuck.producerId(), stuck.firstOffset(), highWatermark),
                 atMs));

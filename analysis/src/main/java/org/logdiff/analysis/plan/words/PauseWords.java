@@ -90,18 +90,14 @@ record PauseWords(Subject subject) {
   Advice pauseReconciliation() {
     return new AdviceBuilder("Pause Strimzi's reconciliation of " + subject.topics())
         .say(
-            "The evidence shows Strimzi. Its Topic Operator reverts settings that are changed outside a KafkaTopic, and expects the number of replicas that the KafkaTopic has. Find the KafkaTopic of each topic; a topic without one needs nothing.",
-            Command.of(
-                KUBECTL,
-                "get kafkatopics",
-                "-o custom-columns=NAME:.metadata.name,TOPIC:.status.topicName"))
-        .say(
-            "Annotate them, and wait until the operator has seen that. Correct the names if they differ from those of the topics.",
-            Command.of(KUBECTL, "annotate --overwrite kafkatopic")
-                .and(resources())
-                .and(ANNOTATION + "=true"),
-            Command.of(KUBECTL, "wait --for=condition=ReconciliationPaused kafkatopic")
-                .and(resources()))
+            "The evidence shows Strimzi. Its Topic Operator reverts settings that are changed outside a KafkaTopic, and expects the number of replicas that the KafkaTopic has. This command annotates the KafkaTopic of each topic that has one, and waits until the operator has seen that.",
+            annotate(ANNOTATION + "=true")
+                .and(
+                    "-o name",
+                    "| xargs -r",
+                    KUBECTL,
+                    "wait --timeout=5m",
+                    "--for=condition=ReconciliationPaused"))
         .risk("Changes to these KafkaTopic resources have no effect meanwhile.");
   }
 
@@ -109,12 +105,31 @@ record PauseWords(Subject subject) {
     return new AdviceBuilder("Resume Strimzi's reconciliation")
         .say(
             "Remove the annotation from each KafkaTopic that was paused for the repair.",
-            Command.of(KUBECTL, "annotate kafkatopic").and(resources()).and(ANNOTATION + "-"))
+            annotate(ANNOTATION + "-"))
         .build();
   }
 
-  private List<String> resources() {
-    return subject.topicNames().stream().map(Shell::word).toList();
+  /**
+   * A topic's name, such as __consumer_offsets, need not be a valid name of a resource. A
+   * KafkaTopic manages the topic of its {@code spec.topicName}, or else the topic of its own name.
+   */
+  private Command annotate(String annotation) {
+    return Command.of(
+            KUBECTL,
+            "get kafkatopics --no-headers",
+            "-o custom-columns=:.metadata.name,:.spec.topicName",
+            "| awk '{ print \"=\" ($2 == \"<none>\" ? $1 : $2) \"=\" $1 }'",
+            "| grep -F")
+        .and(
+            subject.topicNames().stream()
+                .map(topic -> "-e " + Shell.quoted("=" + topic + "="))
+                .toList())
+        .and(
+            "| cut -d= -f3",
+            "| xargs -I NAME",
+            KUBECTL,
+            "annotate --overwrite kafkatopic NAME",
+            annotation);
   }
 
   private List<Assessment> partitions() {

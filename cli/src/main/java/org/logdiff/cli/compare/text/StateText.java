@@ -88,13 +88,15 @@ public final class StateText {
   }
 
   private static String overview(StateSummary state) {
+    int muted = state.muted().size();
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        "State file: %d of %s compared in this run; %d consistent in all."
+        "State file: %d of %s compared in this run; %d consistent in all%s."
             .formatted(
                 state.comparedNow(),
                 Phrases.count(state.total(), "partition", "partitions"),
-                state.count(Standing.CONSISTENT)));
+                state.count(Standing.CONSISTENT) - muted,
+                muted == 0 ? "" : ", and " + muted + " with errors that --known mutes"));
     state
         .run()
         .resumedRunMs()

@@ -266,7 +266,7 @@ add_broker_again() {
 check_unchanged() {
   cp "$work/present" "$work/checked"
   look "$1"
-  cmp -s "$work/present" "$work/checked" ||
+  [ "$(<"$work/present")" = "$(<"$work/checked")" ] ||
     stop "the leader or the ISR of $(names "$1") has just changed. Run this again."
 }
 

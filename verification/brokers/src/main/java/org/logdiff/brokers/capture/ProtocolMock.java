@@ -244,7 +244,10 @@ public final class ProtocolMock implements AutoCloseable {
       for (MemoryRecords each : log(node).values()) {
         RecordBatch batch = each.firstBatch();
         if (batch.isControlBatch()) {
-          open.remove(batch.producerId());
+          // An empty control batch ends nothing (ProducerAppendInfo.append, Kafka 4.4.0).
+          if (batch.iterator().hasNext()) {
+            open.remove(batch.producerId());
+          }
         } else if (batch.isTransactional()) {
           open.putIfAbsent(batch.producerId(), batch.baseOffset());
         }

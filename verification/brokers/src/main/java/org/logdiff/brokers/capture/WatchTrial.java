@@ -373,10 +373,11 @@ public final class WatchTrial {
 
   private void pageEndsAfterRepair() throws Exception {
     Matcher command =
-        Pattern.compile("<pre[^>]*>(logdiff [^<]*--plan-script[^<]*)</pre>")
+        Pattern.compile("<pre[^>]*>([^<]*logdiff [^<]*--plan-script[^<]*)</pre>")
             .matcher(Prometheus.get(address + "/"));
     expect(true, command.find(), "whether the status page says how to get the script");
-    String report = tools.start(command.group(1).replace("&#39;", "'")).ends(1, "");
+    String report =
+        tools.start(command.group(1).replace("&#39;", "'").replace("&quot;", "\"")).ends(1, "");
     // After a rolling restart, the plan can ask whether all elections were clean. They were.
     for (String line : report.lines().map(String::strip).toList()) {
       if (line.startsWith("logdiff ") && line.endsWith(" --no-unclean-election")) {
