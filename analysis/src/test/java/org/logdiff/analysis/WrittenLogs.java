@@ -48,6 +48,7 @@ final class WrittenLogs {
   private final Map<Integer, Integer> epochs = new HashMap<>();
 
   private final Map<String, String> settings = new TreeMap<>();
+  private final long brokerRetentionMs;
   private ControllerNote.PartitionState state;
   private int leaderEpoch;
   private int partitionEpoch;
@@ -56,7 +57,9 @@ final class WrittenLogs {
     isOnZooKeeper = life.brokers() == Brokers.V3;
     random = new SplittableRandom(seed);
     settings.put("cleanup.policy", "compact");
-    if (!life.history().events().contains(new Event.UsePropertiesFiles())) {
+    boolean isInFiles = life.history().events().contains(new Event.UsePropertiesFiles());
+    brokerRetentionMs = isInFiles ? life.history().config().deleteRetentionMs() : 86_400_000;
+    if (!isInFiles) {
       settings.put("delete.retention.ms", "" + life.history().config().deleteRetentionMs());
     }
     for (int i = 0; i < life.controllerNotes().size(); i++) {
@@ -72,6 +75,14 @@ final class WrittenLogs {
   private void take(ControllerNote note, Map<Integer, LogEnd> ends) {
     if (note instanceof ControllerNote.BrokerRegistered broker) {
       epochs.remove(broker.nodeId());
+      write(
+          broker.nodeId(),
+          note,
+          "KafkaConfig values: \n\tbroker.id = "
+              + broker.nodeId()
+              + "\n\tlog.cleaner.delete.retention.ms = "
+              + brokerRetentionMs
+              + "\n");
       write(broker.nodeId(), note, "Kafka startTimeMs: " + (note.atMs() + skewMs(broker.nodeId())));
     } else if (note instanceof ControllerNote.BrokerFenced broker) {
       if (broker.isFenced()) {

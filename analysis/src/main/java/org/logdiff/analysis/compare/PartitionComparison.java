@@ -22,7 +22,6 @@ import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.DifferingKeys;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Trust;
@@ -35,7 +34,7 @@ public final class PartitionComparison implements AutoCloseable {
   private final ScanRequest request;
   private ScanRequest scanned;
   private List<NotExamined> scanNotes;
-  private boolean hasRejectedLogs;
+
   private EvidenceScan scan;
   private PartitionEvidence evidence;
   private List<OutcomeDecisions.Decision> settled = List.of();
@@ -134,13 +133,7 @@ public final class PartitionComparison implements AutoCloseable {
   private PartitionDraft judgeByEvidence() throws IOException {
     ScanRequest plain = request.with(OperatorStatement.NONE);
     PartitionDraft unaided = scanAndJudge(plain);
-    // Like a statement, the text logs may choose among the causes, and not leave a loss without
-    // any.
-    if (plain.cluster().logged().isPresent() && hasUnexplainedLoss(unaided)) {
-      hasRejectedLogs = !hasUnexplainedLoss(scanAndJudge(plain.withoutLogs()));
-      plain = hasRejectedLogs ? plain.withoutLogs() : plain;
-      unaided = scanAndJudge(plain);
-    }
+
     if (!OpenQuestion.isOpen(unaided) || request.observations().history().isEmpty()) {
       return unaided;
     }
@@ -172,19 +165,6 @@ public final class PartitionComparison implements AutoCloseable {
     PartitionDraft aided = diagnose();
     contradictions = check.withoutCause(evidence, aided);
     return new Attempt(contradictions.isEmpty() ? aided : unaided, contradictions);
-  }
-
-  private static boolean hasUnexplainedLoss(PartitionDraft draft) {
-    return draft.findings().stream()
-        .anyMatch(finding -> finding.kind() == FindingKind.UNEXPLAINED_LOSS);
-  }
-
-  /**
-   * Whether the brokers' text logs left a loss without a cause, and were not used; after {@link
-   * #run}.
-   */
-  public boolean hasRejectedLogs() {
-    return hasRejectedLogs;
   }
 
   private Premises.Question question(PartitionDraft draft) throws IOException {

@@ -67,6 +67,17 @@ public final class TopicConfiguration {
     sinceMs = topic.map(TopicHistory::created).map(TopicConfiguration::fromMs).orElse(FROM_EVER);
   }
 
+  private TopicConfiguration(TopicConfiguration all) {
+    name = all.name;
+    given = GivenConfig.NONE;
+    wasCleaned = all.wasCleaned;
+    ofTopic = all.ofTopic;
+    ofBrokers = all.ofBrokers;
+    isMetadataRead = all.isMetadataRead;
+    areOwnSettingsKnown = all.areOwnSettingsKnown;
+    sinceMs = all.sinceMs;
+  }
+
   /** Of a topic without a name, and without the cluster's metadata. */
   public static TopicConfiguration of(GivenConfig given) {
     return new TopicConfiguration("", given, Optional.empty(), Optional.empty(), false);
@@ -168,6 +179,33 @@ public final class TopicConfiguration {
       }
     }
     return history;
+  }
+
+  /** As {@link #history}, but by the metadata log alone. */
+  public List<InForce> recordedHistory(ConfigKey key, int nodeId) {
+    return new TopicConfiguration(this).history(key, Optional.of(nodeId));
+  }
+
+  /** The value of {@code TOPIC:K=V}, or of {@code K=V} under the topic's name for it. */
+  public Optional<ConfigValue> statedForTopic(ConfigKey key) {
+    return given.override(name, key);
+  }
+
+  /** The value of {@code K=V} under the broker's name for it. */
+  public Optional<ConfigValue> statedForBrokers(ConfigKey key) {
+    return given.value(ConfigScope.all(Level.BROKER_PAIR), key, key.brokerNames());
+  }
+
+  /** A broker's value by its own properties file or its own answer; empty without either. */
+  public Optional<ConfigValue> shownByBroker(ConfigKey key, int nodeId) {
+    Optional<Integer> node = Optional.of(nodeId);
+    return ofBroker(key, node, FROM_EVER)
+        .or(
+            () ->
+                given
+                    .fileOf(node)
+                    .map(file -> ConfigValue.of(key, key.defaultText(), ConfigOrigin.DEFAULT)))
+        .filter(value -> value.origin() == ConfigOrigin.REPORTED || !given.isFileOfOtherNode(node));
   }
 
   /**

@@ -8,7 +8,10 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.RecordAtRisk;
 
-/** One thing to do, for all partitions that need it. Only the planner makes one. */
+/**
+ * One thing to do, for all partitions that need it. Only the planner makes one, and none exists
+ * without its {@link NeededFact needed facts}.
+ */
 public final class Action {
   private final ActionType type;
   private final Phase phase;
@@ -34,6 +37,7 @@ public final class Action {
     this.phase = phase;
     this.broker = broker;
     this.targets = List.copyOf(targets);
+    targets.forEach(target -> ProofCheck.require(type, target));
   }
 
   public ActionType type() {

@@ -69,6 +69,8 @@ public enum Provision {
   END_EARLIER_PAUSE(RESUME_COMPACTION),
   ASK_ABOUT_OUTAGES(DECIDE),
   ASK_ABOUT_ELECTIONS(DECIDE),
+  /** Only an assumed delete.retention.ms makes an outage in the evidence look harmless. */
+  ASK_ABOUT_RETENTION(DECIDE),
   FETCH_FROM_CONTROLLERS(DECIDE),
   /** No text logs were given. */
   OFFER_BROKER_LOGS(DECIDE),
@@ -167,6 +169,7 @@ public enum Provision {
           all(action.assessments().stream().allMatch(each -> each.replicas().isEmpty()));
       case NOTE_DOWN_UNREAD_LAGS -> PAUSE_AT_ONCE.rule(action).and(partition(Assessment::hasGaps));
       case END_EARLIER_PAUSE -> partition(Assessment::isPausedByPlan);
+      case ASK_ABOUT_RETENTION -> question("--config");
       case ASK_ABOUT_OUTAGES -> question("--away");
       case ASK_ABOUT_ELECTIONS -> question("--no-unclean-election");
       case OFFER_BROKER_LOGS ->

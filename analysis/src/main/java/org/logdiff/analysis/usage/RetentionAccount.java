@@ -1,5 +1,7 @@
 package org.logdiff.analysis.usage;
 
+import static org.logdiff.analysis.plan.NeededFact.RECORDS_HAVE_EXPIRED;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -265,7 +267,7 @@ final class RetentionAccount {
     long bytes = log.bytes(head, end);
     if (!limits.isUpToDate()) {
       return;
-    } else if (!limits.time().isKnown()
+    } else if (!RECORDS_HAVE_EXPIRED.accepts(limits.time())
         || limits.policy().certainty() == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT) {
       account.need(SpaceAction.GIVE_SETTINGS, Relief.of(bytes));
     } else if (limits.isUploaded()) {
@@ -333,7 +335,7 @@ final class RetentionAccount {
             .at(log.baseOffset(head))
             .until(untilMs));
     long segmentMs = Math.max(rule.retentionMs(), SHORTEST_SEGMENT_MS);
-    if (segmentMs < roll.age().asLong() && limits.time().isKnown()) {
+    if (segmentMs < roll.age().asLong() && RECORDS_HAVE_EXPIRED.accepts(limits.time())) {
       account.need(
           SpaceAction.ROLL_FOR_RETENTION, Relief.of(held).setting(ConfigKey.SEGMENT_MS, segmentMs));
     }

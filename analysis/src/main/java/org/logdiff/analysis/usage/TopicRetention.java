@@ -1,5 +1,7 @@
 package org.logdiff.analysis.usage;
 
+import static org.logdiff.analysis.plan.NeededFact.RECORDS_HAVE_EXPIRED;
+
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.cleaner.obstacle.RetentionRule;
@@ -54,10 +56,10 @@ record TopicRetention(
 
   /** The same rule without the limits that are only assumed. */
   RetentionRule certainRule() {
-    boolean isCertain = applies && policy.isKnown() && isUpToDate;
+    boolean isCertain = applies && RECORDS_HAVE_EXPIRED.accepts(policy) && isUpToDate;
     return new RetentionRule(
-        isCertain && time.isKnown() ? time.asLong() : -1,
-        isCertain && size.isKnown() ? size.asLong() : -1);
+        isCertain && RECORDS_HAVE_EXPIRED.accepts(time) ? time.asLong() : -1,
+        isCertain && RECORDS_HAVE_EXPIRED.accepts(size) ? size.asLong() : -1);
   }
 
   /** Those that are in force. */

@@ -12,8 +12,6 @@ import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.Presence;
 import org.logdiff.analysis.compare.logged.LoggedAbsence;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
-import org.logdiff.analysis.compare.logged.LoggedRetention;
-import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.witness.Absence;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -39,29 +37,18 @@ final class LoggedWord implements ClusterWord {
     List<PartitionEvent> noted = metadata.leadership().events();
     isNeeded = noted.isEmpty() || noted.get(0).kind() == PartitionEvent.Kind.SNAPSHOT;
     leadership = isNeeded ? metadata.leadership().with(history, names) : metadata.leadership();
-    LoggedRetention logged = history.retention();
-    long defaultMs =
-        metadata.configuration().last(Optional.empty()).longValue(ConfigKey.DELETE_RETENTION_MS);
-    DeleteRetention known = metadata.deleteRetention();
-    retention =
-        !isNeeded
-            ? known
-            : known.withLogged(
-                logged.isEmpty() ? logged.atWorst() : logged.asLogged(),
-                logged.lastLineMs(),
-                defaultMs);
-    lowestRetention =
-        !isNeeded ? known : known.withLogged(logged.atWorst(), logged.lastLineMs(), defaultMs);
+    retention = retention(false);
+    lowestRetention = retention(true);
+  }
+
+  private DeleteRetention retention(boolean mayLackLines) {
+    RetentionSources sources = new RetentionSources(metadata, Optional.of(history), mayLackLines);
+    return isNeeded ? sources.byTextLogs() : sources.byMetadataLog();
   }
 
   @Override
   public Optional<LoggedHistory> cited() {
     return Optional.of(history);
-  }
-
-  @Override
-  public ClusterWord withoutLogs() {
-    return metadata;
   }
 
   @Override

@@ -27,6 +27,7 @@ final class MetadataWord implements ClusterWord {
   private final Optional<PartitionHistory> partition;
   private final TopicConfiguration configuration;
   private final Leadership leadership;
+  private DeleteRetention retention;
 
   MetadataWord(
       TopicHistory topic, int partition, TopicConfiguration configuration, Leadership leadership) {
@@ -58,8 +59,11 @@ final class MetadataWord implements ClusterWord {
   }
 
   @Override
-  public DeleteRetention deleteRetention() {
-    return DeleteRetention.of(configuration, assignedNodes());
+  public synchronized DeleteRetention deleteRetention() {
+    if (retention == null) {
+      retention = new RetentionSources(this, Optional.empty(), false).byMetadataLog();
+    }
+    return retention;
   }
 
   @Override

@@ -81,6 +81,22 @@ public final class CutOffTails {
     return sign.compareTo(Sign.AS_LIKELY) >= 0 ? Sign.AS_LIKELY : Sign.NONE;
   }
 
+  /**
+   * Whether the files fit KAFKA-13194. Without that fix of 2021, {@code
+   * LogCleanerManager.cleanableOffsets} does not stop at the high watermark, so a clean election
+   * can cut off a record that the former leader's cleaner went by. The files do not show the
+   * version.
+   */
+  boolean mayHaveCleanedPastHighWatermark(Difference difference) throws IOException {
+    long offset = difference.offset();
+    long cut = context.startOfEpoch(context.epochAt(offset) + 1);
+    return context.cluster().isOnZooKeeper()
+        && cut != Long.MAX_VALUE
+        && showTruncation(difference.losers(), offset)
+        && !difference.holders().allMatch(outages.above(offset)::isShownAway)
+        && mayHaveCleanedBeyond(difference.losers(), offset, cut);
+  }
+
   /** The losers, each by itself, that a cut can well have cost the value. */
   List<Integer> likelyAmong(Difference difference) throws IOException {
     List<Integer> likely = new ArrayList<>();

@@ -25,6 +25,10 @@ public record Explanation(Difference difference, List<Story> stories, int inSync
     return stories.get(0);
   }
 
+  public boolean has(Class<? extends Story.Cause> cause) {
+    return stories.stream().map(Story::cause).anyMatch(cause::isInstance);
+  }
+
   /**
    * Whether each side is at fault in a story that nothing speaks against. A copy that is not whole
    * is nobody's fault.

@@ -146,11 +146,21 @@ final class MissedAborts {
         difference, IS_PROVEN_ABORTED.or(part -> part.equals(open) && !tried.isCommitted(part)));
   }
 
-  /** How many more outages that nothing shows a missed ABORT takes than a missed tombstone. */
+  /**
+   * How many more outages that nothing shows a missed ABORT takes than a missed tombstone. An
+   * outage counts as shown for the ABORT unless the retention is known to rule it out.
+   */
   private long surplus(Difference difference, Outages.Miss abort) {
     Outages.Miss tombstone = outages.above(difference.offset());
-    return difference.losers().stream().filter(r -> !abort.wasAwayInTransaction(r)).count()
+    return difference.losers().stream()
+            .filter(r -> !abort.wasAwayInTransaction(r) && !abort.dependsOnRetention(r))
+            .count()
         - difference.holders().filter(r -> tombstone.presence(r) != Presence.AWAY).count();
+  }
+
+  /** Whether the losers can have missed an ABORT of which nothing is left. */
+  boolean mayBeUnseen(Difference difference) {
+    return use == TransactionUse.IN_PARTITION && unseenAbort(difference).isPresent();
   }
 
   /** That of a transaction of which nobody has anything left; empty if the losers missed none. */

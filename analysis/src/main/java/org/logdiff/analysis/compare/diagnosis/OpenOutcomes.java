@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
@@ -126,8 +127,9 @@ final class OpenOutcomes {
   }
 
   private boolean mayHaveMissedTombstone(int replica, long valueOffset) {
+    Outages.Miss miss = details.outages().above(valueOffset);
     return details.unseen().hidesTombstone(valueOffset)
-        && details.outages().above(valueOffset).presence(replica) == Presence.AWAY;
+        && (miss.presence(replica) == Presence.AWAY || miss.dependsOnRetention(replica));
   }
 
   private long cleanedTo(int r) {

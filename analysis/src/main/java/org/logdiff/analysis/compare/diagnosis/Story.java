@@ -54,6 +54,12 @@ public record Story(int replica, Support support, Cause cause) {
   public record TombstoneGone(FindingKind kind, TombstonePlace place, int witness, long witnessHas)
       implements Deletion {}
 
+  /**
+   * It lacks a tombstone although the history of the ISR rules that out, as after a restore from a
+   * backup. This is listed only where no cause fits all the evidence.
+   */
+  public record TombstoneAgainstHistory() implements Deletion {}
+
   /** All that are given have missed it; the one that had it is gone, or was made anew. */
   public record TombstoneMissedByAll() implements Deletion {}
 
@@ -94,6 +100,9 @@ public record Story(int replica, Support support, Cause cause) {
 
   /** Its cleaner went by a later record, which an unclean election then cut off. */
   public record TailCutOff() implements Loss {}
+
+  /** Its cleaner went by a record above the high watermark, which any election can cut off. */
+  public record CleanedPastHighWatermark() implements Loss {}
 
   /**
    * Its copy lacks a segment.

@@ -153,7 +153,7 @@ final class StorySearch {
     }
     CutOffTails.Sign cut = tails.sign(difference);
     if (isHolderInSync || cut == CutOffTails.Sign.ONLY_EXPLANATION) {
-      return lostValues.of(difference, cut, true);
+      return withoutFittingCause(difference, lostValues.of(difference, cut, true));
     }
     // A segment that awaits deletion may hold the very tail that was cut off.
     seen =
@@ -194,8 +194,39 @@ final class StorySearch {
                           loser,
                           cut == CutOffTails.Sign.AS_LIKELY ? ORDINARY : POSSIBLE,
                           new Story.TailCutOff())));
+    } else if (stories.stream().noneMatch(story -> story.support() == Story.Support.TRACED)) {
+      stories.addAll(byOldCleaner(difference));
     }
     return stories;
+  }
+
+  /**
+   * The files fit a missed tombstone, the history of the ISR rules that out, and no other known
+   * cause is left. Either witness may then be the one that misleads, so neither side is cleared. An
+   * operator's statement with that effect is rejected instead ({@code StatementCheck}).
+   */
+  private List<Story> withoutFittingCause(Difference difference, List<Story> losses)
+      throws IOException {
+    if (!losses.stream().allMatch(story -> story.cause() instanceof Story.Lost)
+        || difference
+            .holders()
+            .noneMatch(details.outages().above(difference.offset())::isShownInSync)
+        || aborts.mayBeUnseen(difference)
+        || tombstones.gone(difference).filter(Story.TombstoneGone.class::isInstance).isEmpty()) {
+      return losses;
+    }
+    List<Story> stories = new ArrayList<>(byOldCleaner(difference));
+    stories.addAll(losses);
+    stories.add(new Story(difference.holder(), ORDINARY, new Story.TombstoneAgainstHistory()));
+    return stories;
+  }
+
+  private List<Story> byOldCleaner(Difference difference) throws IOException {
+    return tails.mayHaveCleanedPastHighWatermark(difference)
+        ? difference.losers().stream()
+            .map(loser -> new Story(loser, ORDINARY, new Story.CleanedPastHighWatermark()))
+            .toList()
+        : List.of();
   }
 
   /** A tombstone that counts rules out that the key lives. */

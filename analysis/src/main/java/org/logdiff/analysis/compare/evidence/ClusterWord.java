@@ -117,11 +117,6 @@ public interface ClusterWord {
     return Optional.empty();
   }
 
-  /** The same without the brokers' text logs. */
-  default ClusterWord withoutLogs() {
-    return this;
-  }
-
   /** As {@link #deleteRetention}, but with the lowest values that missing lines allow. */
   default DeleteRetention lowestDeleteRetention() {
     return deleteRetention();

@@ -1,12 +1,9 @@
 package org.logdiff.analysis.compare.evidence;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.logdiff.analysis.compare.logged.LoggedRetention;
-import org.logdiff.analysis.config.ConfigKey;
-import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.plan.NeededFact;
 
 /**
  * The values that a topic's {@code delete.retention.ms} had over time, on any broker with a
@@ -20,44 +17,37 @@ import org.logdiff.analysis.config.TopicConfiguration;
 public final class DeleteRetention {
   static final DeleteRetention UNKNOWN = new DeleteRetention(List.of());
 
-  /** For so long after a change, a broker is assumed to be able to use the old value still. */
-  private static final long MOST_DELAY_MS = 10_000;
+  /** An outage up to this length is taken for a restart. */
+  public static final long LONGEST_RESTART_MS = 600_000;
 
   /**
-   * The shortest value of some time; Kafka's default where none was set, and 0 if nothing is known.
+   * The shortest value of some time.
    *
-   * @param isCertain whether the metadata sets it, so that no properties file can have set less
+   * @param ms the most likely one, which may only rank causes; 0 if nothing is known
+   * @param harmlessMs a shorter outage has cost nothing
    */
-  record Shortest(long ms, boolean isCertain) {}
+  record Shortest(long ms, boolean isCertain, long harmlessMs) {}
 
-  private record Period(long fromMs, long untilMs, long valueMs, boolean isCertain) {}
+  /** A value that some broker may have gone by between two times, both included. */
+  public record Period(long fromMs, long untilMs, long valueMs, NeededFact.Source source) {
+    boolean isCertain() {
+      return NeededFact.OUTAGE_WAS_HARMLESS.accepts(source);
+    }
+
+    long harmlessMs() {
+      if (isCertain()) {
+        return valueMs;
+      }
+      return NeededFact.RESTART_WAS_HARMLESS.accepts(source)
+          ? Math.min(valueMs, LONGEST_RESTART_MS)
+          : 0;
+    }
+  }
 
   private final List<Period> periods;
 
-  private DeleteRetention(List<Period> periods) {
-    this.periods = periods;
-  }
-
-  /**
-   * @param nodeIds of the brokers with a replica
-   */
-  public static DeleteRetention of(TopicConfiguration configuration, List<Integer> nodeIds) {
-    List<Period> periods = new ArrayList<>();
-    for (int nodeId : nodeIds) {
-      List<TopicConfiguration.InForce> values =
-          configuration.history(ConfigKey.DELETE_RETENTION_MS, Optional.of(nodeId));
-      for (int i = 0; i < values.size(); i++) {
-        periods.add(
-            new Period(
-                i == 0 ? Long.MIN_VALUE : values.get(i).fromMs(),
-                i + 1 == values.size()
-                    ? Long.MAX_VALUE
-                    : values.get(i + 1).fromMs() + MOST_DELAY_MS,
-                values.get(i).value().asLong(),
-                values.get(i).value().setting().isPresent()));
-      }
-    }
-    return new DeleteRetention(periods);
+  public DeleteRetention(List<Period> periods) {
+    this.periods = periods.stream().distinct().toList();
   }
 
   /** Between two times by the controller's clock, both included. */
@@ -66,7 +56,8 @@ public final class DeleteRetention {
         periods.stream().filter(each -> each.fromMs <= untilMs && fromMs <= each.untilMs).toList();
     return new Shortest(
         inForce.stream().mapToLong(Period::valueMs).min().orElse(0),
-        !inForce.isEmpty() && inForce.stream().allMatch(Period::isCertain));
+        !inForce.isEmpty() && inForce.stream().allMatch(Period::isCertain),
+        inForce.stream().mapToLong(Period::harmlessMs).min().orElse(0));
   }
 
   Shortest during(ClusterWord.Absence absence) {
@@ -77,8 +68,28 @@ public final class DeleteRetention {
 
   /** Whether the metadata shows that an absence ended before anything could be removed in it. */
   public boolean rulesOut(ClusterWord.Absence absence) {
-    Shortest retention = during(absence);
-    return retention.isCertain() && absence.isShorterThan(retention.ms());
+    return absence.isShorterThan(during(absence).harmlessMs());
+  }
+
+  /**
+   * Whether an absence may have outlasted the value, and was more than a restart if that is
+   * unknown.
+   */
+  boolean mayBeLong(ClusterWord.Absence absence) {
+    Shortest kept = during(absence);
+    return !absence.isShorterThan(
+        kept.isCertain() ? kept.ms() : Math.min(kept.ms(), LONGEST_RESTART_MS));
+  }
+
+  /** Whether a value from this source is needed to rule an absence out. */
+  public boolean rulesOutBy(NeededFact.Source source, ClusterWord.Absence absence) {
+    return rulesOut(absence)
+        && periods.stream()
+            .anyMatch(
+                each ->
+                    each.source == source
+                        && each.fromMs <= absence.untilMs()
+                        && absence.fromMs() <= each.untilMs);
   }
 
   Shortest ever() {
@@ -93,32 +104,6 @@ public final class DeleteRetention {
   /** Whether an absence outlasted the value that is known, or else Kafka's default. */
   public boolean isProbablyLong(ClusterWord.Absence absence) {
     return !absence.isShorterThan(during(absence).ms());
-  }
-
-  /**
-   * By the brokers' text logs. From the last line on, the values of the metadata log count too.
-   *
-   * @param defaultMs holds where the topic sets no value
-   */
-  public DeleteRetention withLogged(
-      List<LoggedRetention.Period> logged, long lastLineMs, long defaultMs) {
-    List<Period> all = new ArrayList<>();
-    logged.forEach(
-        each ->
-            all.add(
-                new Period(
-                    each.fromMs(),
-                    each.untilMs(),
-                    each.valueMs().orElse(defaultMs),
-                    each.valueMs().isPresent())));
-    periods.stream()
-        .filter(each -> each.isCertain && each.untilMs >= lastLineMs)
-        .forEach(
-            each ->
-                all.add(
-                    new Period(
-                        Math.max(each.fromMs, lastLineMs), each.untilMs, each.valueMs, true)));
-    return new DeleteRetention(all);
   }
 
   /** Empty if the value changed between two times, or is not certain. */

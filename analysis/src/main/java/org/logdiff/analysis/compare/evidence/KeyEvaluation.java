@@ -223,12 +223,15 @@ public final class KeyEvaluation {
     return mayHaveBeenMisled(abort.replica(), offset, missOf(abort, offset));
   }
 
-  /** Who can have missed a marker above a value, by its offset and its time. */
+  /**
+   * Who can have missed a marker above a value, by its offset and its time. The marker's own time
+   * is no bound, because a replica can lack the marker and stay in the ISR for
+   * replica.lag.time.max.ms, which is unknown.
+   */
   private Outages.Miss missOf(MissedEnd end, long offset) {
     return end.isEndGone()
         ? outages.above(offset, end.after() + 1, end.latestMs())
-        : outages.above(
-            offset, end.before(), end.latestMs() < 0 ? -1 : end.latestMs() + Outages.MOST_LAG_MS);
+        : outages.above(offset, end.before(), -1);
   }
 
   /**

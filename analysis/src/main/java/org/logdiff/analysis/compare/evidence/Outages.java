@@ -25,11 +25,6 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * (docs/internals/semantics.md, 5.7).
  */
 public final class Outages {
-  /**
-   * By so much a replica can be late that is in the ISR: replica.lag.time.max.ms, 30 s by default,
-   * and half of that until the leader looks again.
-   */
-  static final long MOST_LAG_MS = 45_000;
 
   /** By so much the clocks of brokers and controllers may differ; less if markers go sooner. */
   private static final long MOST_SKEW_MS = 45_000;
@@ -71,7 +66,9 @@ public final class Outages {
 
   private final IsrHistory.Length possiblyLong = this::isPossiblyLong;
   private final IsrHistory.Length probablyLong = this::isProbablyLong;
+
   private final IsrHistory.Length longOrUnknown = this::isLongOrUnknown;
+  private final IsrHistory.Length ofUnknownRetention = this::isOfUnknownRetention;
   private final IsrHistory.Length beforeLastLine = this::isLongBeforeLastLine;
 
   Outages(PartitionContext context, TransactionLedger ledger, RecordGaps gaps, Survey survey) {
@@ -135,8 +132,8 @@ public final class Outages {
   private boolean isPossiblyLong(int node, int left, int back) {
     return hasOffsetsToMiss(node, left, back)
         && (!isTimed(left, back)
-            || !during(lowestRetention, left, back).isCertain()
-            || outlasts(lowestRetention, left, back));
+            || events.get(back).timestampMs() - events.get(left).timestampMs()
+                >= during(lowestRetention, left, back).harmlessMs());
   }
 
   private boolean isProbablyLong(int node, int left, int back) {
@@ -149,8 +146,12 @@ public final class Outages {
         && (!isTimed(left, back) || outlasts(lowestRetention, left, back));
   }
 
+  private boolean isOfUnknownRetention(int node, int left, int back) {
+    return isPossiblyLong(node, left, back) && !isLongOrUnknown(node, left, back);
+  }
+
   private boolean isLongBeforeLastLine(int node, int left, int back) {
-    return back < events.size() && isLongOrUnknown(node, left, back);
+    return back < events.size() && isPossiblyLong(node, left, back);
   }
 
   private boolean isTimed(int left, int back) {
@@ -348,6 +349,35 @@ public final class Outages {
               || traces.get(replica).mayHaveStoppedInTransactionAbove(offset));
     }
 
+    /**
+     * Whether a replica had an outage that only an assumed delete.retention.ms makes look short.
+     */
+    public boolean dependsOnRetention(int replica) {
+      List<Integer> node = nodes(List.of(replica));
+      return !node.isEmpty()
+          && !events.isEmpty()
+          && presence(replica) != Presence.IN_SYNC
+          && provenIsr.allows(absences(ofUnknownRetention), node, List.of());
+    }
+
+    /**
+     * Whether something shows an outage. Where only a description lists the replicas, {@link
+     * #presence} takes each for away, so that none is cleared.
+     */
+    public boolean isShownAway(int replica) {
+      return (events.isEmpty()
+              ? byStatement(replica)
+                  .or(() -> byObservations(replica))
+                  .orElseGet(() -> byTraces(replica))
+              : presence(replica))
+          == Presence.AWAY;
+    }
+
+    /** Whether the metadata log, the text logs or the observations rule it out for a replica. */
+    public boolean isShownInSync(int replica) {
+      return byMetadata(replica).equals(Optional.of(Presence.IN_SYNC)) || isSeenInSync(replica);
+    }
+
     /** Whether the operator's list of outages rules it out for a replica. */
     public boolean isStatedInSync(int replica) {
       return byStatement(replica).equals(Optional.of(Presence.IN_SYNC));
@@ -428,20 +458,18 @@ public final class Outages {
       if (provenIsr.allows(absences(probablyLong), node, List.of())) {
         return Optional.of(Presence.AWAY);
       }
-      if (!isKnown()) {
-        return Optional.empty();
-      }
-      if (!possibleIsr.allows(absences(possiblyLong), node, List.of())) {
+      if (isKnown() && !possibleIsr.allows(absences(possiblyLong), node, List.of())) {
         return Optional.of(Presence.IN_SYNC);
       }
-      if (logged != null && possibleIsr.allows(absences(longOrUnknown), node, List.of())) {
-        // Lines that are known to be missing count for more than a lack of traces in the files.
-        return possibleIsr.allows(absences(beforeLastLine), node, List.of())
-                && byTraces(r) != Presence.AWAY
-            ? Optional.of(Presence.UNKNOWN)
-            : Optional.empty();
+      if (isKnown() && !possibleIsr.allows(absences(longOrUnknown), node, List.of())) {
+        return Optional.of(Presence.UNKNOWN); // only an assumed retention speaks against a miss
       }
-      return Optional.of(isRetentionPlausible ? Presence.RUNNING : Presence.UNKNOWN);
+      // An outage that may be long, and lines that are known to be missing, count for more than a
+      // lack of traces in the files.
+      return (isKnown() ? possibleIsr : provenIsr).allows(absences(beforeLastLine), node, List.of())
+              && byTraces(r) != Presence.AWAY
+          ? Optional.of(Presence.UNKNOWN)
+          : Optional.empty();
     }
 
     /** An offset below all log starts has no known leader epoch, and may be of the very first. */

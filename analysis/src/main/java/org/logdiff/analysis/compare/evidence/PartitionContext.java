@@ -266,7 +266,7 @@ public record PartitionContext(
                     .anyMatch(
                         absence ->
                             absence.isOver()
-                                ? !absence.isShorterThan(retention.during(absence).ms())
+                                ? retention.mayBeLong(absence)
                                 : behind.contains(node)));
   }
 

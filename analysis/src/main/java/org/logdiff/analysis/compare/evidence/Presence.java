@@ -8,7 +8,7 @@ package org.logdiff.analysis.compare.evidence;
 public enum Presence {
   /** The metadata or the operator rules it out. */
   IN_SYNC,
-  /** Its broker has run without a restart, or was out of the ISR only briefly. */
+  /** Its broker has run without a restart. */
   RUNNING,
   /** Its files show no restart and no copying. A later restart can have erased such traces. */
   NO_TRACE,

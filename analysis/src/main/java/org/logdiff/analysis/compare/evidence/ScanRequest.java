@@ -62,11 +62,6 @@ public record ScanRequest(
     return with(statement, observations.rulingOut(), cluster);
   }
 
-  /** The same without the brokers' text logs. */
-  public ScanRequest withoutLogs() {
-    return with(statement, observations, cluster.withoutLogs());
-  }
-
   private ScanRequest with(OperatorStatement stated, Observations observed, ClusterWord known) {
     return new ScanRequest(
         partition,

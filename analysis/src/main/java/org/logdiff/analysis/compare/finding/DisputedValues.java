@@ -3,6 +3,8 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.compare.diagnosis.Difference;
+import org.logdiff.analysis.compare.diagnosis.Explanation;
+import org.logdiff.analysis.compare.diagnosis.Story;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -35,7 +37,8 @@ final class DisputedValues {
     this.transactions = transactions;
   }
 
-  Finding finding(Difference value, List<Reading> readings) throws IOException {
+  Finding finding(Explanation dispute, List<Reading> readings) throws IOException {
+    Difference value = dispute.difference();
     KeyEvaluation key = value.key();
     long offset = value.offset();
     int holders = value.value().mask();
@@ -44,7 +47,7 @@ final class DisputedValues {
             FindingKind.DISPUTED_VALUE,
             context.fingerprint(FindingKind.DISPUTED_VALUE, null, key.history.hash, offset),
             null,
-            sides.summary + "; these files do not show which replica is correct")
+            sides.summary + "; " + whyOpen(dispute))
         .confidence(Confidence.INFERRED)
         .at(offset)
         .key(new KeyEvidence(key.history.key()))
@@ -65,6 +68,16 @@ final class DisputedValues {
                 .next(offset)
                 .toPicture())
         .build();
+  }
+
+  private static String whyOpen(Explanation dispute) {
+    if (!dispute.has(Story.TombstoneAgainstHistory.class)) {
+      return "these files do not show which replica is correct";
+    }
+    return "the history of the ISR rules out a missed tombstone, and no known cause fits all the evidence"
+        + (dispute.has(Story.CleanedPastHighWatermark.class)
+            ? ", unless the brokers had the old cleaner bug KAFKA-13194"
+            : "");
   }
 
   private int losers(int holders, long offset) {

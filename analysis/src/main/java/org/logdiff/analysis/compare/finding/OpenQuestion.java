@@ -103,6 +103,10 @@ public final class OpenQuestion {
     List<String> options = new ArrayList<>();
     if (asksOutages) {
       options.add("--away");
+      if (IntStream.range(0, context.replicas().size())
+          .anyMatch(evidence.outages().above(lowestOffset)::dependsOnRetention)) {
+        options.add("--config");
+      }
     }
     if (asksElections) {
       options.add("--no-unclean-election");

@@ -98,6 +98,8 @@ public final class PartitionFindings {
           new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
       AbsencesOfLoss absences = new AbsencesOfLoss(context, losses);
       LoggedSteps lines = new LoggedSteps(evidence);
+      RetentionAssumptions retention = new RetentionAssumptions(context);
+      losses.replaceAll(retention::addedTo);
       for (Finding loss : losses) {
         findings.add(
             withChoice(withObservations(withAssumption(lines.addedTo(absences.addedTo(loss))))));
@@ -153,7 +155,7 @@ public final class PartitionFindings {
         replica + " missed a " + choice.get() + "; most likely " + likeliest);
   }
 
-  /** Where it is only traces or a default that clear the other replicas, the finding says so. */
+  /** Where it is only traces that clear the other replicas, the finding says so. */
   private Finding withAssumption(Finding finding) {
     Outages.Miss miss =
         evidence.details().orElseThrow().outages().above(FindingOffsets.of(finding));

@@ -174,6 +174,16 @@ record Readings(PartitionContext context) {
                   + " compacted the value away because of a later one, which was then truncated"),
           "no leader was elected uncleanly since");
     }
+    if (loss instanceof Story.CleanedPastHighWatermark) {
+      return new Told(
+          reading(
+              FindingKind.UNEXPLAINED_LOSS,
+              name,
+              LifeEvent.CLEANER_BUG,
+              name
+                  + " compacted the value away because of a later one above the high watermark, which was then truncated (KAFKA-13194, a bug of old releases such as Kafka 2.8.0)"),
+          "no cleaner has passed the high watermark");
+    }
     String deleted = "a later tombstone has removed the value elsewhere";
     if (loss instanceof Story.SegmentNotCopied segment) {
       return new Told(
@@ -197,6 +207,17 @@ record Readings(PartitionContext context) {
   }
 
   private Told ofDeletion(String name, Difference difference, Story.Cause cause) {
+    if (cause instanceof Story.TombstoneAgainstHistory) {
+      return new Told(
+          reading(
+              FindingKind.LOST_TOMBSTONE,
+              name,
+              LifeEvent.UNKNOWN,
+              "the key was deleted, and "
+                  + name
+                  + " lacks the tombstone for a reason that the history of the ISR does not show, such as a restore from a backup"),
+          "the key was not deleted");
+    }
     if (cause instanceof Story.CommitUnseen unseen) {
       return new Told(MissedEndReadings.deletedByMissed(unseen.commits()).on(name), NOT_MISLED);
     }

@@ -95,7 +95,7 @@ final class ValueFindings {
     for (List<Explanation> dispute : disputes.values()) {
       findings.add(
           new DisputedValues(context, transactions)
-              .finding(dispute.get(0).difference(), readings.ofAll(dispute)));
+              .finding(dispute.get(0), readings.ofAll(dispute)));
     }
     return findings;
   }

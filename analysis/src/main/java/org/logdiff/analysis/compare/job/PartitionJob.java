@@ -238,10 +238,7 @@ public final class PartitionJob {
             work.chunkBytes(),
             notes)) {
       PartitionDraft compared = comparison.run(refutation);
-      if (comparison.hasRejectedLogs()) {
-        ofBrokerLogs.add(
-            "were not used, because by them nothing could explain why the replicas differ");
-      }
+
       ofBrokerLogs.forEach(
           clause -> compared.setPremises(compared.premises().withBrokerLogs(clause)));
       addStarts(compared, listings);

@@ -26,6 +26,7 @@ public final class LoggedHistory {
   private final Clocks clocks;
   private final IsrBounds isr;
   private final LoggedRetention retention;
+  private final LoggedRetention brokerRetention;
   private final List<PartitionEvent> events;
   private final Passes passes;
 
@@ -38,6 +39,7 @@ public final class LoggedHistory {
       List<LoggedState> all,
       List<LogLine> lines,
       List<LogLine> settings,
+      List<LogLine> brokerSettings,
       Set<Integer> given,
       Passes passes) {
     this.passes = passes;
@@ -48,6 +50,9 @@ public final class LoggedHistory {
     isr = new IsrBounds(states, given, clocks, returns, elections);
     retention =
         new LoggedRetention(settings, line -> clocks.of(line).filter(any -> isr.hasOneClock()));
+    brokerRetention =
+        new LoggedRetention(
+            brokerSettings, line -> clocks.of(line).filter(any -> isr.hasOneClock()));
     events = isr.states();
   }
 
@@ -86,7 +91,12 @@ public final class LoggedHistory {
         replicas.stream().flatMap(replica -> replica.nodeId().stream()).collect(Collectors.toSet());
     return Optional.of(
         new LoggedHistory(
-            states, lines, logs.settings(partition.topic()), given, () -> logs.passes(partition)));
+            states,
+            lines,
+            logs.settings(partition.topic()),
+            logs.brokerSettings(),
+            given,
+            () -> logs.passes(partition)));
   }
 
   public IsrBounds isr() {
@@ -95,6 +105,11 @@ public final class LoggedHistory {
 
   public LoggedRetention retention() {
     return retention;
+  }
+
+  /** The brokers' log.cleaner.delete.retention.ms. */
+  public LoggedRetention brokerRetention() {
+    return brokerRetention;
   }
 
   /**

@@ -1,95 +1,130 @@
 package org.logdiff.analysis.compare.logged;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.logdiff.analysis.brokerlog.LinePattern;
 import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.brokerlog.LogMessage;
 
-/** A topic's delete.retention.ms over time, by the lines that show the topic's settings. */
+/** The delete.retention.ms of a topic or of brokers over time, by the lines that show settings. */
 public final class LoggedRetention {
-  /** The brokers log a change at slightly different times. */
-  private static final long MOST_DELAY_MS = 10_000;
+  /** Brokers log and apply a change at slightly different times. */
+  public static final long MOST_DELAY_MS = 10_000;
 
   /**
-   * @param valueMs empty if the topic did not set it, or if no line covers the period
+   * @param valueMs empty if the topic took the brokers' value
    */
   public record Period(long fromMs, long untilMs, OptionalLong valueMs) {}
 
-  private final TreeMap<Long, OptionalLong> values = new TreeMap<>();
-
-  /** Of lines that cannot be placed in time. */
-  private final List<OptionalLong> undated = new ArrayList<>();
+  private final List<LogLine> lines;
+  private final Function<LogLine, Optional<Clocks.Moment>> clock;
+  private final TreeMap<Long, List<LogLine>> dated = new TreeMap<>();
+  private final List<LogLine> undated = new ArrayList<>();
 
   LoggedRetention(List<LogLine> lines, Function<LogLine, Optional<Clocks.Moment>> clock) {
+    this.lines = lines;
+    this.clock = clock;
     for (LogLine line : lines) {
-      OptionalLong value = line.message().deleteRetentionMs();
       clock
           .apply(line)
           .filter(moment -> moment.group() == 0)
-          .ifPresentOrElse(
-              moment ->
-                  values.merge(
-                      moment.ms(),
-                      value,
-                      (one, other) -> one.orElse(-1) <= other.orElse(-1) ? one : other),
-              () -> undated.add(value));
+          .map(moment -> dated.computeIfAbsent(moment.ms(), any -> new ArrayList<>()))
+          .orElse(undated)
+          .add(line);
     }
+  }
+
+  /** By the lines of one node; for -1, by those whose node is unknown. */
+  public LoggedRetention of(int node) {
+    return new LoggedRetention(lines.stream().filter(line -> line.node() == node).toList(), clock);
   }
 
   public boolean isEmpty() {
-    return values.isEmpty() && undated.isEmpty();
+    return lines.isEmpty();
   }
 
-  /** Each value holds from its line to the next one. */
-  public List<Period> asLogged() {
+  public OptionalLong lowestMs() {
+    return values(lines).flatMapToLong(OptionalLong::stream).min();
+  }
+
+  /**
+   * Each value holds up to the next line, and one without a time may have held at any time.
+   *
+   * @param mayLackLines whether the line of a change can be missing, so that each value may have
+   *     held since the line before it
+   */
+  public List<Period> periods(boolean mayLackLines) {
     List<Period> periods = new ArrayList<>();
-    values.forEach(
-        (ms, value) ->
-            periods.add(new Period(periods.isEmpty() ? Long.MIN_VALUE : ms, until(ms), value)));
-    if (values.isEmpty()) {
-      undated.stream()
-          .max(Comparator.comparingLong(value -> value.orElse(Long.MAX_VALUE)))
-          .ifPresent(value -> periods.add(new Period(Long.MIN_VALUE, Long.MAX_VALUE, value)));
+    dated.forEach(
+        (ms, shown) -> {
+          Long before = dated.lowerKey(ms);
+          Long next = dated.higherKey(ms);
+          long fromMs = before == null ? Long.MIN_VALUE : mayLackLines ? before : ms;
+          long untilMs = next == null ? Long.MAX_VALUE : next + MOST_DELAY_MS;
+          values(shown).forEach(value -> append(new Period(fromMs, untilMs, value), periods));
+        });
+    if (mayLackLines || dated.isEmpty()) {
+      values(undated)
+          .forEach(value -> periods.add(new Period(Long.MIN_VALUE, Long.MAX_VALUE, value)));
     }
     return periods;
   }
 
-  /**
-   * The line of a change can be missing, so each value may have held since the line before it.
-   * Nothing is known before the first line.
-   */
-  public List<Period> atWorst() {
-    List<Period> periods = new ArrayList<>();
-    periods.add(
-        new Period(
-            Long.MIN_VALUE,
-            values.isEmpty() ? Long.MAX_VALUE : values.firstKey() - MOST_DELAY_MS,
-            OptionalLong.empty()));
-    values.forEach(
-        (ms, value) ->
-            periods.add(
-                new Period(
-                    Objects.requireNonNullElse(values.lowerKey(ms), Long.MIN_VALUE),
-                    until(ms),
-                    value)));
-    undated.stream()
-        .distinct()
-        .forEach(value -> periods.add(new Period(Long.MIN_VALUE, Long.MAX_VALUE, value)));
-    return periods;
+  /** Most lines repeat the value before them. */
+  private static void append(Period next, List<Period> periods) {
+    int last = periods.size() - 1;
+    if (last >= 0 && periods.get(last).valueMs.equals(next.valueMs)) {
+      periods.set(last, new Period(periods.get(last).fromMs, next.untilMs, next.valueMs));
+    } else {
+      periods.add(next);
+    }
   }
 
-  private long until(long ms) {
-    Long next = values.higherKey(ms);
-    return next == null ? Long.MAX_VALUE : next + MOST_DELAY_MS;
+  private static Stream<OptionalLong> values(List<LogLine> shown) {
+    return shown.stream().map(LogLine::message).flatMap(LoggedRetention::values).distinct();
+  }
+
+  private static Stream<OptionalLong> values(LogMessage message) {
+    if (message.pattern() == LinePattern.BROKER_RETENTION) {
+      return Stream.of(message.offset("retentionMs"));
+    }
+    return message.listsBrokerDefaults()
+        ? Stream.of(message.deleteRetentionMs(), OptionalLong.empty())
+        : Stream.of(message.deleteRetentionMs());
+  }
+
+  /** The lines show nothing about the time before this one; MAX_VALUE if none has a time. */
+  public long knownSinceMs() {
+    return dated.isEmpty() ? Long.MAX_VALUE : dated.firstKey() - MOST_DELAY_MS;
+  }
+
+  /**
+   * Whether a topic's first line only repeats its settings, as a broker on KRaft does at its start.
+   * All running brokers log a change.
+   *
+   * @param startMs how long a start can take
+   */
+  public boolean beginsWithStart(LoggedRetention ofBrokers, long startMs) {
+    Map.Entry<Long, List<LogLine>> first = dated.firstEntry();
+    if (first == null) {
+      return false;
+    }
+    long ms = first.getKey();
+    int node = first.getValue().get(0).node();
+    return !ofBrokers.of(node).dated.subMap(ms - startMs, ms + startMs).isEmpty()
+        && dated.headMap(ms + MOST_DELAY_MS).values().stream()
+            .flatMap(List::stream)
+            .allMatch(line -> line.node() == node);
   }
 
   /** Of the last line; MIN_VALUE if there is none. */
   public long lastLineMs() {
-    return values.isEmpty() ? Long.MIN_VALUE : values.lastKey();
+    return dated.isEmpty() ? Long.MIN_VALUE : dated.lastKey();
   }
 }

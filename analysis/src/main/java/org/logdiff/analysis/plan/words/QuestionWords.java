@@ -96,6 +96,10 @@ public final class QuestionWords {
   }
 
   private AdviceBuilder ask(AdviceBuilder advice, List<String> logFolders) {
+    if (subject.has(Provision.ASK_ABOUT_RETENTION)) {
+      advice.say(
+          "The evidence shows outages, but not the delete.retention.ms of that time. If you know the lowest value that the topic or a broker's server.properties had, add --config delete.retention.ms=MS.");
+    }
     advice.say(
         (subject.has(Provision.OFFER_BROKER_LOGS)
                 ? "The brokers' server.log and state-change.log can tell: add --broker-logs PATH"

@@ -1,0 +1,178 @@
+package org.logdiff.analysis.compare.cluster;
+
+import static org.logdiff.analysis.compare.evidence.DeleteRetention.LONGEST_RESTART_MS;
+import static org.logdiff.analysis.config.ConfigKey.DELETE_RETENTION_MS;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.ClusterWord;
+import org.logdiff.analysis.compare.evidence.DeleteRetention;
+import org.logdiff.analysis.compare.evidence.DeleteRetention.Period;
+import org.logdiff.analysis.compare.logged.LoggedHistory;
+import org.logdiff.analysis.compare.logged.LoggedRetention;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.plan.NeededFact.Source;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * Works out a partition's delete.retention.ms over time, and the source of each value. The letters
+ * are rows of the table of sources in docs/internals/semantics.md, 5.7.
+ */
+final class RetentionSources {
+  private static final long EVER = Long.MIN_VALUE;
+  private static final long FOR_EVER = Long.MAX_VALUE;
+
+  private final TopicConfiguration configuration;
+  private final boolean hasMetadataLog;
+  private final Optional<LoggedHistory> logs;
+  private final boolean mayLackLines;
+
+  /**
+   * The brokers that were ever in the ISR. Only their cleaners can have made a replica miss
+   * something.
+   */
+  private final List<Integer> nodes;
+
+  /**
+   * @param mayLackLines whether to take the lowest values that missing lines allow
+   */
+  RetentionSources(ClusterWord metadata, Optional<LoggedHistory> logs, boolean mayLackLines) {
+    this.logs = logs;
+    this.mayLackLines = mayLackLines;
+    configuration = metadata.configuration();
+    List<PartitionEvent> recorded = metadata.leadership().events();
+    hasMetadataLog = !recorded.isEmpty();
+    nodes =
+        Stream.concat(recorded.stream(), logs.stream().flatMap(each -> each.events().stream()))
+            .flatMap(event -> Stream.concat(Stream.of(event.leader()), event.isr().stream()))
+            .filter(node -> node >= 0)
+            .distinct()
+            .toList();
+  }
+
+  /** The topic's settings by the metadata log. Text logs add only the brokers' own values. */
+  DeleteRetention byMetadataLog() {
+    return new DeleteRetention(recorded());
+  }
+
+  /** The topic's settings by the text logs, and from their last line on by the metadata log too. */
+  DeleteRetention byTextLogs() {
+    LoggedRetention topic = logs.orElseThrow().retention();
+    List<Period> ofBrokers = nodes.stream().flatMap(node -> ofBroker(node).stream()).toList();
+    List<Period> all = new ArrayList<>();
+    for (LoggedRetention.Period each : topic.periods(mayLackLines)) { // b
+      all.addAll(
+          each.valueMs().isPresent()
+              ? List.of(logged(each))
+              : within(ofBrokers, each.fromMs(), each.untilMs()));
+    }
+    if (mayLackLines || topic.isEmpty()) {
+      all.addAll(beforeFirstLine(topic, ofBrokers));
+    }
+    if (hasMetadataLog) {
+      all.addAll(within(recorded(), topic.lastLineMs(), FOR_EVER));
+    }
+    return new DeleteRetention(all);
+  }
+
+  private List<Period> beforeFirstLine(LoggedRetention topic, List<Period> ofBrokers) {
+    LoggedRetention brokers = logs.orElseThrow().brokerRetention();
+    ConfigValue present = configuration.last(Optional.empty()).value(DELETE_RETENTION_MS);
+    long untilMs = topic.knownSinceMs();
+    List<Period> periods = new ArrayList<>();
+    Source source = Source.ASSUMPTION; // f
+    if (configuration.statedForTopic(DELETE_RETENTION_MS).isPresent()) {
+      source = Source.OPERATOR; // d
+    } else if (topic.beginsWithStart(brokers, LONGEST_RESTART_MS)) { // e
+      periods.add(new Period(EVER, untilMs, present.asLong(), Source.PRESENT_SETTING));
+      untilMs -= LONGEST_RESTART_MS;
+    } else if (topic.isEmpty()
+        && !brokers.isEmpty()
+        && !hasMetadataLog
+        && configuration.areOwnSettingsKnown()) {
+      source = Source.PRESENT_SETTING; // e: on ZooKeeper, only a change of the topic is logged
+    }
+    periods.add(new Period(EVER, untilMs, present.asLong(), source));
+    periods.addAll(within(ofBrokers, EVER, untilMs));
+    return periods;
+  }
+
+  private List<Period> recorded() {
+    List<Period> periods = new ArrayList<>();
+    for (int node : nodes) {
+      List<TopicConfiguration.InForce> values =
+          configuration.recordedHistory(DELETE_RETENTION_MS, node);
+      for (int i = 0; i < values.size(); i++) {
+        ConfigValue value = values.get(i).value();
+        long fromMs = i == 0 ? EVER : values.get(i).fromMs();
+        long untilMs =
+            i + 1 == values.size()
+                ? FOR_EVER
+                : values.get(i + 1).fromMs() + LoggedRetention.MOST_DELAY_MS;
+        periods.addAll(
+            value.setting().isPresent()
+                ? List.of(new Period(fromMs, untilMs, value.asLong(), Source.EVIDENCE)) // a
+                : within(ofBroker(node), fromMs, untilMs));
+      }
+    }
+    return periods;
+  }
+
+  /** The value that a broker goes by for a topic that sets none. */
+  private List<Period> ofBroker(int node) {
+    Optional<LoggedRetention> all = logs.map(LoggedHistory::brokerRetention);
+    Optional<LoggedRetention> own = all.map(each -> each.of(node)).filter(each -> !each.isEmpty());
+    List<Period> periods = new ArrayList<>();
+    own.ifPresent(
+        lines -> lines.periods(mayLackLines).forEach(each -> periods.add(logged(each)))); // c
+    // A line whose broker is unknown may be this broker's.
+    all.ifPresent(
+        lines ->
+            lines
+                .of(-1)
+                .lowestMs()
+                .ifPresent(ms -> periods.add(new Period(EVER, FOR_EVER, ms, Source.EVIDENCE))));
+    Optional<ConfigValue> stated =
+        configuration
+            .statedForBrokers(DELETE_RETENTION_MS)
+            .or(() -> configuration.statedForTopic(DELETE_RETENTION_MS));
+    Optional<ConfigValue> given =
+        stated.or(() -> configuration.shownByBroker(DELETE_RETENTION_MS, node));
+    long lowestMs =
+        Stream.concat(
+                given.stream().map(ConfigValue::asLong),
+                all.stream().flatMap(lines -> lines.lowestMs().stream().boxed()))
+            .min(Long::compare)
+            .orElseGet(
+                () -> configuration.at(Optional.of(node), EVER).longValue(DELETE_RETENTION_MS));
+    Source source = // d, e, f
+        stated.isPresent()
+            ? Source.OPERATOR
+            : given.isPresent() || own.isPresent() ? Source.PRESENT_SETTING : Source.ASSUMPTION;
+    periods.add(
+        new Period(
+            EVER, own.map(LoggedRetention::knownSinceMs).orElse(FOR_EVER), lowestMs, source));
+    return periods;
+  }
+
+  private static Period logged(LoggedRetention.Period period) {
+    return new Period(
+        period.fromMs(), period.untilMs(), period.valueMs().orElseThrow(), Source.EVIDENCE);
+  }
+
+  private static List<Period> within(List<Period> periods, long fromMs, long untilMs) {
+    return periods.stream()
+        .filter(each -> each.fromMs() <= untilMs && fromMs <= each.untilMs())
+        .map(
+            each ->
+                new Period(
+                    Math.max(fromMs, each.fromMs()),
+                    Math.min(untilMs, each.untilMs()),
+                    each.valueMs(),
+                    each.source()))
+        .toList();
+  }
+}

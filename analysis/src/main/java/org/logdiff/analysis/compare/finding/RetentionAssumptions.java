@@ -1,0 +1,42 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.DeleteRetention;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.plan.NeededFact.Source;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Finding;
+
+/**
+ * Says in a finding if an outage counts as harmless by a value that no record of its time shows.
+ */
+final class RetentionAssumptions {
+  private final List<String> assumptions = new ArrayList<>();
+
+  RetentionAssumptions(PartitionContext context) {
+    if (rulesOutBy(Source.OPERATOR, context)) {
+      assumptions.add("delete.retention.ms was never lower than --config says");
+    }
+    if (rulesOutBy(Source.PRESENT_SETTING, context)) {
+      assumptions.add(
+          "delete.retention.ms was longer than the brokers' restarts, as it was afterwards");
+    }
+  }
+
+  private static boolean rulesOutBy(Source source, PartitionContext context) {
+    DeleteRetention retention = context.cluster().lowestDeleteRetention();
+    return context.replicas().stream()
+        .flatMap(replica -> replica.nodeId().stream())
+        .flatMap(node -> context.cluster().absences(node).stream())
+        .anyMatch(absence -> retention.rulesOutBy(source, absence));
+  }
+
+  Finding addedTo(Finding finding) {
+    return assumptions.isEmpty() || finding.confidence() == Confidence.OBSERVED
+        ? finding
+        : finding.inferredFrom(
+            Stream.concat(finding.assumptions().stream(), assumptions.stream()).toList());
+  }
+}

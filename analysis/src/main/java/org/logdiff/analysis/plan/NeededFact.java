@@ -1,0 +1,164 @@
+package org.logdiff.analysis.plan;
+
+import static org.logdiff.analysis.plan.NeededFact.Source.CHECK;
+import static org.logdiff.analysis.plan.NeededFact.Source.EVIDENCE;
+import static org.logdiff.analysis.plan.NeededFact.Source.OPERATOR;
+import static org.logdiff.analysis.plan.NeededFact.Source.OWNER;
+import static org.logdiff.analysis.plan.NeededFact.Source.PRESENT_SETTING;
+
+import java.util.List;
+import org.logdiff.analysis.config.ConfigValue;
+
+/**
+ * The facts that a step or a script needs before it deletes, rebuilds, moves away, aborts or
+ * commits, and the sources from which each fact may come. {@link ProofCheck} holds the steps of a
+ * plan against this list. The code that reads a setting asks here whether the setting counts.
+ */
+public enum NeededFact {
+  /** No possible cause blames the replica that is copied, and some cause fits all the evidence. */
+  SOURCE_IS_CORRECT(EVIDENCE, OPERATOR, CHECK),
+  /** The key is deleted under every possible cause. */
+  KEY_IS_DELETED(EVIDENCE, OPERATOR),
+  /** The two facts above rest on this one: an outage was shorter than delete.retention.ms. */
+  OUTAGE_WAS_HARMLESS(EVIDENCE, OPERATOR),
+  /** The same for an outage of a few minutes. */
+  RESTART_WAS_HARMLESS(EVIDENCE, OPERATOR, PRESENT_SETTING),
+  /** The topic's cleanup.policy and retention let the records go. */
+  RECORDS_HAVE_EXPIRED(EVIDENCE, OPERATOR, PRESENT_SETTING),
+  /** Files cannot show what an application meant. */
+  RECORDS_ARE_NOT_NEEDED(OWNER),
+  /** No coordinator will end the transaction, and nothing shows that it was committed. */
+  TRANSACTION_IS_ABANDONED(EVIDENCE),
+  TRANSACTION_WAS_COMMITTED(EVIDENCE),
+  /** By an answer that no ACL has filtered. */
+  NO_TRANSACTION_RUNS(CHECK),
+  NO_REPLICA_HAS_MARKER(CHECK),
+  /** The files that are moved away or replaced were examined, and have a finding. */
+  FILES_ARE_AT_FAULT(EVIDENCE),
+  SAME_TOPIC(CHECK),
+  SOURCE_LEADS(CHECK),
+  BACKUP_IS_COMPLETE(CHECK),
+  NO_NEWER_VALUE(CHECK),
+  ALL_REPLICAS_IN_ISR(CHECK),
+  REPLICAS_AGREE(CHECK),
+  BROKER_IS_STOPPED(CHECK),
+  BROKER_CANNOT_BE_ELECTED(CHECK),
+  QUORUM_HAS_THE_METADATA(CHECK),
+  START_LOSES_NOTHING_ELSE(CHECK);
+
+  /** Where the knowledge of a fact comes from. */
+  public enum Source {
+    /** Replicas, internal topics, the metadata log, text logs or observations of that time. */
+    EVIDENCE,
+    /** A statement that the evidence does not contradict. */
+    OPERATOR,
+    /** The owner of the application, for just these records. */
+    OWNER,
+    /** A setting as it was seen later, as in a properties file or a broker's answer. */
+    PRESENT_SETTING,
+    /** A precondition that a script or the operator checks when the step is carried out. */
+    CHECK,
+    /**
+     * A default, a refused or filtered request, a witness that was set aside, or nothing. It may
+     * rank causes, and no fact accepts it.
+     */
+    ASSUMPTION
+  }
+
+  /**
+   * For the script of {@code key --misdirected}. The other scripts and the commit program carry out
+   * steps of a plan.
+   */
+  public static final List<NeededFact> TO_DELETE_CANDIDATES =
+      List.of(
+          RECORDS_ARE_NOT_NEEDED,
+          BACKUP_IS_COMPLETE,
+          SAME_TOPIC,
+          ALL_REPLICAS_IN_ISR,
+          NO_NEWER_VALUE);
+
+  private final List<Source> sources;
+
+  NeededFact(Source... sources) {
+    this.sources = List.of(sources);
+  }
+
+  public boolean accepts(Source source) {
+    return sources.contains(source);
+  }
+
+  /** Such a fact decides which records or outages count, before there is a step. */
+  boolean isOfSettings() {
+    return this == OUTAGE_WAS_HARMLESS
+        || this == RESTART_WAS_HARMLESS
+        || this == RECORDS_HAVE_EXPIRED;
+  }
+
+  /** Whether the fact may rest on the present value of a setting. */
+  public boolean accepts(ConfigValue setting) {
+    return accepts(setting.isKnown() ? PRESENT_SETTING : Source.ASSUMPTION);
+  }
+
+  /** Empty for a step that can cost no record. */
+  static List<NeededFact> of(ActionType type) {
+    if (type instanceof ClusterAction action) {
+      return onCluster(action);
+    }
+    if (type instanceof FileAction action) {
+      return onFiles(action);
+    }
+    return type instanceof SpaceAction action ? forSpace(action) : List.of();
+  }
+
+  private static List<NeededFact> onCluster(ClusterAction action) {
+    return switch (action) {
+      case REBUILD_BY_REASSIGNMENT ->
+          List.of(SOURCE_IS_CORRECT, SAME_TOPIC, SOURCE_LEADS, BACKUP_IS_COMPLETE);
+      case REBUILD_ON_DISK ->
+          List.of(
+              SOURCE_IS_CORRECT,
+              SAME_TOPIC,
+              SOURCE_LEADS,
+              BROKER_IS_STOPPED,
+              BROKER_CANNOT_BE_ELECTED);
+      case WRITE_TOMBSTONES ->
+          List.of(KEY_IS_DELETED, SAME_TOPIC, ALL_REPLICAS_IN_ISR, NO_NEWER_VALUE);
+      case CHOOSE_VALUES, CHOOSE_REPLICA -> List.of(BACKUP_IS_COMPLETE);
+      case ABORT_TRANSACTION ->
+          List.of(TRANSACTION_IS_ABANDONED, SAME_TOPIC, NO_REPLICA_HAS_MARKER, NO_TRANSACTION_RUNS);
+      case COMMIT_TRANSACTION ->
+          List.of(
+              TRANSACTION_WAS_COMMITTED, SAME_TOPIC, NO_REPLICA_HAS_MARKER, NO_TRANSACTION_RUNS);
+      case START_BROKER, START_IN_ORDER, CATCH_UP -> List.of(START_LOSES_NOTHING_ELSE);
+      case RESUME_COMPACTION -> List.of(REPLICAS_AGREE);
+      default -> List.of();
+    };
+  }
+
+  private static List<NeededFact> onFiles(FileAction action) {
+    return switch (action) {
+      case REPLACE_METADATA_LOG, MOVE_QUORUM_STATE ->
+          List.of(FILES_ARE_AT_FAULT, BROKER_IS_STOPPED, QUORUM_HAS_THE_METADATA);
+      case SAVE_DISCARDED_DIRECTORIES, SAVE_DELETED_SEGMENTS, RECREATE_TOPICS, RESTORE_QUORUM ->
+          List.of(FILES_ARE_AT_FAULT);
+      default -> List.of(FILES_ARE_AT_FAULT, BROKER_IS_STOPPED);
+    };
+  }
+
+  private static List<NeededFact> forSpace(SpaceAction action) {
+    return switch (action) {
+      case MAKE_ROOM -> List.of(RECORDS_HAVE_EXPIRED, BROKER_IS_STOPPED);
+      case MOVE_STRAY_DIRECTORIES -> List.of(BROKER_IS_STOPPED);
+      case ROLL_FOR_RETENTION -> List.of(RECORDS_HAVE_EXPIRED);
+      case RESTART_FOR_RETENTION ->
+          List.of(RECORDS_HAVE_EXPIRED, RECORDS_ARE_NOT_NEEDED, ALL_REPLICAS_IN_ISR);
+      case DELETE_RECORDS -> List.of(RECORDS_HAVE_EXPIRED, RECORDS_ARE_NOT_NEEDED, SAME_TOPIC);
+      case ENABLE_DELETION, DIVIDE_RETENTION_BYTES -> List.of(RECORDS_ARE_NOT_NEEDED, SAME_TOPIC);
+      case FINISH_LOG_DIR_MOVE, ADVANCE_HIGH_WATERMARK -> List.of(RECORDS_ARE_NOT_NEEDED);
+      case DROP_COMPACTION_LAG -> List.of(RECORDS_ARE_NOT_NEEDED, ALL_REPLICAS_IN_ISR);
+      case ROLL_FOR_COMPACTION, LOWER_DIRTY_RATIO, ENABLE_CLEANER, SPEED_UP_CLEANER ->
+          List.of(ALL_REPLICAS_IN_ISR);
+      default -> List.of();
+    };
+  }
+}

@@ -1,0 +1,101 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.plan.NeededFact.Source;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+
+/**
+ * Finds the source of each {@link NeededFact} of a step. The planners ask for a fact that they
+ * lack. If one fails to do so, that is a bug, and no plan is better than that plan.
+ */
+final class ProofCheck {
+  private ProofCheck() {}
+
+  /**
+   * @throws IllegalStateException if a fact has no source that it accepts
+   */
+  static void require(ActionType type, Target target) {
+    for (NeededFact fact : NeededFact.of(type)) {
+      if (!fact.isOfSettings() && !fact.accepts(sourceOf(fact, target))) {
+        throw new IllegalStateException(
+            "the step " + type.id() + " was planned without proof of " + fact);
+      }
+    }
+  }
+
+  private static Source sourceOf(NeededFact fact, Target target) {
+    Assessment partition = target.assessment();
+    Source ofVerdict = partition.restsOnStatement() ? Source.OPERATOR : Source.EVIDENCE;
+    return switch (fact) {
+      case SOURCE_IS_CORRECT ->
+          partition.isCompared()
+              ? onlyIf(!partition.correct().isEmpty(), ofVerdict)
+              : checked(target, Precondition.SOURCE_COMPARED);
+      case KEY_IS_DELETED -> onlyIf(areDeleted(target), ofVerdict);
+      case OUTAGE_WAS_HARMLESS, RESTART_WAS_HARMLESS, RECORDS_HAVE_EXPIRED ->
+          throw new IllegalArgumentException(fact + " is checked where the setting is read");
+      case RECORDS_ARE_NOT_NEEDED ->
+          onlyIf(target.preconditions().contains(Precondition.RECORDS_NOT_NEEDED), Source.OWNER);
+      case TRANSACTION_IS_ABANDONED -> onlyIf(isAbandoned(target), Source.EVIDENCE);
+      case TRANSACTION_WAS_COMMITTED -> onlyIf(wasCommitted(target), Source.EVIDENCE);
+      case FILES_ARE_AT_FAULT -> onlyIf(!target.findings().isEmpty(), Source.EVIDENCE);
+      case NO_TRANSACTION_RUNS -> checked(target, Precondition.LISTED_AS_HANGING);
+      case NO_REPLICA_HAS_MARKER -> checked(target, Precondition.OPEN_ON_ALL_REPLICAS);
+      case SAME_TOPIC -> checked(target, Precondition.SAME_TOPIC_ID);
+      case SOURCE_LEADS -> checked(target, Precondition.SOURCE_LEADS);
+      case BACKUP_IS_COMPLETE -> checked(target, Precondition.COPIES_SAVED);
+      case NO_NEWER_VALUE -> checked(target, Precondition.KEYS_NOT_WRITTEN_SINCE);
+      case ALL_REPLICAS_IN_ISR -> checked(target, Precondition.ALL_REPLICAS_IN_ISR);
+      case REPLICAS_AGREE -> checked(target, Precondition.COMPARISON_CLEAN);
+      case BROKER_IS_STOPPED -> checked(target, Precondition.BROKER_STOPPED);
+      case BROKER_CANNOT_BE_ELECTED -> checked(target, Precondition.NOT_IN_ISR_OR_ELR);
+      case QUORUM_HAS_THE_METADATA -> checked(target, Precondition.QUORUM_RUNS_WITHOUT_NODE);
+      case START_LOSES_NOTHING_ELSE -> checked(target, Precondition.START_SIMULATED);
+    };
+  }
+
+  private static Source checked(Target target, Precondition precondition) {
+    return onlyIf(target.preconditions().contains(precondition), Source.CHECK);
+  }
+
+  private static Source onlyIf(boolean isShown, Source source) {
+    return isShown ? source : Source.ASSUMPTION;
+  }
+
+  private static boolean areDeleted(Target target) {
+    Set<String> deleted =
+        target.assessment().deletedKeys().stream()
+            .map(Finding::fingerprint)
+            .collect(Collectors.toSet());
+    return !deleted.isEmpty()
+        && target.findings().stream().map(Finding::fingerprint).allMatch(deleted::contains);
+  }
+
+  private static boolean isAbandoned(Target target) {
+    List<Detail> open = target.details().toList();
+    return !open.isEmpty()
+        && open.stream()
+            .allMatch(
+                each ->
+                    each.has(Detail.Fact.ABANDONED)
+                        && !each.has(Detail.Fact.COMMITTED)
+                        && !each.has(Detail.Fact.MAY_BE_COMMITTED));
+  }
+
+  /** The finding that shows the COMMIT may be one that {@code --known} hides. */
+  private static boolean wasCommitted(Target target) {
+    return target.details().anyMatch(each -> each.has(Detail.Fact.COMMITTED))
+        || target.assessment().allFindings().stream()
+            .filter(each -> each.kind() == FindingKind.LOST_COMMIT_MARKER)
+            .anyMatch(
+                lost ->
+                    target.findings().stream()
+                        .anyMatch(own -> Objects.equals(own.producerId(), lost.producerId())));
+  }
+}

@@ -1,0 +1,132 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Trust;
+
+/** No replica is called correct because of a default, or because a witness was set aside. */
+class AssumptionsTest {
+  /** With this seed, the text logs come with a metadata log that has only a snapshot. */
+  private static final long SEED = 1;
+
+  private static final List<String> CORRECT = List.of("kafka1", "kafka3");
+
+  /**
+   * Broker 2 misses a tombstone. The others are then away for a while, and the retention is 1 s.
+   */
+  private static RealLife withLaterOutages(long lengthMs) {
+    return life(
+        """
+        brokers 4 | properties | p1: begin k=1 a=1 commit | kill 2 | p1: begin k=- a=2 commit
+        p1: begin a=3 commit | clean 1 3 | wait 172800000 | back 2 | z=1
+        away 1 | z=2 | wait %1$d | back 1 | away 3 | z=3 | wait %1$d | back 3 | z=4 | z=5 | clean
+        """
+            .formatted(lengthMs));
+  }
+
+  @Test
+  void aRetentionThatOnlyThePropertiesFilesSetDoesNoHarm() {
+    RealLivesCampaign.judge(-80, 80, EnumSet.of(Knowledge.METADATA, Knowledge.BROKER_LOGS))
+        .values()
+        .forEach(tally -> assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString));
+  }
+
+  @Test
+  void theLoggedRetentionMakesARestartHarmless() {
+    assertEquals(CORRECT, correct(withLaterOutages(100).compare(Knowledge.BROKER_LOGS)));
+    assertEquals(List.of(), correct(withLaterOutages(5000).compare(Knowledge.BROKER_LOGS)));
+  }
+
+  @Test
+  void anUnknownRetentionIsAskedFor() throws Exception {
+    RealLife life = withLaterOutages(100);
+    ComparisonReport open = life.compare(Knowledge.METADATA);
+
+    assertEquals(List.of(), correct(open));
+    assertTrue(
+        open.partitions().get(0).background().premises().question().options().contains("--config"));
+    assertEquals(
+        CORRECT,
+        correct(
+            life.compare(Knowledge.METADATA, GivenConfig.of(List.of("delete.retention.ms=1000")))));
+  }
+
+  @Test
+  void theLoggedRetentionBeatsAStatedOne() throws Exception {
+    RealLife life = withLaterOutages(5000);
+    GivenConfig stated =
+        GivenConfig.of(List.of("delete.retention.ms=86400000"))
+            .withBrokerLogs(WrittenLogs.read(life.textLogs(Knowledge.BROKER_LOGS)));
+
+    assertEquals(List.of(), correct(life.compare(Knowledge.METADATA, stated)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, true", "3600000, false"})
+  void todaysPropertiesFileClearsOnlyRestarts(long lengthMs, boolean isDecided) throws Exception {
+    GivenConfig file =
+        GivenConfig.of(
+            List.of(), List.of("log.dirs=/data\nlog.cleaner.delete.retention.ms=86400000"));
+
+    assertEquals(
+        isDecided ? CORRECT : List.of(),
+        correct(withLaterOutages(lengthMs).compare(Knowledge.METADATA, file)));
+  }
+
+  @Test
+  void anAnswerThatHoldsForEveryRetentionIsGiven() {
+    RealLife life =
+        life(
+            "brokers 4 | properties | k=1 | kill 2 | k=- a=1 | clean 1 3 | back 2 | away 1 | back 1 | away 3 | back 3");
+
+    assertEquals(CORRECT, correct(life.compare(Knowledge.METADATA)));
+  }
+
+  /**
+   * Broker 2 has the files of a replica that missed a tombstone, and the history of one that did
+   * not.
+   */
+  @ParameterizedTest
+  @EnumSource(names = {"METADATA", "BROKER_LOGS"})
+  void aHistoryThatLeavesNoCauseClearsNobody(Knowledge knowledge) {
+    RealLife healthy = life("brokers 4 | k=1 | kill 2 | k=- a=1 | back 2 | clean");
+    Map<String, byte[]> files = healthy.files(knowledge);
+    Map<String, byte[]> restored =
+        life("brokers 4 | k=1 | kill 2 | k=- a=1 | clean 1 3 | back 2").files(knowledge);
+    files.keySet().removeIf(path -> path.startsWith("kafka2/foo-0/"));
+    restored.keySet().removeIf(path -> !path.startsWith("kafka2/foo-0/"));
+    files.putAll(restored);
+    try (MemoryDirectory directory = new MemoryDirectory(files, healthy.aftermath().nowMs())) {
+      ComparisonReport report =
+          ComparedHistory.compare(
+              healthy.logDirs(directory.path()),
+              healthy.statement(knowledge),
+              GivenConfig.NONE.withBrokerLogs(WrittenLogs.read(healthy.textLogs(knowledge))));
+      PartitionReport partition = report.partitions().get(0);
+
+      assertEquals(List.of(), correct(report));
+      assertEquals(List.of(), Trust.of(partition).wrong());
+      assertTrue(partition.findings().get(0).summary().contains("no known cause fits"));
+    }
+  }
+
+  private static RealLife life(String history) {
+    return new RealLife(History.history(history), SEED);
+  }
+
+  private static List<String> correct(ComparisonReport report) {
+    return Trust.of(report.partitions().get(0)).right();
+  }
+}

@@ -1,0 +1,76 @@
+package org.logdiff.analysis.plan;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+
+class NeededFactTest {
+  private static final Broker BROKER = new Broker("kafka1", 1);
+
+  @Test
+  void everyStepThatDestroysIsListed() {
+    assertEquals(
+        List.of(),
+        Stream.of(ActionType.class.getPermittedSubclasses())
+            .flatMap(family -> Stream.of(family.getEnumConstants()))
+            .map(ActionType.class::cast)
+            .filter(
+                type ->
+                    type.effect() == ActionType.Effect.DESTROYS && NeededFact.of(type).isEmpty())
+            .toList());
+  }
+
+  @Test
+  void noFactAcceptsAnAssumption() {
+    assertEquals(
+        List.of(),
+        Stream.of(NeededFact.values())
+            .filter(fact -> fact.accepts(NeededFact.Source.ASSUMPTION))
+            .toList());
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {
+        "REBUILD_BY_REASSIGNMENT",
+        "REBUILD_ON_DISK",
+        "WRITE_TOMBSTONES",
+        "ABORT_TRANSACTION",
+        "COMMIT_TRANSACTION"
+      })
+  void preconditionsDoNotReplaceEvidence(ClusterAction type) {
+    assertThrows(IllegalStateException.class, () -> withoutFindings(type, type.preconditions()));
+  }
+
+  @Test
+  void recordsAreDeletedOnlyWithTheOwnersWord() {
+    SpaceAction type = SpaceAction.DELETE_RECORDS;
+
+    assertEquals(type, withoutFindings(type, type.preconditions()).type());
+    assertThrows(
+        IllegalStateException.class,
+        () -> withoutFindings(type, List.of(Precondition.SAME_TOPIC_ID)));
+  }
+
+  private static Action withoutFindings(ActionType type, List<Precondition> checks) {
+    Assessment partition =
+        Assessment.of(
+            PartitionFacts.ofDirectory(
+                SlimCopies.none(), "foo-0", BROKER, null, List.of(), Placement.UNKNOWN));
+    return new Action(
+        type,
+        type.phase(),
+        BROKER,
+        List.of(new Target(partition, null, List.of(), List.of(), List.of(), checks)));
+  }
+}
