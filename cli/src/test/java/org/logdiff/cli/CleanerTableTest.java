@@ -128,6 +128,13 @@ class CleanerTableTest {
   }
 
   @Test
+  void aCandidateOffsetIsShownWithItsLoss() throws IOException {
+    JsonNode sections = JsonRun.of("clean", LOST, "--explain", 6).get("sections");
+    assertEquals("absent", sections.at("/0/rows/0/cells/1/fate").asText());
+    assertEquals("lost-tombstone", sections.at("/1/finding").asText());
+  }
+
+  @Test
   void retentionMeansThatNothingIsKeptForEver() {
     String text = run(1, "clean " + LOST + " --config cleanup.policy=compact,delete");
     assertHas("Kept until retention", text);

@@ -1,9 +1,12 @@
 package org.logdiff.cli.shell;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.CleaningReplay;
 import org.logdiff.analysis.CleaningRequest;
 import org.logdiff.analysis.ComparisonRequest;
@@ -15,6 +18,7 @@ import org.logdiff.analysis.cleaner.table.TableRequest;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.InvalidConfigException;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.option.BrokerArgument;
@@ -64,16 +68,25 @@ final class WhyCommand extends SessionCommand {
     return status;
   }
 
-  /** False if there is only one replica, or if the replicas could not be compared. */
+  /**
+   * False if there is only one replica, or if the comparison does not cover just these replicas.
+   */
   private boolean showsTable(List<HeldReplica> replicas, long asked, WhyText text)
       throws NotHere, IOException {
     if (replicas.size() < 2) {
       return false;
     }
+    Set<Path> directories =
+        replicas.stream().map(HeldReplica::directory).collect(Collectors.toSet());
     Optional<PartitionReport> report =
         new Comparisons(session())
             .reportOf(replicas.get(0).partition().toString())
-            .filter(each -> !each.replicas().isEmpty());
+            .filter(
+                each ->
+                    each.replicas().stream()
+                        .map(ReplicaSummary::directory)
+                        .collect(Collectors.toSet())
+                        .equals(directories));
     ComparisonRequest request = session().recipe().orElseThrow().request();
     CleanerTables tables =
         new CleanerTables(

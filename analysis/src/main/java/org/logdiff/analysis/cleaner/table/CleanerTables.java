@@ -156,9 +156,16 @@ public final class CleanerTables {
             offset ->
                 sections.stream()
                     .flatMap(section -> section.rows().stream())
-                    .noneMatch(row -> row.offsets() != null && row.offsets().contains(offset)))
+                    .noneMatch(row -> isRowOf(offset, row)))
         .forEach(offset -> sections.add(0, rows.of(offset)));
     return sections;
+  }
+
+  /** A range of candidates says nothing about one of its offsets. */
+  private static boolean isRowOf(long offset, CleanerTable.Row row) {
+    return row.offsets() != null
+        && row.offsets().contains(offset)
+        && (!row.isLostRecord() || row.offsets().count() == 1);
   }
 
   /** A missed tombstone or marker shows that the topic is compacted, as a checkpoint does. */

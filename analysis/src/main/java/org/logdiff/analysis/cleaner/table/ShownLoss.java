@@ -38,7 +38,12 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
   private static final Comparator<Finding> ORDER =
       Comparator.comparing(Finding::severity)
           .thenComparing(finding -> finding.readings().size() > 1)
-          .thenComparing(finding -> !KindTable.of(finding.kind()).lack().isMarker());
+          .thenComparing(finding -> !KindTable.of(finding.kind()).lack().isMarker())
+          .thenComparingLong(
+              finding ->
+                  finding.fault().records().isEmpty()
+                      ? Long.MAX_VALUE
+                      : finding.fault().records().get(0).first());
 
   static boolean isLoss(Finding finding) {
     return KindMeaning.of(finding).isWorsenedByCompaction()
@@ -58,12 +63,11 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
             .collect(
                 Collectors.groupingBy(
                     ShownLoss::identity, Collectors.mapping(Finding::replica, Collectors.toSet())));
-    for (Finding finding : losses.stream().sorted(ORDER).toList()) {
+    for (Finding finding : about(request.offset(), losses).stream().sorted(ORDER).toList()) {
       if (room <= 0) {
         break;
       }
-      if (request.offset().stream().allMatch(offset -> concerns(finding, offset))
-          && (listsAll
+      if ((listsAll
               || (!repeats(finding, shown)
                   && kinds.add(List.of(finding.kind(), finding.replica()))))
           && lacking.containsKey(identity(finding))) {
@@ -91,8 +95,22 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
         finding.fault().records());
   }
 
-  private static boolean concerns(Finding finding, long offset) {
-    return isRecord(finding, offset) || Objects.equals(finding.offset(), offset);
+  /** The losses that concern an offset, or else those whose lost record may have been there. */
+  private static List<Finding> about(OptionalLong asked, List<Finding> losses) {
+    if (asked.isEmpty()) {
+      return losses;
+    }
+    long offset = asked.getAsLong();
+    List<Finding> own =
+        losses.stream()
+            .filter(loss -> isRecord(loss, offset) || Objects.equals(loss.offset(), offset))
+            .toList();
+    return own.isEmpty()
+        ? losses.stream()
+            .filter(
+                loss -> loss.candidateOffsets().stream().anyMatch(range -> range.contains(offset)))
+            .toList()
+        : own;
   }
 
   private static boolean isRecord(Finding finding, long offset) {
