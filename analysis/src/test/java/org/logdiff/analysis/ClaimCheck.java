@@ -87,8 +87,7 @@ final class ClaimCheck {
   }
 
   private Optional<Flaw> flaw(Finding finding) {
-    List<Fault> faults = Stream.ofNullable(finding.fault()).toList();
-    Set<Long> offsets = missed(finding, new Claim(finding.kind(), finding.replica(), faults));
+    Set<Long> offsets = missed(finding);
     if (offsets.stream().anyMatch(offset -> isPossible(offset, finding))) {
       return Optional.empty();
     }
@@ -148,6 +147,13 @@ final class ClaimCheck {
         ? life.aftermath().truth().consequences().stream()
             .anyMatch(each -> each.replica() == nodeId(claim))
         : !missed(finding, claim).isEmpty();
+  }
+
+  /** The offsets of the records that a finding's first cause names, and that were really missed. */
+  Set<Long> missed(Finding finding) {
+    return missed(
+        finding,
+        new Claim(finding.kind(), finding.replica(), Stream.ofNullable(finding.fault()).toList()));
   }
 
   /** The offsets of all tombstones or markers that fit a claim and that its replica lacks. */

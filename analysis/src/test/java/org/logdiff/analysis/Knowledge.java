@@ -1,5 +1,9 @@
 package org.logdiff.analysis;
 
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+
 /** What a comparison is given beside the brokers' logs. */
 enum Knowledge {
   /** The cluster's metadata log, from its beginning. */
@@ -17,5 +21,23 @@ enum Knowledge {
   /** No statement, but the brokers' text logs from their beginning. */
   BROKER_LOGS,
   /** Likewise, but parts of these logs are missing. */
-  LOGS_WITH_HOLES
+  LOGS_WITH_HOLES,
+  /** Likewise, but the logs begin 30 days before the copies were made. */
+  LOGS_OF_30_DAYS,
+  /** Likewise, but they begin 7 days before. */
+  LOGS_OF_7_DAYS,
+  /** Likewise, but they begin when the oldest record of a finding was written. */
+  LOGS_SINCE_WRITE,
+  /** Likewise, but they reach back to the last broker restart before that, as the question asks. */
+  LOGS_AS_ASKED,
+  /** The whole server.log of each broker, and no state-change.log. */
+  SERVER_LOGS;
+
+  /** The others are meant for lives of months. */
+  static final Set<Knowledge> OF_SHORT_LIVES =
+      Collections.unmodifiableSet(EnumSet.range(METADATA, LOGS_WITH_HOLES));
+
+  boolean hasTextLogs() {
+    return compareTo(BROKER_LOGS) >= 0;
+  }
 }

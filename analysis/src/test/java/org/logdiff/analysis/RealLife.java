@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.OperatorStatement.Outage;
@@ -23,10 +25,13 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.HistoryGenerator;
 import org.logdiff.analysis.model.HistoryOptions;
 import org.logdiff.analysis.model.Life;
+import org.logdiff.analysis.model.ModelRecord;
 import org.logdiff.analysis.model.ReplicaBytes;
 import org.logdiff.analysis.model.ReplicaState;
+import org.logdiff.analysis.model.TopicConfig;
 import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.NotedTransactions;
 
 /**
@@ -52,6 +57,8 @@ final class RealLife {
 
   /** Lives are not to be like those of other properties with the same seed. */
   private static final long SALT = 0x6c69766573L;
+
+  private static final long DAY_MS = 86_400_000;
 
   private final Witnessed life;
   private final long seed;
@@ -96,6 +103,18 @@ final class RealLife {
     return new RealLife(HistoryGenerator.generate(options(seed, ofPipelines), seed), seed);
   }
 
+  /** A life of {@link Life#ORDINARY}. Half of these topics have transactions. */
+  static RealLife ordinary(long seed) {
+    HistoryOptions options =
+        HistoryOptions.small()
+            .withKeys(20)
+            .withLives(Life.APPLICATIONS, Life.ORDINARY)
+            .withConfig(TopicConfig.standard().withDeleteRetentionMs(DAY_MS));
+    return new RealLife(
+        HistoryGenerator.generate(seed % 2 == 0 ? options : options.withTransactions(), seed),
+        seed);
+  }
+
   /** One or two long outages, and each other thing in one life of five. */
   private static HistoryOptions options(long seed, List<Life> ofPipelines) {
     SplittableRandom random = new SplittableRandom(seed ^ SALT);
@@ -125,15 +144,14 @@ final class RealLife {
   }
 
   ComparisonReport compare(Knowledge knowledge) {
-    return switch (knowledge) {
-      case METADATA -> compare(knowledge, GivenConfig.NONE);
-      case BROKER_LOGS, LOGS_WITH_HOLES ->
-          compare(
-              knowledge, GivenConfig.NONE.withBrokerLogs(WrittenLogs.read(textLogs(knowledge))));
-      default ->
-          compared.computeIfAbsent(
-              statement(knowledge), statement -> compare(knowledge, statement, GivenConfig.NONE));
-    };
+    if (knowledge.hasTextLogs()) {
+      return compare(
+          knowledge, GivenConfig.NONE.withBrokerLogs(WrittenLogs.read(textLogs(knowledge))));
+    }
+    return knowledge == Knowledge.METADATA
+        ? compare(knowledge, GivenConfig.NONE)
+        : compared.computeIfAbsent(
+            statement(knowledge), statement -> compare(knowledge, statement, GivenConfig.NONE));
   }
 
   ComparisonReport compare(Knowledge knowledge, GivenConfig config) {
@@ -152,8 +170,48 @@ final class RealLife {
     return switch (knowledge) {
       case BROKER_LOGS -> new WrittenLogs(life, seed).whole();
       case LOGS_WITH_HOLES -> new WrittenLogs(life, seed).withHoles();
+      case LOGS_OF_30_DAYS -> new WrittenLogs(life, seed).since(aftermath().nowMs() - 30 * DAY_MS);
+      case LOGS_OF_7_DAYS -> new WrittenLogs(life, seed).since(aftermath().nowMs() - 7 * DAY_MS);
+      case LOGS_SINCE_WRITE -> new WrittenLogs(life, seed).since(disputedWriteMs());
+      case LOGS_AS_ASKED -> new WrittenLogs(life, seed).since(lastStopBeforeMs(disputedWriteMs()));
+      case SERVER_LOGS -> new WrittenLogs(life, seed).withoutStateChanges();
       default -> Map.of();
     };
+  }
+
+  /** By its producer's clock; 0 if no finding is about a record. */
+  private long disputedWriteMs() {
+    long offset =
+        compare(Knowledge.NO_METADATA).partitions().stream()
+            .flatMap(partition -> partition.findings().stream())
+            .flatMap(
+                finding ->
+                    Stream.concat(
+                        Stream.ofNullable(finding.offset()),
+                        Stream.ofNullable(finding.fault())
+                            .flatMap(fault -> fault.records().stream())
+                            .map(OffsetRange::first)))
+            .min(Long::compare)
+            .orElse(-1L);
+    return life.written().stream()
+        .filter(batch -> batch.baseOffset() <= offset)
+        .flatMap(batch -> batch.records().stream())
+        .mapToLong(ModelRecord::timestampMs)
+        .max()
+        .orElse(0);
+  }
+
+  private long lastStopBeforeMs(long timeMs) {
+    return life.absences().stream()
+        .mapToLong(Witnessed.Away::fromMs)
+        .filter(fromMs -> fromMs < timeMs)
+        .max()
+        .orElse(0);
+  }
+
+  /** By how much the clocks that date an outage can be ahead. */
+  Set<Long> clocksAheadMs(Knowledge knowledge) {
+    return knowledge.hasTextLogs() ? new WrittenLogs(life, seed).clocksAheadMs() : Set.of(0L);
   }
 
   /** Writes the log dirs, and returns them. */
@@ -212,11 +270,11 @@ final class RealLife {
 
   OperatorStatement statement(Knowledge knowledge) {
     return switch (knowledge) {
-      case METADATA, NO_METADATA, BROKER_LOGS, LOGS_WITH_HOLES -> OperatorStatement.NONE;
       case STATEMENTS -> trueStatement();
       case SUGGESTIONS -> questioned().runningWhatIsPrinted();
       case LITERAL_ANSWERS -> questioned().answering(OptionalLong.empty());
       case ONE_FORGOTTEN -> questioned().answering(OptionalLong.of(seed));
+      default -> OperatorStatement.NONE;
     };
   }
 

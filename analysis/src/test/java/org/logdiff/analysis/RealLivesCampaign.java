@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiPredicate;
+import java.util.function.LongFunction;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.OperatorStatement.Outage;
 import org.logdiff.analysis.model.Histories;
@@ -24,8 +26,11 @@ import org.logdiff.analysis.report.ComparisonReport;
  * Judges many {@link RealLife lives} with each {@link Knowledge}, or lays one on a disk:
  *
  * <pre>
- * RealLivesCampaign FIRST_SEED COUNT [KNOWLEDGE...] [--no-shrinking | --shrink-dead-ends]
- * RealLivesCampaign lay DIRECTORY KNOWLEDGE SEED [HISTORY]</pre>
+ * RealLivesCampaign [eventful] FIRST_SEED COUNT [KNOWLEDGE...] [--no-shrinking | --shrink-dead-ends]
+ * RealLivesCampaign [eventful] lay DIRECTORY KNOWLEDGE SEED [HISTORY]</pre>
+ *
+ * <p>The lives are {@linkplain RealLife#ordinary ordinary}. Eventful ones are short, and full of
+ * rare events.
  *
  * <p>Prints each kind of failure, of inexact claim and of dead end with its count and first seeds,
  * and for the first two the shortest history of the first seed. Exit status 1 if any failed.
@@ -34,15 +39,28 @@ final class RealLivesCampaign {
   private static final int LIVES_PER_STEP = 5000;
   private static final int SEEDS_SHOWN = 6;
 
-  private RealLivesCampaign() {}
+  private final LongFunction<RealLife> lives;
+
+  private RealLivesCampaign(LongFunction<RealLife> lives) {
+    this.lives = lives;
+  }
 
   public static void main(String[] arguments) throws IOException {
+    if (arguments[0].equals("eventful")) {
+      new RealLivesCampaign(RealLife::of).run(Arrays.copyOfRange(arguments, 1, arguments.length));
+    } else {
+      new RealLivesCampaign(RealLife::ordinary).run(arguments);
+    }
+  }
+
+  private void run(String[] arguments) throws IOException {
     if (arguments[0].equals("lay")) {
       long seed = Long.parseLong(arguments[3]);
       lay(
           arguments.length > 4
-              ? new RealLife(History.history(arguments[4]), seed)
-              : RealLife.of(seed),
+              ? new RealLife(
+                  History.history(lives.apply(seed).history().config(), arguments[4]), seed)
+              : lives.apply(seed),
           Path.of(arguments[1]),
           knowledge(arguments[2]));
       return;
@@ -55,7 +73,7 @@ final class RealLivesCampaign {
             ? EnumSet.allOf(Knowledge.class)
             : EnumSet.copyOf(options.stream().map(RealLivesCampaign::knowledge).toList());
     Map<Knowledge, Tally> tallies =
-        judge(Long.parseLong(arguments[0]), Integer.parseInt(arguments[1]), knowledges);
+        judge(lives, Long.parseLong(arguments[0]), Integer.parseInt(arguments[1]), knowledges);
     tallies.forEach(
         (knowledge, tally) -> {
           System.out.println("\n" + knowledge + ": " + tally + "\nFailures:");
@@ -79,13 +97,19 @@ final class RealLivesCampaign {
     return Knowledge.valueOf(name.toUpperCase(Locale.ROOT));
   }
 
+  /** Of eventful lives. */
   static Map<Knowledge, Tally> judge(long firstSeed, int count, Set<Knowledge> knowledges) {
+    return judge(RealLife::of, firstSeed, count, knowledges);
+  }
+
+  static Map<Knowledge, Tally> judge(
+      LongFunction<RealLife> lives, long firstSeed, int count, Set<Knowledge> knowledges) {
     Map<Knowledge, Tally> tallies = new EnumMap<>(Knowledge.class);
     knowledges.forEach(knowledge -> tallies.put(knowledge, new Tally()));
     for (int done = 1; done <= count; done++) {
       long seed = firstSeed + done - 1;
       try {
-        RealLife life = RealLife.of(seed);
+        RealLife life = lives.apply(seed);
         tallies.forEach((knowledge, tally) -> tally.add(seed, life, knowledge));
       } catch (RuntimeException e) {
         tallies.values().forEach(tally -> tally.addThrown(seed, e));
@@ -112,7 +136,7 @@ final class RealLivesCampaign {
     return tally.deadEnds.containsKey(kind);
   }
 
-  private static void print(
+  private void print(
       SortedMap<String, List<Long>> seedsByKind,
       Knowledge knowledge,
       boolean shrinks,
@@ -127,7 +151,7 @@ final class RealLivesCampaign {
         long seed = seeds.get(0);
         History shortest =
             Histories.shrink(
-                RealLife.of(seed).history(),
+                lives.apply(seed).history(),
                 history -> {
                   RealLife life = new RealLife(history, seed);
                   Tally tally = new Tally();

@@ -3,10 +3,10 @@ package org.logdiff.analysis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,13 +27,17 @@ class RealLivesTest {
   static void judge() {
     tallies =
         RealLivesCampaign.judge(
-            0, LIVES, EnumSet.complementOf(EnumSet.of(Knowledge.ONE_FORGOTTEN)));
+            0,
+            LIVES,
+            Knowledge.OF_SHORT_LIVES.stream()
+                .filter(each -> each != Knowledge.ONE_FORGOTTEN)
+                .collect(Collectors.toSet()));
   }
 
   @ParameterizedTest
   @EnumSource(
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {"ONE_FORGOTTEN", "LOGS_WITH_HOLES"})
+      mode = EnumSource.Mode.MATCH_NONE,
+      names = {"ONE_FORGOTTEN", "LOGS_.*", "SERVER_LOGS"})
   void noAnswerDoesHarmOrIsSilent(Knowledge knowledge) {
     Tally tally = tallies.get(knowledge);
     assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
@@ -53,8 +57,8 @@ class RealLivesTest {
 
   @ParameterizedTest
   @EnumSource(
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {"ONE_FORGOTTEN", "LOGS_WITH_HOLES"})
+      mode = EnumSource.Mode.MATCH_NONE,
+      names = {"ONE_FORGOTTEN", "LOGS_.*", "SERVER_LOGS"})
   void whatIsCalledMissingWasMissedAndEveryDifferingKeyIsListed(Knowledge knowledge) {
     Map<String, List<Long>> inexact = new TreeMap<>(tallies.get(knowledge).inexact);
     inexact.keySet().removeIf(kind -> kind.startsWith(ClaimCheck.Flaw.SECOND_OF_TWO.name()));

@@ -82,7 +82,7 @@ final class RepairsCampaign {
 
   /** RealLife takes the seed's remainder by three for how far the metadata is trimmed. */
   static Knowledge knowledge(long seed) {
-    return Knowledge.values()[(int) (seed / 3 % Knowledge.values().length)];
+    return Knowledge.values()[(int) (seed / 3 % Knowledge.OF_SHORT_LIVES.size())];
   }
 
   /** That a healthy life gets no error is for {@link RealLivesCampaign} to judge. */

@@ -17,6 +17,7 @@ final class Tally {
   final SortedMap<String, List<Long>> inexact = new TreeMap<>();
   private long claims;
   private long keys;
+  private long outages;
   private int lives;
   private int broken;
 
@@ -28,6 +29,11 @@ final class Tally {
       keys += list.mustBeListed().size();
       list.flaws(partition).forEach(kind -> add(inexact, kind, seed));
       claims += ClaimCheck.claims(partition);
+      outages +=
+          partition.findings().stream().mapToInt(each -> OutageCheck.outages(each).size()).sum();
+      new OutageCheck(life.witnessed(), life.clocksAheadMs(knowledge))
+          .flaws(partition)
+          .forEach(kind -> add(inexact, kind, seed));
       new ClaimCheck(life.witnessed()).flaws(partition).forEach(kind -> add(inexact, kind, seed));
     }
     lives++;
@@ -67,13 +73,14 @@ final class Tally {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "%d lives, %d failed; %d broken, of these %d dead ends (%.1f %%); %d claims and %d differing keys, %d inexact",
+        "%d lives, %d failed; %d broken, of these %d dead ends (%.1f %%); %d claims, %d outages and %d differing keys, %d inexact",
         lives,
         failedSeeds().size(),
         broken,
         deadEndCount(),
         100.0 * deadEndCount() / Math.max(1, broken),
         claims,
+        outages,
         keys,
         inexact.values().stream().mapToInt(List::size).sum());
   }

@@ -47,6 +47,9 @@ final class WrittenLogs {
   /** The leader epoch that each running broker has last acted on. */
   private final Map<Integer, Integer> epochs = new HashMap<>();
 
+  /** The leader that each broker has last acted on. */
+  private final Map<Integer, Integer> leaders = new HashMap<>();
+
   private final Map<String, String> settings = new TreeMap<>();
   private final long brokerRetentionMs;
   private ControllerNote.PartitionState state;
@@ -131,6 +134,8 @@ final class WrittenLogs {
     }
     LogEnd end = ends.getOrDefault(node, new LogEnd(0, 0));
     Integer previous = epochs.put(node, leaderEpoch);
+    Integer led = leaders.put(node, state.leader());
+    String previousLeader = previous == null ? "None" : "Some(" + led + ")";
     if (previous == null) {
       if (end.offset() == 0) {
         write(
@@ -164,7 +169,7 @@ final class WrittenLogs {
           node,
           note,
           broker
-              + "Leader %s with topic id None starts at leader epoch %d from offset %d with partition epoch %d, high watermark %d, ISR [%s], adding replicas [%s] and removing replicas [%s] . Previous leader None and previous leader epoch was %d."
+              + "Leader %s with topic id None starts at leader epoch %d from offset %d with partition epoch %d, high watermark %d, ISR [%s], adding replicas [%s] and removing replicas [%s] . Previous leader %s and previous leader epoch was %d."
                   .formatted(
                       PARTITION,
                       leaderEpoch,
@@ -174,13 +179,14 @@ final class WrittenLogs {
                       commas(state.isr()),
                       commas(state.adding()),
                       commas(state.removing()),
+                      previousLeader,
                       previous == null ? -1 : previous));
     } else {
       write(
           node,
           note,
           broker
-              + "Follower %s starts at leader epoch %d from offset %d with partition epoch %d and high watermark %d. Current leader is %d. Previous leader None and previous leader epoch was %d."
+              + "Follower %s starts at leader epoch %d from offset %d with partition epoch %d and high watermark %d. Current leader is %d. Previous leader %s and previous leader epoch was %d."
                   .formatted(
                       PARTITION,
                       leaderEpoch,
@@ -188,7 +194,20 @@ final class WrittenLogs {
                       partitionEpoch,
                       end.highWatermark(),
                       state.leader(),
-                      previous == null ? -1 : previous));
+                      isOnZooKeeper ? "Some(" + state.leader() + ")" : previousLeader,
+                      isOnZooKeeper ? leaderEpoch : previous == null ? -1 : previous));
+      fetch(node, note, end);
+    }
+  }
+
+  private void fetch(int node, ControllerNote note, LogEnd end) {
+    if (state.leader() >= 0) {
+      write(
+          node,
+          note,
+          "[ReplicaFetcherManager on broker %d] Added fetcher to broker %d for partitions Map(%s -> InitialFetchState(None,BrokerEndPoint(id=%d, host=kafka:9092),%d,%d))"
+              .formatted(
+                  node, state.leader(), PARTITION, state.leader(), leaderEpoch, end.offset()));
     }
   }
 
@@ -256,6 +275,22 @@ final class WrittenLogs {
   /** Each broker's log is rotated into several files. */
   Map<String, String> whole() {
     return files((node, line) -> true);
+  }
+
+  /** As a log store with a limited retention leaves them. */
+  Map<String, String> since(long fromMs) {
+    return files((node, line) -> line.atMs >= fromMs);
+  }
+
+  Map<String, String> withoutStateChanges() {
+    return files((node, line) -> !line.message.startsWith("[Broker id="));
+  }
+
+  /** Of the brokers and the controller. */
+  Set<Long> clocksAheadMs() {
+    Set<Long> all = new TreeSet<>(skewsMs.values());
+    all.add(0L);
+    return all;
   }
 
   /** As rotation, a lost pod or an outage of the log store leaves them. */

@@ -17,7 +17,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +32,9 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.samples.Samples;
 
 /**
@@ -51,6 +55,24 @@ class BrokerLogsOptionTest {
     String local(String pattern) {
       return DateTimeFormatter.ofPattern(pattern, Locale.US)
           .format(at.atOffset(ZoneOffset.ofHours(-8)));
+    }
+
+    String plain() {
+      return "[" + local("uuuu-MM-dd HH:mm:ss,SSS") + "] INFO " + message;
+    }
+
+    Map<String, Object> ofFilebeat() {
+      String[] parts =
+          message.matches("\\[.*\\] .*")
+              ? message.substring(1).split("\\] ", 2)
+              : new String[] {"unknown", message};
+      return Map.of(
+          "@timestamp",
+          at.toString(),
+          "message",
+          parts[1],
+          "kafka",
+          Map.of("log", Map.of("component", parts[0])));
     }
 
     String json(String timeField, Object time) {
@@ -115,6 +137,34 @@ class BrokerLogsOptionTest {
                     + "] INFO "
                     + line.message),
         Named.of(
+            "a shipper that read the files later",
+            line ->
+                JSON.valueToTree(
+                        Map.of("@timestamp", "2027-03-01T10:07:00Z", "message", line.plain()))
+                    .toString()),
+        Named.of(
+            "logcli",
+            line ->
+                line.at.truncatedTo(ChronoUnit.SECONDS)
+                    + " {pod=\""
+                    + line.broker
+                    + "\"} "
+                    + line.plain()),
+        Named.of(
+            "Kibana's CSV",
+            line ->
+                "\""
+                    + line.local("MMM d, uuuu @ HH:mm:ss.SSS")
+                    + "\","
+                    + line.broker
+                    + ",\""
+                    + line.message
+                    + "\""),
+        Named.of("Filebeat's Kafka module", line -> JSON.valueToTree(line.ofFilebeat()).toString()),
+        Named.of(
+            "local times that a shipper took for UTC",
+            line -> line.json("@timestamp", line.local("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'"))),
+        Named.of(
             "journalctl -o json",
             line -> line.json("__REALTIME_TIMESTAMP", line.at.toEpochMilli() + "000")),
         Named.of(
@@ -132,7 +182,63 @@ class BrokerLogsOptionTest {
   @MethodSource("layouts")
   void oneStreamInAnyLayoutGivesTheSameAnswerAndTimes(Function<Line, String> layout)
       throws IOException {
+    List<String> lines = new ArrayList<>(lines().stream().map(layout).toList());
+    assertSameAsSample(Files.write(folder.resolve("all"), lines));
+    Collections.reverse(lines);
+    assertSameAsSample(Files.write(folder.resolve("newest-first"), lines));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theAnswersOfLokiAndElasticsearchAreRead(boolean isIndented) throws IOException {
+    List<List<String>> values =
+        new ArrayList<>(
+            Collections.nCopies(
+                30_000, List.of("1798509000000000000", "a line about something else")));
+    lines().forEach(line -> values.add(List.of(line.at.toEpochMilli() + "000000", line.message)));
+    for (Object answer :
+        List.of(
+            Map.of("data", Map.of("result", List.of(Map.of("values", values)))),
+            Map.of(
+                "hits",
+                Map.of(
+                    "hits",
+                    lines().stream()
+                        .map(line -> Map.of("_source", line.ofFilebeat()))
+                        .toList())))) {
+      JsonNode document = JSON.valueToTree(answer);
+      String text = isIndented ? document.toPrettyString() : "{\"hits\":[]}" + document;
+      assertSameAsSample(Files.writeString(folder.resolve("answer.json"), text));
+      Path cut =
+          Files.writeString(folder.resolve("cut.json"), text.substring(0, text.length() - 40));
+      assertTrue(run(1, "--broker-logs", cut, "--verbose").contains("its JSON is cut off"));
+    }
+  }
+
+  static Stream<Arguments> uselessParts() {
+    Function<Line, String> unreadable = line -> line.local("d.M.uu h:mm a ") + line.message;
+    Function<Line, String> shipped = line -> line.json("@timestamp", "2027-03-01T10:07:00Z");
+    Function<Line, String> bare = line -> line.at + " " + line.ofFilebeat().get("message");
+    Function<Line, String> server =
+        line -> line.message.matches("\\[(Broker|Controller) id.*") ? "" : line.plain();
+    return Stream.of(
+        Arguments.of(unreadable, "no time could be read"),
+        Arguments.of(shipped, "may be those of a log shipper"),
+        Arguments.of(bare, "with the prefix [Broker id=N]"),
+        Arguments.of(server, "(logger state.change.logger, level INFO) are missing"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("uselessParts")
+  void theReportSaysWhyLinesAreOfNoUseAndDatesNoOutage(Function<Line, String> layout, String why)
+      throws IOException {
     Path all = Files.write(folder.resolve("all"), lines().stream().map(layout).toList());
+    String text = run(1, "--broker-logs", all, "--verbose");
+    assertTrue(text.contains(why), text);
+    assertFalse(text.contains("out of the ISR from"), text);
+  }
+
+  private static void assertSameAsSample(Path all) throws IOException {
     String report = run(1, "--broker-logs", all, "--json", "-");
     assertDecided(report);
     assertEquals(
@@ -214,6 +320,21 @@ class BrokerLogsOptionTest {
         text.matches(
             "(?s).*The brokers' logs show leader epochs 0 to \\d+, and lack changes between cut.log:\\d+ and cut.log:\\d+.*"),
         text);
+  }
+
+  @Test
+  void logsThatBeginInTheOutageAllowAnotherAndTheQuestionNamesADate() throws IOException {
+    long leftMs = outageMs(run(1, "--broker-logs", SAMPLE.resolve("logs"), "--json", "-"));
+    Path late =
+        Files.write(
+            folder.resolve("late.log"),
+            lines().stream()
+                .filter(line -> line.at.toEpochMilli() > leftMs + 10_000)
+                .map(Line::plain)
+                .toList());
+    String text = run(1, "--broker-logs", late);
+    assertTrue(text.matches("(?s).*out of the ISR until [^,]*, or at another time.*"), text);
+    assertTrue(text.contains("back to the last broker restart before 2026-12-29"), text);
   }
 
   @Test

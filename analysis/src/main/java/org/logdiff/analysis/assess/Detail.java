@@ -81,6 +81,12 @@ public record Detail(
      * itself.
      */
     MAY_BE_COPIED,
+    /** The replica may have missed the record in an outage that the timeline does not have. */
+    MAY_BE_OTHER_OUTAGE,
+    /** The first outage of the timeline may have begun before the time that is given. */
+    OUTAGE_MAY_BEGIN_EARLIER,
+    /** The last outage of the timeline may have ended after the time that is given. */
+    OUTAGE_MAY_END_LATER,
 
     /** The batches are intact, and out of order only because two segments overlap. */
     SEGMENTS_OVERLAP,

@@ -2,18 +2,15 @@ package org.logdiff.analysis.brokerlog;
 
 import java.io.IOException;
 import java.io.Reader;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -31,10 +28,6 @@ public final class BrokerLogs {
   /** Of one partition, the latest are used. A partition's ISR changes a few times in a week. */
   public static final int MOST_LINES = 20_000;
 
-  /** Longer lines are cut. The recognised messages have less than 1,000 characters. */
-  private static final int MOST_LINE_CHARS = 65_536;
-
-  private static final long QUARTER_HOUR_MS = 900_000;
   private static final int SEVERAL = -2;
 
   /**
@@ -61,11 +54,10 @@ public final class BrokerLogs {
   private final Map<String, Integer> nodeOfFolder = new HashMap<>();
   private final List<NotExamined> notes = new ArrayList<>();
 
-  /** For each node, and under -1 for all: by local time, how far local time is ahead of UTC. */
-  private Map<Integer, TreeMap<Long, Long>> zones;
-
-  /** Of the file that is being read. */
-  private SettingsList settingsList;
+  private final List<FileTimes> times = new ArrayList<>();
+  private final TimeZones zones = new TimeZones();
+  private final Set<Integer> withStateChanges = new HashSet<>();
+  private boolean areZonesSet;
 
   /** Every partition asks for these lines. */
   private List<LogLine> brokerSettings;
@@ -89,47 +81,34 @@ public final class BrokerLogs {
    * @return the number of recognised lines
    */
   public long read(String name, String folder, Reader text) throws IOException {
-    zones = null;
+    areZonesSet = false;
     brokerSettings = null;
-    settingsList = new SettingsList();
     int file = files.size();
     files.add(name);
     folders.add(folder);
-    long number = 0;
-    long recognised = 0;
-    char[] buffer = new char[MOST_LINE_CHARS];
-    StringBuilder line = new StringBuilder();
-    for (int count = text.read(buffer); count >= 0; count = text.read(buffer)) {
-      String piece = new String(buffer, 0, count);
-      int from = 0;
-      for (int end = piece.indexOf('\n'); end >= 0; end = piece.indexOf('\n', from)) {
-        recognised +=
-            take(
-                file,
-                ++number,
-                line.isEmpty()
-                    ? piece.substring(from, end)
-                    : line.append(piece, from, end).toString());
-        line.setLength(0);
-        from = end + 1;
-      }
-      if (line.length() < MOST_LINE_CHARS) {
-        line.append(piece, from, count);
-      }
+    times.add(new FileTimes());
+    Layouts layouts = new Layouts(found -> take(file, found));
+    long recognised = layouts.read(text);
+    layouts.complaints().forEach(why -> note("--broker-logs " + name, why));
+    if (times.get(file).hasTimesOfReading()) {
+      note(
+          "--broker-logs " + name,
+          "its times were not used, because they contradict the line \"Kafka startTimeMs\". They may be those of a log shipper. Export the lines with the broker's own timestamp");
     }
-    return recognised + take(file, ++number, line.toString());
+    return recognised;
   }
 
   boolean hasRead(String name) {
     return files.contains(name);
   }
 
-  private int take(int file, long number, String line) throws IOException {
-    Optional<Layouts.Found> found = Layouts.read(line).flatMap(settingsList::join);
-    if (found.isEmpty()) {
-      return 0;
+  private void take(int file, Layouts.Found found) throws IOException {
+    LogMessage message = found.message();
+    times.get(file).take(found);
+    zones.take(message, found.time());
+    if (message.pattern().isStateChange()) {
+      withStateChanges.add(message.node().orElseThrow());
     }
-    LogMessage message = found.get().message();
     message
         .node()
         .ifPresent(
@@ -138,8 +117,23 @@ public final class BrokerLogs {
               nodeOfFolder.merge(
                   folders.get(file), node, (one, other) -> one.equals(other) ? one : SEVERAL);
             });
-    store.add(message.subject(), new Stored(file, number, found.get().time(), message.text(-1)));
-    return 1;
+    store.add(
+        message.subject(),
+        new Stored(
+            file,
+            found.number(),
+            times.get(file).isCollectedLate(found) ? null : found.time(),
+            message.text(-1)));
+  }
+
+  /** The brokers of which some line of state-change.log was given, about any partition. */
+  public Set<Integer> nodesWithStateChanges() {
+    return Collections.unmodifiableSet(withStateChanges);
+  }
+
+  /** Whether summer time may have begun or ended between a line and all starts of brokers. */
+  public boolean mayBeAnHourOff(LogLine line) {
+    return line.time() != null && zones.isInDoubt(line.node(), line.time().ms());
   }
 
   /** Tells of a file that was not read, or not to its end, or in which nothing was recognised. */
@@ -196,11 +190,8 @@ public final class BrokerLogs {
   }
 
   private List<LogLine> about(String subject) throws IOException {
-    Map<Integer, TreeMap<Long, Long>> known = zones();
-    return latest(subject).stream()
-        .map(line -> inUtc(line, known))
-        .sorted(LogLine.IN_ORDER)
-        .toList();
+    setZones();
+    return latest(subject).stream().sorted(LogLine.IN_ORDER).toList();
   }
 
   private List<LogLine> latest(String subject) throws IOException {
@@ -219,60 +210,25 @@ public final class BrokerLogs {
     List<LogLine> lines = new ArrayList<>();
     for (Stored line : latest) {
       LogMessage message = LogMessage.in(line.text).orElseThrow();
-      int ofFile =
-          nodeOfFile.getOrDefault(line.file, nodeOfFolder.getOrDefault(folders.get(line.file), -1));
-      lines.add(
-          new LogLine(
-              files.get(line.file),
-              line.number,
-              message.node().orElse(Math.max(-1, ofFile)),
-              line.time,
-              message));
+      int node = message.node().orElse(nodeOf(line.file));
+      LogTime time = zones.inUtc(node, times.get(line.file).believed(line.time));
+      lines.add(new LogLine(files.get(line.file), line.number, node, time, message));
     }
     return lines;
   }
 
-  private synchronized Map<Integer, TreeMap<Long, Long>> zones() throws IOException {
-    if (zones == null) {
-      zones = new HashMap<>();
-      Set<Long> all = new HashSet<>();
-      for (LogLine start : latest(STARTS)) {
-        if (start.time() != null && !start.time().hasZone()) {
-          long aheadMs =
-              Math.round(
-                      (double)
-                              (start.time().ms()
-                                  - start.message().offset("startTimeMs").orElseThrow())
-                          / QUARTER_HOUR_MS)
-                  * QUARTER_HOUR_MS;
-          if (Math.abs(aheadMs) <= ZoneOffset.MAX.getTotalSeconds() * 1000L) {
-            zones
-                .computeIfAbsent(start.node(), any -> new TreeMap<>())
-                .put(start.time().ms(), aheadMs);
-            all.add(aheadMs);
-          }
-        }
-      }
-      if (all.size() > 1) {
-        zones.remove(-1);
-      }
-    }
-    return zones;
+  private int nodeOf(int file) {
+    return Math.max(
+        -1, nodeOfFile.getOrDefault(file, nodeOfFolder.getOrDefault(folders.get(file), -1)));
   }
 
-  /** By the zone at the broker's last start before the line. */
-  private static LogLine inUtc(LogLine line, Map<Integer, TreeMap<Long, Long>> zones) {
-    TreeMap<Long, Long> zone = zones.getOrDefault(line.node(), zones.get(-1));
-    if (line.time() == null || line.time().hasZone() || zone == null) {
-      return line;
+  private synchronized void setZones() {
+    if (!areZonesSet) {
+      zones.clearOffsets();
+      for (int file = 0; file < files.size(); file++) {
+        zones.addOffsets(times.get(file), nodeOf(file));
+      }
+      areZonesSet = true;
     }
-    long aheadMs =
-        Objects.requireNonNullElse(zone.floorEntry(line.time().ms()), zone.firstEntry()).getValue();
-    return new LogLine(
-        line.file(),
-        line.number(),
-        line.node(),
-        new LogTime(line.time().ms() - aheadMs, true),
-        line.message());
   }
 }

@@ -16,15 +16,16 @@ public enum LinePattern {
       "{broker} Leader {partition}(?: with topic id {topicId})? starts at leader epoch {#leaderEpoch} from offset {#offset}"
           + " with (?:partition epoch {#partitionEpoch}, )?high watermark {#highWatermark},? ISR \\[{*isr}\\],?"
           + " adding ?[rR]eplicas \\[{*adding}\\](?: and)? removing ?[rR]eplicas \\[[\\d, ]*\\] *(?:\\(under-min-isr\\))?\\."
-          + " (?:Previous leader [\\w.()\\[\\]-]{1,30} and p|P)revious leader epoch was {#previousEpoch}\\."),
+          + " (?:Previous leader {previous} and p|P)revious leader epoch was {#previousEpoch}\\."),
   /**
    * {@code Partition.makeFollower}. Kafka 3.3 added the partition epoch and the leader. The
-   * "previous leader epoch" that follows is the new one in Kafka 3.9, so it is not used.
+   * "previous" leader and leader epoch that follow are the new ones in Kafka 3.9.
    */
   FOLLOWER_STARTS(
       " starts at leader epoch ",
       "{broker} Follower {partition} starts at leader epoch {#leaderEpoch} from offset {#offset}"
-          + " with (?:partition epoch {#partitionEpoch} and )?high watermark {#highWatermark}\\.(?: Current leader is {#leader}\\.)?"),
+          + " with (?:partition epoch {#partitionEpoch} and )?high watermark {#highWatermark}\\.(?: Current leader is {#leader}\\.)?"
+          + "(?: Previous leader {previous} and previous leader epoch was {#previousEpoch}\\.)?"),
   /** The same methods from Kafka 3.3 on, for a change within a leader epoch. */
   STATE_CHANGES(
       "Skipped the become-",
@@ -33,7 +34,7 @@ public enum LinePattern {
           + "(?:(?: and isNew=\\w+)? since it is already the leader with leader epoch \\d+\\. Current high watermark {#highWatermark},)?"),
   /** {@code Partition.handleAlterPartitionUpdate}: the leader has changed the ISR itself. */
   ISR_UPDATED(
-      "] ISR updated to ",
+      "ISR updated to ",
       "\\[Partition {partition} broker={#node}\\] ISR updated to {*isr}(?:\\(under-min-isr\\) )?and version updated to \\[?{#partitionEpoch}\\]?"),
   /** {@code Partition.makeLeader} from Kafka 3.2 on, after an unclean election. */
   RECOVERING(
@@ -41,12 +42,20 @@ public enum LinePattern {
       "{broker} The topic partition {partition} was marked as RECOVERING"),
   /** {@code Partition.createLog}: the broker has started, or has been given the replica. */
   LOG_LOADED(
-      "] Log loaded for partition ",
+      "Log loaded for partition ",
       "\\[Partition {partition} broker={#node}\\] Log loaded for partition [\\w.-]+ with initial high watermark {#highWatermark}"),
+  /**
+   * {@code AbstractFetcherManager.addFetcherForPartitions}, in server.log. It lists many
+   * partitions, each with its leader epoch and the offset from which the follower fetches.
+   */
+  FETCHER_ADDED(
+      "Added fetcher to broker ",
+      "\\[ReplicaFetcherManager on broker {#node}\\] Added fetcher to broker {#leader} for partitions \\w*[({]"
+          + "{partition}(?: -> |=)InitialFetchState\\((?:{topicId},)?BrokerEndPoint[(\\[][^>]{0,400}?[)\\]],{#leaderEpoch},{#offset}\\)"),
   /** {@code ZkPartitionStateMachine}, on the broker that is the controller. */
   ELECTED(
       " to OnlinePartition with state ",
-      "{controller} Changed partition {partition} from \\w+ to OnlinePartition with state LeaderAndIsr\\(leader={#leader}, leaderEpoch={#leaderEpoch},"
+      "{controller} Changed partition {partition} from (?<from>\\w+) to OnlinePartition with state LeaderAndIsr\\(leader={#leader}, leaderEpoch={#leaderEpoch},"
           + " isr\\w*=(?<isr>[\\w=,()\\[\\] -]{1,2000}?), (?:leaderRecoveryState=\\w+, )?(?:zkVersion|partitionEpoch)={#partitionEpoch}\\)"),
   /** {@code ZkReplicaStateMachine}. The leader logs no "Shrinking ISR" for such a removal. */
   REMOVED_FROM_ISR(
@@ -54,7 +63,7 @@ public enum LinePattern {
       "{controller} Partition {partition} state changed to \\(Leader:{#leader},ISR:{*isr},(?:LeaderRecoveryState:\\w+,)?LeaderEpoch:{#leaderEpoch},(?:ZkVersion:{#partitionEpoch},)?"),
   /** {@code KafkaController.updateLeaderEpoch}, in a reassignment on ZooKeeper. */
   EPOCH_RAISED(
-      "] Updated leader epoch for partition ",
+      "Updated leader epoch for partition ",
       "{controller} Updated leader epoch for partition {partition} to {#leaderEpoch}(?:, zkVersion={#partitionEpoch})?"),
   /** {@code LogManager.getOrCreateLog}. */
   LOG_CREATED(
@@ -101,6 +110,9 @@ public enum LinePattern {
                 .replace("{broker}", "\\[Broker id={#node}\\]")
                 .replace("{broker?}", "(?:\\[Broker id={#node}\\] )?")
                 .replace("{controller}", "\\[Controller id={#node}(?: epoch=\\d+)?\\]")
+                .replace(
+                    "{previous}",
+                    "(?:(?:Some\\(|Optional\\[)(?<previousLeader>-?\\d{1,9})[)\\]]|[\\w.-]{1,30})")
                 .replace("{partition}", "(?<partition>[\\w.-]+-\\d+)")
                 .replace("{topicId}", "(?:Some\\(|Optional\\[)?(?<topicId>[\\w.-]+)[)\\]]?")
                 .replaceAll("\\{#(node|leader|\\w+Epoch)\\}", "(?<$1>-?\\\\d{1,9}+)(?!\\\\d)")
@@ -122,9 +134,9 @@ public enum LinePattern {
     return marker;
   }
 
-  /** Whether the message has numbers that could be mistaken for the time of the line. */
-  boolean hasNumbersLikeTimes() {
-    return this == PROCESS_STARTS || this == BROKER_RETENTION;
+  /** Most lines of that list have no time, and their numbers could be mistaken for one. */
+  boolean isOfSettingsList() {
+    return this == BROKER_RETENTION || this == SETTINGS_NODE;
   }
 
   Matcher matcher(String line) {
@@ -134,5 +146,12 @@ public enum LinePattern {
   /** The names of the pattern's groups. */
   List<String> groups() {
     return groups;
+  }
+
+  /**
+   * Whether every broker writes it to the logger state.change.logger, and so to state-change.log.
+   */
+  boolean isStateChange() {
+    return this == LEADER_STARTS || this == FOLLOWER_STARTS || this == STATE_CHANGES;
   }
 }

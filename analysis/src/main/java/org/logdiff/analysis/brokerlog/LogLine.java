@@ -11,9 +11,17 @@ import java.util.Comparator;
  * @param time null if the line has none
  */
 public record LogLine(String file, long number, int node, LogTime time, LogMessage message) {
-  /** By time, and in the order of the files where times are equal or missing. */
+  /**
+   * By time. Lines of the same time are in the order in which a broker logs them, whatever their
+   * order in the file: a log store may export the newest line first.
+   */
   public static final Comparator<LogLine> IN_ORDER =
       Comparator.comparingLong((LogLine line) -> line.time == null ? 0 : line.time.ms())
+          .thenComparing(line -> !line.is(LinePattern.LOG_LOADED))
+          .thenComparingInt(line -> line.message.integer("leaderEpoch").orElse(Integer.MAX_VALUE))
+          .thenComparingInt(
+              line -> line.message.integer("partitionEpoch").orElse(Integer.MAX_VALUE))
+          .thenComparingLong(line -> line.message.offset("offset").orElse(0))
           .thenComparing(LogLine::file)
           .thenComparingLong(LogLine::number);
 

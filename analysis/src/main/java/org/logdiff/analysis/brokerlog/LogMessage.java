@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The recognised part of a line, and its fields. */
 public final class LogMessage {
@@ -17,6 +18,7 @@ public final class LogMessage {
   private static final Pattern NUMBER = Pattern.compile("(\\d{1,9})");
   private static final Pattern FIELD = Pattern.compile("(\\w+)=(\\[[^\\]]*\\]|-?\\w{1,18})");
   private static final List<String> RARELY_SET = List.of("preallocate", "segment.jitter.ms");
+  private static final Pattern NEXT_PARTITION = Pattern.compile("(?<=\\d\\)), ");
   private static final List<LinePattern> PATTERNS = List.of(LinePattern.values());
 
   private final LinePattern pattern;
@@ -59,6 +61,30 @@ public final class LogMessage {
     return Optional.empty();
   }
 
+  /** One message for each partition that the line is about. */
+  static List<LogMessage> allIn(String line) {
+    Optional<LogMessage> first = in(line);
+    if (first.isEmpty() || first.get().pattern != LinePattern.FETCHER_ADDED) {
+      return first.stream().toList();
+    }
+    String prefix = first.get().fetcherPrefix();
+    return Stream.concat(
+            first.stream(),
+            NEXT_PARTITION
+                .splitAsStream(line.substring(first.get().start))
+                .skip(1)
+                .flatMap(partition -> in(prefix + partition).stream()))
+        .toList();
+  }
+
+  private String fetcherPrefix() {
+    return "[ReplicaFetcherManager on broker "
+        + fields.get("node")
+        + "] Added fetcher to broker "
+        + fields.get("leader")
+        + " for partitions Map(";
+  }
+
   public LinePattern pattern() {
     return pattern;
   }
@@ -74,6 +100,17 @@ public final class LogMessage {
    * @param node the broker that logged it, for messages that name none; negative if it is unknown
    */
   public String text(int node) {
+    if (pattern == LinePattern.FETCHER_ADDED) { // without the leader's address
+      return fetcherPrefix()
+          + fields.get("partition")
+          + " -> InitialFetchState("
+          + text("topicId").orElse("None")
+          + ",BrokerEndPoint(),"
+          + fields.get("leaderEpoch")
+          + ","
+          + fields.get("offset")
+          + "))";
+    }
     int known = node().orElse(node);
     if (pattern == LinePattern.BROKER_RETENTION) {
       return (known < 0 ? "" : "[Broker id=" + known + "] ")

@@ -6,13 +6,13 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,7 +25,9 @@ public record LogTime(long ms, boolean hasZone) {
   private static final String OF_DAY =
       "(?<time>\\d\\d:\\d\\d:\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?(?: ?(?<zone>Z|UTC|GMT|[+-]\\d\\d(?::?\\d\\d)?)(?![\\w:]))?";
 
-  /** As in ISO 8601 and log4j's default, as in log4j's DATE, and as in Spark's layout. */
+  /**
+   * As in ISO 8601 and log4j's default, as in log4j's DATE, as in Spark's layout, and as in Kibana.
+   */
   private static final Map<Pattern, DateTimeFormatter> FORMS = forms();
 
   private static final Pattern SINCE_1970 =
@@ -42,30 +44,32 @@ public record LogTime(long ms, boolean hasZone) {
     forms.put(
         Pattern.compile("(?<![\\d/])(?<date>\\d\\d/\\d\\d/\\d\\d) " + OF_DAY),
         DateTimeFormatter.ofPattern("uu-MM-dd", Locale.ROOT));
+    forms.put(
+        Pattern.compile(
+            "(?<date>[A-Z][a-z]{2} \\d\\d?, \\d{4})(?: @|,)? " + OF_DAY + "(?![\\d.,]* [AP]M)"),
+        DateTimeFormatter.ofPattern("MMM-d,-uuuu", Locale.US));
     return forms;
   }
 
-  /** A line can have the broker's own time and that of a log collector. A time with a zone wins. */
-  static Optional<LogTime> in(String text) {
-    List<LogTime> found = new ArrayList<>();
+  /** From left to right. A line can have the broker's own time and those of log collectors. */
+  static List<LogTime> allIn(String text) {
+    Map<Integer, LogTime> found = new TreeMap<>();
     FORMS.forEach(
         (form, dates) -> {
           for (Matcher time = form.matcher(text); time.find(); ) {
-            parse(time, dates).ifPresent(found::add);
+            int start = time.start();
+            parse(time, dates).ifPresent(parsed -> found.put(start, parsed));
           }
         });
     Matcher number = SINCE_1970.matcher(text);
     if (found.isEmpty() && number.find()) {
-      found.add(
+      found.put(
+          number.start(),
           new LogTime(
               Long.parseLong(number.group(1) + Objects.requireNonNullElse(number.group(2), "000")),
               true));
     }
-    return best(found);
-  }
-
-  static Optional<LogTime> best(List<LogTime> times) {
-    return times.stream().filter(LogTime::hasZone).findFirst().or(() -> times.stream().findFirst());
+    return List.copyOf(found.values());
   }
 
   private static Optional<LogTime> parse(Matcher time, DateTimeFormatter dates) {
@@ -85,7 +89,7 @@ public record LogTime(long ms, boolean hasZone) {
     }
   }
 
-  /** In a form that {@link #in} reads. */
+  /** In a form that {@link #allIn} reads. */
   public String text() {
     return DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS", Locale.ROOT)
             .format(Instant.ofEpochMilli(ms).atOffset(ZoneOffset.UTC))

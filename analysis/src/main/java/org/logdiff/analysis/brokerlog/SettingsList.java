@@ -37,8 +37,11 @@ final class SettingsList {
         int known = message.integer("brokerId").orElse(isOneList ? node : -1);
         return Optional.of(
             new Layouts.Found(
+                line.number(),
                 LogMessage.in(message.text(known)).orElseThrow(),
-                isOneList && time != null ? time : line.time()));
+                isOneList && time != null ? time : line.time(),
+                false,
+                null));
       }
       default -> {
         return Optional.of(line);

@@ -86,4 +86,17 @@ public record LeaderEpochs(List<Entry> entries) {
   public Optional<Entry> firstAfter(int epoch) {
     return entries.stream().filter(entry -> entry.epoch() > epoch).findFirst();
   }
+
+  /**
+   * The offset with which the log of a leader epoch, or a later one, begins; MAX_VALUE if unknown.
+   * A follower that copied a cleaned log may lack epochs, so the lowest offset of any replica
+   * counts.
+   */
+  public static long startOf(int epoch, List<Replica> replicas) {
+    return replicas.stream()
+        .flatMap(replica -> replica.leaderEpochs().firstAfter(epoch - 1).stream())
+        .mapToLong(Entry::startOffset)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
 }

@@ -79,6 +79,8 @@ public record Premises(
    * @param shortestOutageMs the lowest delete.retention.ms that the topic had; null if unknown
    * @param outcomes what follows from some answers that the whole run allows, as sentences
    * @param logFolders beside the given log dirs, in which the brokers' text logs seem to lie
+   * @param areLogsComplete whether the given text logs have no gap that matters, so more cannot
+   *     help
    */
   @Internal
   public record Inquiry(
@@ -86,7 +88,8 @@ public record Premises(
       boolean isByProducerClock,
       Long shortestOutageMs,
       List<String> outcomes,
-      List<String> logFolders) {
+      List<String> logFolders,
+      boolean areLogsComplete) {
     public static final Inquiry NONE = new Inquiry(null, false, null, List.of(), List.of());
 
     public Inquiry {
@@ -94,8 +97,24 @@ public record Premises(
       logFolders = List.copyOf(logFolders);
     }
 
+    /** Where text logs may help. */
+    public Inquiry(
+        Long sinceMs,
+        boolean isByProducerClock,
+        Long shortestOutageMs,
+        List<String> outcomes,
+        List<String> logFolders) {
+      this(sinceMs, isByProducerClock, shortestOutageMs, outcomes, logFolders, false);
+    }
+
     public Inquiry with(List<String> otherOutcomes, List<String> otherFolders) {
-      return new Inquiry(sinceMs, isByProducerClock, shortestOutageMs, otherOutcomes, otherFolders);
+      return new Inquiry(
+          sinceMs,
+          isByProducerClock,
+          shortestOutageMs,
+          otherOutcomes,
+          otherFolders,
+          areLogsComplete);
     }
   }
 

@@ -66,6 +66,10 @@ public final class HistoryGenerator {
     if (lives(Life.OLD_TIMESTAMPS)) {
       happen(new Event.SetClocks(-400 * DAY_MS));
     }
+    if (lives(Life.ORDINARY)) {
+      liveForMonths();
+      return new History(options.config(), options.replicas(), events);
+    }
     int length = random.nextInt(options.maxOffsets() / 4, options.maxOffsets() + 1);
     if (lives(Life.LONG_OUTAGES)) {
       for (int outages = chance(35) ? 2 : 1; outages > 0; outages--) {
@@ -685,6 +689,60 @@ public final class HistoryGenerator {
       happen(new Event.Unflushed(killed, random.nextLong(start + 2)));
       happen(new Event.Return(killed, Event.ALL));
     }
+  }
+
+  private void liveForMonths() {
+    happen(new Event.UsePropertiesFiles());
+    int days = random.nextInt(90, 150);
+    int outageDay = days - random.nextInt(1, 26);
+    int earlierOutageDay = chance(25) ? random.nextInt(outageDay) : -1;
+    for (int day = 0; day < days; day++) {
+      if (day % 7 == 6) {
+        restartOneByOne();
+      }
+      if (day == outageDay || day == earlierOutageDay) {
+        missSomeDays();
+      } else {
+        passDay();
+      }
+    }
+  }
+
+  private void passDay() {
+    write();
+    producers.stream().filter(cluster::inTransaction).forEach(this::end);
+    happen(new Event.Roll(Event.ALL));
+    happen(new Event.Pass(Event.ALL));
+    happen(new Event.Wait(DAY_MS));
+  }
+
+  /** Broker 1 is the preferred leader. */
+  private void restartOneByOne() {
+    for (ModelReplica replica : cluster.replicas()) {
+      happen(new Event.Leave(replica.nodeId(), Event.Absence.AWAY));
+      if (chance(30)) {
+        append("");
+      }
+      happen(new Event.Wait(random.nextLong(20_000, 120_000)));
+      happen(new Event.Return(replica.nodeId(), Event.ALL));
+      happen(new Event.Wait(300_000));
+      happen(new Event.Elect(1));
+    }
+  }
+
+  private void missSomeDays() {
+    if (chance(60)) {
+      openTransaction();
+    }
+    int late = pick(cluster.inSync()).nodeId();
+    happen(new Event.Leave(late, pick(List.of(Event.Absence.values()))));
+    writeSome();
+    for (int days = random.nextInt(2, 6); days > 0; days--) {
+      passDay();
+    }
+    happen(new Event.Return(late, Event.ALL));
+    happen(new Event.Wait(300_000));
+    happen(new Event.Elect(1));
   }
 
   private void happen(Event event) {

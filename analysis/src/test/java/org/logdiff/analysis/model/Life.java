@@ -41,5 +41,12 @@ public enum Life {
   CHANGING_SETTINGS,
 
   /** All records carry timestamps that are 400 days old, as mirrored records do. */
-  OLD_TIMESTAMPS
+  OLD_TIMESTAMPS,
+
+  /**
+   * In place of random steps: a topic of three to five months that sets no retention, with a
+   * rolling restart each week and an outage of some days in the last month. One in four had an
+   * earlier one.
+   */
+  ORDINARY
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * What a history leaves, with all that the controller, the coordinator and an operator saw of it.
@@ -82,6 +83,20 @@ public record Witnessed(
 
   public long untilMs(Away away) {
     return away.untilMs().orElse(aftermath.nowMs());
+  }
+
+  /** Whether a replica's log ended at or below an offset in an absence, and above it afterwards. */
+  public boolean hadToFetch(Away away, long offset) {
+    List<LogEnd> ends =
+        IntStream.range(0, controllerNotes.size())
+            .filter(
+                i ->
+                    away.fromMs() <= controllerNotes.get(i).atMs()
+                        && controllerNotes.get(i).atMs() <= untilMs(away))
+            .mapToObj(i -> logEnds.get(i).getOrDefault(away.nodeId(), new LogEnd(0, 0)))
+            .toList();
+    return ends.stream().anyMatch(end -> end.highWatermark() <= offset)
+        && (away.untilMs().isEmpty() || ends.get(ends.size() - 1).offset() > offset);
   }
 
   private boolean hasCopying(Away away) {

@@ -74,7 +74,7 @@ final class LoggedWord implements ClusterWord {
   /** The metadata log's own absences have its records as their evidence. */
   private List<Absence> merged(int nodeId) {
     List<Absence> noted = metadata.absences(nodeId);
-    List<LoggedAbsence> logged = history.isr().absences(nodeId);
+    List<LoggedAbsence> logged = history.isr().absences(nodeId).dated();
     if (logged.isEmpty()) {
       return noted;
     }
@@ -95,13 +95,21 @@ final class LoggedWord implements ClusterWord {
                 : " was out of the ISR")
             + " from "
             + logged.time(logged.fromMs())
+            + (logged.isLeftBefore() ? " or earlier" : "")
             + (logged.untilMs() == null ? " onward" : " to " + logged.time(logged.untilMs()))
+            + (logged.isBackLater() ? " or later" : "")
             + (logged.hasZone()
                 ? ", by the brokers' logs"
                 : ", in the time zone of the brokers' logs")
             + logged.places();
     return new Absence(
-        text, logged.fromMs(), false, logged.untilMs(), List.of(), logged.isMadeAnew());
+        text,
+        logged.fromMs(),
+        logged.isLeftBefore(),
+        logged.untilMs(),
+        List.of(),
+        logged.isMadeAnew(),
+        logged.isBackLater());
   }
 
   @Override

@@ -401,7 +401,12 @@ public final class Witnesses {
               replicas,
               isCurrent ? noted.events() : List.of());
       coverage.accept(
-          history.map(each -> each.coverage(latestEpoch)).orElse("show no leader and no ISR"));
+          history
+                  .map(each -> each.coverage(given.brokerLogs().get()))
+                  .orElse("have no line that names a leader of the partition")
+              + (history.map(each -> each.hasGapAbove(0)).orElse(true)
+                  ? LoggedHistory.missingFiles(given.brokerLogs().get(), replicas)
+                  : ""));
       // A metadata log that cannot be joined with the lines would be hidden by them.
       return history
           .filter(any -> isCurrent || noted.events().isEmpty())

@@ -129,7 +129,9 @@ final class MissedTombstones {
             gaps,
             sequences,
             context.wasCutOffMoreThanOnce(holder),
-            details.outages().above(offset).loggedAbsences(holder));
+            details.outages().mayBeMissedUnseen(holder, offset + 1, Long.MAX_VALUE)
+                ? List.of()
+                : details.outages().above(offset).loggedAbsences(holder));
     if (place.candidates().isEmpty()) {
       return Optional.empty();
     }

@@ -127,28 +127,29 @@ public record TombstonePlace(
       }
     }
     long below = Math.min(replicaEnd, end);
-    if (logged.size() == 1 && !logged.get(0).isMadeAnew() && replicaEnd >= end) {
-      LoggedAbsence absence = logged.get(0);
-      Candidates narrowed =
-          gaps.within(
-              Math.max(from, absence.firstOffset()), Math.min(end, absence.endOffset()) - 1);
+    if (!logged.isEmpty()
+        && logged.stream().noneMatch(LoggedAbsence::isMadeAnew)
+        && replicaEnd >= end) {
+      long firstOffset = logged.stream().mapToLong(LoggedAbsence::firstOffset).min().orElseThrow();
+      long endOffset = logged.stream().mapToLong(LoggedAbsence::endOffset).max().orElseThrow();
+      Candidates narrowed = gaps.within(Math.max(from, firstOffset), Math.min(end, endOffset) - 1);
       if (!narrowed.isEmpty() && !narrowed.equals(all)) {
         all = narrowed;
-        from = Math.max(from, absence.firstOffset());
-        below = Math.min(below, absence.endOffset());
+        from = Math.max(from, firstOffset);
+        below = Math.min(below, endOffset);
         steps.add(
             new Step(
                 Confidence.INFERRED,
                 "by the brokers' logs"
-                    + absence.places()
+                    + logged.get(0).places()
                     + ", "
                     + replica.name()
-                    + " fetched only "
+                    + " can have fetched only "
                     + Offsets.text(all)
                     + " of these while it was out of the ISR",
                 "5.8"));
         assumptions.add(
-            replica.name() + " missed the tombstone in the one outage that the brokers' logs show");
+            replica.name() + " missed the tombstone in an outage that the brokers' logs show");
       }
     }
     Candidates within = gaps.within(from, below - 1);

@@ -152,6 +152,7 @@ public interface ClusterWord {
    * @param isLeftBefore whether it had left some time before that
    * @param untilMs when it came back; null if it has not
    * @param isMadeAnew whether it was added, or came back in another log dir
+   * @param isBackLater whether it may have come back some time after untilMs
    */
   record Absence(
       String text,
@@ -159,7 +160,19 @@ public interface ClusterWord {
       boolean isLeftBefore,
       Long untilMs,
       List<Exhibit> exhibits,
-      boolean isMadeAnew) {
+      boolean isMadeAnew,
+      boolean isBackLater) {
+    /** One whose end is known, if it is over. */
+    public Absence(
+        String text,
+        long fromMs,
+        boolean isLeftBefore,
+        Long untilMs,
+        List<Exhibit> exhibits,
+        boolean isMadeAnew) {
+      this(text, fromMs, isLeftBefore, untilMs, exhibits, isMadeAnew, false);
+    }
+
     /** Whether it came back. */
     public boolean isOver() {
       return untilMs != null;
@@ -167,7 +180,7 @@ public interface ClusterWord {
 
     /** Whether it is known to have come back within a time. */
     public boolean isShorterThan(long ms) {
-      return isOver() && !isLeftBefore && untilMs - fromMs < ms;
+      return isOver() && !isLeftBefore && !isBackLater && untilMs - fromMs < ms;
     }
   }
 }

@@ -9,6 +9,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.compare.logged.IsrBounds;
 import org.logdiff.analysis.compare.logged.LoggedAbsence;
+import org.logdiff.analysis.compare.logged.LoggedAbsences;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.compare.scan.RecordGaps;
 import org.logdiff.analysis.compare.scan.Survey;
@@ -137,6 +138,13 @@ public final class Outages {
   }
 
   private boolean isProbablyLong(int node, int left, int back) {
+    if (logged != null
+        && back < events.size()
+        && logged.absences(node).hasUnknownLength(left, back)) {
+      // A start without the ISR before or after it shows no more than the files do.
+      return !(logged.isGap(left) && logged.isGap(back))
+          && hasOffsetsToMiss(logged.absences(node).stopOffset(left, back), logged.endOffset(back));
+    }
     return hasOffsetsToMiss(node, left, back)
         && (back == events.size() || (isTimed(left, back) && outlasts(retention, left, back)));
   }
@@ -207,6 +215,43 @@ public final class Outages {
                         .orElse(-1));
   }
 
+  /** Whether the files show that a replica can have had an outage after the text logs end. */
+  private boolean seemsAwayAfterLastLine(int r) {
+    return context
+        .loggedAbsences(r)
+        .filter(
+            lines ->
+                context.cluster().cited().orElseThrow().endsEarly()
+                    || !traces.get(r).areExplained(lines.unseenFromOffset() - 1, lines))
+        .isPresent();
+  }
+
+  /**
+   * Whether a replica can have missed something in a range of offsets at a time that the metadata
+   * log and the text logs do not show.
+   */
+  public boolean mayBeMissedUnseen(int replica, long fromOffset, long endOffset) {
+    if (logged == null || context.loggedAbsences(replica).isEmpty()) {
+      return !events.isEmpty()
+          && events.get(0).kind() == PartitionEvent.Kind.SNAPSHOT
+          && cleanable.mayBeReached(fromOffset, events.get(0).timestampMs());
+    }
+    LoggedAbsences lines = context.loggedAbsences(replica).orElseThrow();
+    boolean isOutAtLastLine = lines.dated().stream().anyMatch(each -> each.untilMs() == null);
+    boolean mayBeLater =
+        isOutAtLastLine
+            ? !context.isBehind(replica) || context.cluster().cited().orElseThrow().endsEarly()
+            : seemsAwayAfterLastLine(replica);
+    return (mayBeLater
+            && hasOffsetsToMiss(Math.max(fromOffset, lines.unseenFromOffset()), endOffset))
+        || lines.undated().stream()
+            .anyMatch(
+                range ->
+                    hasOffsetsToMiss(
+                        Math.max(fromOffset, range.first()),
+                        Math.min(endOffset, range.last() + 1)));
+  }
+
   /** About whatever followed the record at an offset. */
   public Miss above(long offset) {
     return new Miss(offset, offset, Long.MAX_VALUE);
@@ -257,11 +302,12 @@ public final class Outages {
                   .count();
       lastEvent =
           (int)
-                  events.stream()
+                  IntStream.range(0, events.size())
                       .takeWhile(
-                          event ->
+                          i ->
                               clockErrorMs.isEmpty()
-                                  || event.timestampMs() - skewMs - clockErrorMs.getAsLong()
+                                  || (logged != null && logged.isGap(i))
+                                  || events.get(i).timestampMs() - skewMs - clockErrorMs.getAsLong()
                                       < latestMs)
                       .count()
               - 1;
@@ -274,7 +320,22 @@ public final class Outages {
       return known.equals(Optional.of(Presence.IN_SYNC))
               || seen.equals(Optional.of(Presence.IN_SYNC))
           ? Presence.IN_SYNC
-          : byStatement(replica).or(() -> known).or(() -> seen).orElseGet(() -> byTraces(replica));
+          : byStatement(replica)
+              .or(() -> known)
+              .or(() -> seen)
+              .orElseGet(() -> byUnexplainedTraces(replica));
+    }
+
+    /** The trace of a restart that the text logs show to be short is no sign of an outage. */
+    private Presence byUnexplainedTraces(int r) {
+      Presence traced = byTraces(r);
+      return traced == Presence.AWAY
+              && context
+                  .loggedAbsences(r)
+                  .filter(lines -> traces.get(r).areExplained(offset, lines))
+                  .isPresent()
+          ? Presence.UNKNOWN
+          : traced;
     }
 
     /**
@@ -415,11 +476,8 @@ public final class Outages {
      * loss.
      */
     public List<LoggedAbsence> loggedAbsences(int replica) {
-      return context.nodeIds(List.of(replica)).stream()
-          .flatMap(
-              node ->
-                  context.cluster().cited().stream()
-                      .flatMap(logs -> logs.isr().absences(node).stream()))
+      return context.loggedAbsences(replica).stream()
+          .flatMap(lines -> lines.dated().stream())
           .filter(each -> each.untilMs() != null || context.isBehind(replica))
           .filter(
               each ->
@@ -427,7 +485,7 @@ public final class Outages {
           .filter(
               each ->
                   each.isMadeAnew()
-                      || each.untilMs() == null
+                      || !each.isWhole()
                       || each.untilMs() - each.fromMs()
                           >= retention.between(each.fromMs(), each.untilMs()).ms()
                       || !isRetentionPlausible)
@@ -463,6 +521,14 @@ public final class Outages {
       }
       if (isKnown() && !possibleIsr.allows(absences(longOrUnknown), node, List.of())) {
         return Optional.of(Presence.UNKNOWN); // only an assumed retention speaks against a miss
+      }
+      if (logged != null
+          && isKnown()
+          && lastStopOffset(r).isPresent()
+          && !seemsAwayAfterLastLine(r)
+          && !possibleIsr.allows(absences(beforeLastLine), node, List.of())) {
+        return Optional.of(
+            Presence.RUNNING); // in sync up to the last line, and not restarted since
       }
       // An outage that may be long, and lines that are known to be missing, count for more than a
       // lack of traces in the files.

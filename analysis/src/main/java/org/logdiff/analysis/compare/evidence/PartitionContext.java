@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.compare.logged.LoggedAbsences;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.OperatorStatement;
@@ -46,9 +47,13 @@ public record PartitionContext(
 
   /**
    * Whether the metadata says that a replica was away more than once. A last time that is not over
-   * counts only if the others have gone on without it.
+   * counts only if the others have gone on without it. A gap in the text logs can hide any number
+   * of times.
    */
   public boolean wasCutOffMoreThanOnce(int replica) {
+    if (loggedAbsences(replica).filter(LoggedAbsences::mayHideEarlierOne).isPresent()) {
+      return true;
+    }
     boolean isBehind = isBehind(replica);
     return replicas
             .get(replica)
@@ -107,16 +112,16 @@ public record PartitionContext(
         && cluster.leadership().knowsElections(leaderEpoch, latest);
   }
 
-  /**
-   * The offset with which the log of a leader epoch, or a later one, begins; MAX_VALUE if unknown.
-   * A follower that copied a cleaned log may lack epochs, so any replica's word counts.
-   */
+  /** See {@link LeaderEpochs#startOf}. */
   public long startOfEpoch(int leaderEpoch) {
-    return replicas.stream()
-        .flatMap(replica -> replica.leaderEpochs().firstAfter(leaderEpoch - 1).stream())
-        .mapToLong(LeaderEpochs.Entry::startOffset)
-        .min()
-        .orElse(Long.MAX_VALUE);
+    return LeaderEpochs.startOf(leaderEpoch, replicas);
+  }
+
+  /** What the brokers' text logs show of a replica; empty without them. */
+  public Optional<LoggedAbsences> loggedAbsences(int replica) {
+    return cluster
+        .cited()
+        .flatMap(logs -> replicas.get(replica).nodeId().map(logs.isr()::absences));
   }
 
   /**

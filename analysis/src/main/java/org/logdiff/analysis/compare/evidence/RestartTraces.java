@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.util.List;
 import java.util.OptionalLong;
+import org.logdiff.analysis.compare.logged.LoggedAbsences;
 import org.logdiff.analysis.compare.scan.RecordGaps;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LeaderEpochs;
@@ -67,6 +68,14 @@ final class RestartTraces {
     return lateEpochOffset < 0 && replica.inventory().has(EvidenceKind.PRODUCER_SNAPSHOTS)
         ? Presence.NO_TRACE
         : Presence.UNKNOWN;
+  }
+
+  /** Whether absences in the text logs explain all that the files show above an offset. */
+  boolean areExplained(long offset, LoggedAbsences lines) {
+    return !isBehind
+        && (lateEpochOffset <= offset || lines.explainsLateFetchOf(lateEpochOffset))
+        && stops.stream()
+            .allMatch(stop -> stop.offset() <= offset || lines.explainsStopAt(stop.offset()));
   }
 
   /** Where its log ended at the last restart or truncation that shows. */

@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.DeleteRetention;
+import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.logged.LoggedAbsence;
 import org.logdiff.analysis.replica.Replica;
@@ -29,7 +31,8 @@ import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * Adds to a finding the absences in which its replica can have missed what it lacks. Offsets and
- * leader epochs rule absences out; producers' clocks only choose among the rest.
+ * leader epochs rule absences out; producers' clocks only choose among the rest, and the finding
+ * says so if another absence remains possible.
  *
  * <p>"Since" is the absence from the ISR in which the thing was lost. For an offset beyond the
  * replica's log end that is the absence that still lasts; it is never one that ended before the
@@ -45,12 +48,20 @@ public final class AbsencesOfLoss {
   /** A record can be this much older than its leader: producers retry for delivery.timeout.ms. */
   private static final long CLOCK_SKEW_MS = 120_000;
 
+  /** Where delete.retention.ms is unknown, a shorter absence is taken for a restart. */
+  private static final long MOST_RESTART_MS = 600_000;
+
+  /** Unless no other absence can have been so many times as long. */
+  private static final int RESTARTS_IN_OUTAGE = 50;
+
   private final PartitionContext context;
+  private final Outages outages;
 
   /** For each node, the offsets of the records about which it has a finding. */
   private final Map<Integer, Set<Long>> losses = new HashMap<>();
 
-  AbsencesOfLoss(PartitionContext context, List<Finding> all) {
+  AbsencesOfLoss(PartitionContext context, Outages outages, List<Finding> all) {
+    this.outages = outages;
     for (Replica replica : context.replicas()) {
       replica
           .nodeId()
@@ -72,18 +83,24 @@ public final class AbsencesOfLoss {
     int r = context.replicas().stream().map(Replica::name).toList().indexOf(found.replica());
     Finding finding = r >= 0 && isDatedTooEarly(found, r) ? found.with(List.of(), exhibits) : found;
     List<ClusterWord.Absence> absences = r < 0 ? List.of() : likeliest(finding, r);
-    for (ClusterWord.Absence absence : absences) {
+    boolean mayBeOther = !absences.isEmpty() && mayBeOther(finding, r, absences);
+    List<ClusterWord.Absence> inOrder =
+        absences.stream().sorted(Comparator.comparingLong(ClusterWord.Absence::fromMs)).toList();
+    for (ClusterWord.Absence absence : inOrder) {
       timeline.add(
           new TimelineEntry(
               Confidence.OBSERVED,
-              absence.text(),
+              absence.text()
+                  + (mayBeOther || absences.size() > 1 ? "; another outage may be the cause" : ""),
               null,
               absence.fromMs(),
               absence.untilMs(),
               logged(r, absence).map(LoggedAbsence::hasZone).orElse(true)));
       exhibits.addAll(absence.exhibits());
     }
-    timeline.addAll(finding.timeline());
+    // The first entry dates the finding in UTC, so absences in an unknown time zone come last.
+    timeline.addAll(
+        (int) timeline.stream().takeWhile(TimelineEntry::isAbsence).count(), finding.timeline());
     boolean isInherited =
         finding.fault() != null
             && finding.fault().event() == LifeEvent.AWAY
@@ -92,6 +109,13 @@ public final class AbsencesOfLoss {
     Detail detail =
         finding
             .detail()
+            .with(Detail.Fact.MAY_BE_OTHER_OUTAGE, mayBeOther)
+            .with(
+                Detail.Fact.OUTAGE_MAY_BEGIN_EARLIER,
+                !inOrder.isEmpty() && inOrder.get(0).isLeftBefore())
+            .with(
+                Detail.Fact.OUTAGE_MAY_END_LATER,
+                !inOrder.isEmpty() && inOrder.get(inOrder.size() - 1).isBackLater())
             .with(
                 Detail.Fact.MAY_BE_COPIED,
                 r >= 0 && (absences.isEmpty() || mayBeCopied(finding, r)));
@@ -103,13 +127,55 @@ public final class AbsencesOfLoss {
         .withDetail(detail);
   }
 
+  /** Whether the loss can be from another absence than some. No assumed offset narrows that. */
+  private boolean mayBeOther(Finding finding, int r, List<ClusterWord.Absence> named) {
+    List<OffsetRange> offsets = possibleOffsets(finding);
+    if (KindMeaning.of(finding).isOfReplicaBehind()) {
+      List<ClusterWord.Absence> all =
+          context.cluster().absences(context.replicas().get(r).nodeId().orElseThrow());
+      return finding.candidateOffsets().stream()
+              .anyMatch(range -> range.first() < context.ranges().get(r).end())
+          && (mayBeUnseen(r, offsets) || withoutRestarts(all, false).size() > 1);
+    }
+    return mayBeUnseen(r, offsets)
+        || withoutRestarts(possible(finding, r, offsets), false).stream()
+            .filter(each -> named.stream().noneMatch(own -> own.fromMs() == each.fromMs()))
+            .anyMatch(each -> each.isMadeAnew() || !isAfter(each, offsets));
+  }
+
+  private static List<OffsetRange> possibleOffsets(Finding finding) {
+    return finding.hasAssumedPlace() || finding.candidateOffsets().isEmpty()
+        ? List.of(
+            LossDetail.Offsets.possibleFor(finding)
+                .map(LossDetail.Offsets::span)
+                .orElse(new OffsetRange(FindingOffsets.of(finding), Long.MAX_VALUE - 1)))
+        : finding.candidateOffsets();
+  }
+
+  private boolean mayBeUnseen(int r, List<OffsetRange> offsets) {
+    return outages.mayBeMissedUnseen(
+        r, offsets.get(0).first(), offsets.get(offsets.size() - 1).last() + 1);
+  }
+
+  /** Whether the replica was still in the ISR in a leader epoch that begins above some offsets. */
+  private boolean isAfter(ClusterWord.Absence absence, List<OffsetRange> offsets) {
+    int epoch = context.epochAt(offsets.get(offsets.size() - 1).last());
+    return epoch >= 0
+        && !absence.isLeftBefore()
+        && context.cluster().leadership().events().stream()
+            .anyMatch(
+                event ->
+                    event.leaderEpoch() > epoch
+                        && isWellBefore(event.timestampMs(), absence.fromMs()));
+  }
+
   /**
    * Whether the replica was out of the ISR under a leader that can have had the same loss. A
    * rebuild in that time leaves no trace in the ISR.
    */
   private boolean mayBeCopied(Finding finding, int r) {
-    long electedMs = electedMs(finding, r);
-    for (ClusterWord.Absence own : possible(finding, r)) {
+    long electedMs = electedMs(finding.candidateOffsets(), r);
+    for (ClusterWord.Absence own : possible(finding, r, finding.candidateOffsets())) {
       for (PartitionEvent event : context.cluster().leadership().past()) {
         boolean isDuring =
             event.timestampMs() >= own.fromMs()
@@ -157,7 +223,8 @@ public final class AbsencesOfLoss {
             .orElse(Long.MIN_VALUE);
     return isWellBefore(written.fromMs(), createdMs)
         || isWellBefore(
-            Objects.requireNonNullElse(written.untilMs(), written.fromMs()), electedMs(finding, r));
+            Objects.requireNonNullElse(written.untilMs(), written.fromMs()),
+            electedMs(finding.candidateOffsets(), r));
   }
 
   private static boolean isWellBefore(long timestampMs, long controllerMs) {
@@ -170,7 +237,10 @@ public final class AbsencesOfLoss {
    * are ahead, the longest of all.
    */
   private List<ClusterWord.Absence> likeliest(Finding finding, int r) throws IOException {
-    List<ClusterWord.Absence> all = possible(finding, r);
+    List<ClusterWord.Absence> all =
+        withoutRestarts(
+            possible(finding, r, finding.candidateOffsets()),
+            mayBeUnseen(r, possibleOffsets(finding)));
     if (all.isEmpty()) {
       return all;
     }
@@ -193,7 +263,7 @@ public final class AbsencesOfLoss {
     List<ClusterWord.Absence> during =
         since.stream().filter(absence -> absence.fromMs() <= latestMs).toList();
     if (!during.isEmpty() || since.isEmpty()) {
-      return longest(withoutRestarts(during.isEmpty() ? all : during));
+      return longest(during.isEmpty() ? all : during);
     }
     // The absence that counts may be trimmed from the metadata log: a later restart is not it.
     boolean isTrimmed =
@@ -210,17 +280,35 @@ public final class AbsencesOfLoss {
         .toList();
   }
 
-  /** Without those that were too short to lose anything, unless all were. */
-  private List<ClusterWord.Absence> withoutRestarts(List<ClusterWord.Absence> absences) {
+  /**
+   * Without those that were too short to lose anything.
+   *
+   * @param mayBeUnseen whether there can have been another absence, of any length
+   */
+  private List<ClusterWord.Absence> withoutRestarts(
+      List<ClusterWord.Absence> absences, boolean mayBeUnseen) {
     DeleteRetention retention = context.cluster().deleteRetention();
-    List<ClusterWord.Absence> others =
-        absences.stream().filter(each -> each.isMadeAnew() || !retention.rulesOut(each)).toList();
-    return others.isEmpty() ? absences : others;
+    long longestMs =
+        mayBeUnseen
+            ? Long.MAX_VALUE
+            : absences.stream()
+                .filter(ClusterWord.Absence::isOver)
+                .mapToLong(each -> each.untilMs() - each.fromMs())
+                .max()
+                .orElse(0);
+    long restartMs = Math.min(MOST_RESTART_MS, longestMs / RESTARTS_IN_OUTAGE);
+    return absences.stream()
+        .filter(
+            each ->
+                each.isMadeAnew()
+                    || retention.isProbablyLong(each)
+                    || !(retention.rulesOut(each) || each.isShorterThan(restartMs)))
+        .toList();
   }
 
   /** Not those that were over before the leader epoch of the first candidate offset began. */
-  private List<ClusterWord.Absence> possible(Finding finding, int r) {
-    long electedMs = electedMs(finding, r);
+  private List<ClusterWord.Absence> possible(Finding finding, int r, List<OffsetRange> offsets) {
+    long electedMs = electedMs(offsets, r);
     return context
         .replicas()
         .get(r)
@@ -232,23 +320,21 @@ public final class AbsencesOfLoss {
             absence ->
                 absence.isMadeAnew()
                     || logged(r, absence)
-                        .filter(lines -> !LoggedSteps.mayHold(lines, finding.candidateOffsets()))
+                        .filter(lines -> !LoggedSteps.mayHold(lines, offsets))
                         .isEmpty())
         .filter(
             absence ->
                 absence.isOver()
-                    ? !KindMeaning.of(finding).isOfReplicaBehind() && absence.untilMs() > electedMs
+                    ? !KindMeaning.of(finding).isOfReplicaBehind()
+                        && (absence.isBackLater() || absence.untilMs() > electedMs)
                     : context.isBehind(r))
         .toList();
   }
 
   /** The same absence in the brokers' text logs, which know its offsets. */
   private Optional<LoggedAbsence> logged(int r, ClusterWord.Absence absence) {
-    return context.replicas().get(r).nodeId().stream()
-        .flatMap(
-            node ->
-                context.cluster().cited().stream()
-                    .flatMap(logs -> logs.isr().absences(node).stream()))
+    return context.loggedAbsences(r).stream()
+        .flatMap(lines -> lines.dated().stream())
         .filter(
             each ->
                 each.fromMs() == absence.fromMs()
@@ -266,22 +352,23 @@ public final class AbsencesOfLoss {
   }
 
   /** When the leader epoch of the first candidate offset began; MIN_VALUE if that is not known. */
-  private long electedMs(Finding finding, int r) {
+  private long electedMs(List<OffsetRange> offsets, int r) {
     int epoch =
-        finding.candidateOffsets().isEmpty()
+        offsets.isEmpty()
             ? -1
-            : context
-                .replicas()
-                .get(r)
-                .leaderEpochs()
-                .epochAt(finding.candidateOffsets().get(0).first())
-                .orElse(-1);
-    return context.cluster().leadership().past().stream()
-        .filter(event -> event.leaderEpoch() == epoch)
-        .findFirst()
-        .filter(event -> event.kind() != PartitionEvent.Kind.SNAPSHOT)
-        .map(PartitionEvent::timestampMs)
-        .orElse(Long.MIN_VALUE);
+            : context.replicas().get(r).leaderEpochs().epochAt(offsets.get(0).first()).orElse(-1);
+    int partitionEpoch = -1;
+    for (PartitionEvent event : context.cluster().leadership().past()) {
+      if (event.leaderEpoch() == epoch) {
+        boolean followsGap =
+            event.kind() == PartitionEvent.Kind.SNAPSHOT
+                || (event.kind() == PartitionEvent.Kind.CHANGED
+                    && event.partitionEpoch() != partitionEpoch + 1);
+        return followsGap ? Long.MIN_VALUE : event.timestampMs();
+      }
+      partitionEpoch = event.partitionEpoch();
+    }
+    return Long.MIN_VALUE;
   }
 
   /** Of the replica's nearest known batch below what it lacks; -1 if there is none. */

@@ -96,7 +96,7 @@ public final class PartitionFindings {
                   .mark(new MarkerFindings(evidence, diagnosis.get(), notes).findings()));
       losses.addAll(
           new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
-      AbsencesOfLoss absences = new AbsencesOfLoss(context, losses);
+      AbsencesOfLoss absences = new AbsencesOfLoss(context, evidence.outages(), losses);
       LoggedSteps lines = new LoggedSteps(evidence);
       RetentionAssumptions retention = new RetentionAssumptions(context);
       losses.replaceAll(retention::addedTo);

@@ -37,7 +37,9 @@ final class QuestionPeriod {
         byBroker.isEmpty() && sinceMs.isPresent(),
         shortestMs,
         List.of(),
-        List.of());
+        List.of(),
+        context.cluster().cited().isPresent()
+            && context.cluster().logged().filter(logs -> logs.hasGapAbove(offset)).isEmpty());
   }
 
   /** The beginning of the offset's leader epoch, or the last marker below the offset. */

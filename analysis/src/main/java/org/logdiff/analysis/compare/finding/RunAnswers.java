@@ -16,6 +16,7 @@ import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.format.TopicPartition;
 
 /**
  * Completes the questions of a run with what follows from the answers that no partition
@@ -108,7 +109,7 @@ public final class RunAnswers {
         asked.contains(NO_UNCLEAN_ELECTION)
             || (statement.hadNoUncleanElection() && !isContradicted);
     if (isClean && drafts.stream().anyMatch(draft -> draft.answers().showsUncleanElection())) {
-      return List.of();
+      return aboutOtherTopics();
     }
     Map<String, String> byResult = new LinkedHashMap<>();
     for (Optional<Set<String>> away :
@@ -118,6 +119,26 @@ public final class RunAnswers {
           .ifPresent(result -> byResult.putIfAbsent(result, condition(away) + ": " + result + "."));
     }
     return List.copyOf(byResult.values());
+  }
+
+  /**
+   * A statement holds for a whole run, so the topics without an unclean election need their own.
+   */
+  private List<String> aboutOtherTopics() {
+    List<PartitionDraft> unclean =
+        drafts.stream().filter(draft -> draft.answers().showsUncleanElection()).toList();
+    Set<String> uncleanTopics = unclean.stream().map(RunAnswers::topic).collect(Collectors.toSet());
+    return asking.stream().allMatch(draft -> uncleanTopics.contains(topic(draft)))
+        ? List.of()
+        : List.of(
+            "The evidence shows an unclean election in "
+                + Words.some(
+                    unclean.stream().map(PartitionDraft::partition).toList(), CLAUSES_SHOWN)
+                + ", so --no-unclean-election is refused unless --topic selects only other topics.");
+  }
+
+  private static String topic(PartitionDraft draft) {
+    return TopicPartition.parse(draft.partition()).orElseThrow().topic();
   }
 
   /**

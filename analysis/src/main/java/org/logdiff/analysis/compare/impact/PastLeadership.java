@@ -67,7 +67,10 @@ final class PastLeadership {
     boolean isCopied =
         finding.detail().has(Detail.Fact.MAY_BE_COPIED)
             || (finding.fault() != null && finding.fault().event() == LifeEvent.MADE_ANEW);
-    return lastLedMs > wrongFromMs || isPastHidden || isCopied
+    return lastLedMs > wrongFromMs
+            || (lastLedMs > Long.MIN_VALUE && finding.detail().has(Detail.Fact.MAY_BE_OTHER_OUTAGE))
+            || isPastHidden
+            || isCopied
         ? Leadership.MAY_HAVE_LED
         : Leadership.HAS_NOT_LED;
   }

@@ -100,8 +100,7 @@ final class Clocks {
 
   /** A broker that was cut off logs a change only when it is connected again. */
   private static boolean isInTouch(LoggedState state, LogLine line) {
-    return LoggedStates.isOfController(line)
-        || (state.isr != null && state.isr.contains(line.node()));
+    return LoggedStates.isOfController(line) || state.isOfIsr(line);
   }
 
   /** By the metadata log, or else by the leader, or else by any broker. */

@@ -7,10 +7,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.brokerlog.LinePattern;
@@ -21,7 +22,8 @@ import org.logdiff.analysis.witness.RecordPoint;
 /**
  * The partition's ISRs twice: as the lines prove them, and as bad as the gaps in the lines allow.
  * Both lists have an event for each logged state, and events for each gap, at the same indexes. In
- * a gap, every replica is in the ISR in the first list, and only the leader in the second.
+ * a gap, every replica is in the ISR in the first list, and only the leader in the second. A state
+ * of which only the leader is known counts as a gap.
  */
 public final class IsrBounds {
   private static final int UNTIMED = -1;
@@ -33,32 +35,41 @@ public final class IsrBounds {
    * @param state of the event, or for a gap the state next to it
    * @param moment its group is UNTIMED if the time is unknown
    * @param committedBelow all replicas that were in the ISR before the event had these offsets
+   * @param endOffset no cleaner had reached this offset at the event; MAX_VALUE if nothing tells
    */
-  private record Point(
-      LoggedState state, boolean isGap, Clocks.Moment moment, long committedBelow) {}
+  record Point(
+      LoggedState state,
+      boolean isGap,
+      Clocks.Moment moment,
+      long committedBelow,
+      long endOffset) {}
 
   private final List<Point> points = new ArrayList<>();
   private final List<PartitionEvent> proven = new ArrayList<>();
   private final List<PartitionEvent> possible = new ArrayList<>();
-  private final Map<Integer, List<LoggedAbsence>> absencesByNode = new ConcurrentHashMap<>();
+  private final Map<Integer, LoggedAbsences> absencesByNode = new ConcurrentHashMap<>();
   private final Map<Integer, Long> shiftsMs = new HashMap<>();
   private final Returns returns;
+  private final IntToLongFunction startOfEpoch;
   private final boolean hasOnlyFirstGroup;
   private final long[] endOffsets;
   private final boolean isOpenEnded;
   private long highWatermark;
 
   /**
-   * @param states those whose leader and ISR are known
+   * @param states those whose leader is known
+   * @param startOfEpoch by the segments: where a leader epoch, or else the next one, begins
    * @param given the nodes whose replicas are compared
    */
   IsrBounds(
       List<LoggedState> states,
+      IntToLongFunction startOfEpoch,
       Set<Integer> given,
       Clocks clocks,
       Returns returns,
       LoggedElections elections) {
     this.returns = returns;
+    this.startOfEpoch = startOfEpoch;
     List<List<Integer>> replicas = replicas(states);
     Clocks.Moment moment = untimed(2);
     for (int i = 0; i < states.size(); i++) {
@@ -73,9 +84,17 @@ public final class IsrBounds {
         addGap(
             states.get(i - 1), before, state, moment, union(replicas.get(i - 1), replicas.get(i)));
       } else if (i == 0 && state.partitionEpoch != 0) {
-        addGapBefore(state, union(replicas.get(0), given));
+        addGapBefore(
+            state,
+            moment,
+            union(replicas.get(0), given),
+            hasOnlyShrunk(state, replicas.get(0), elections));
       }
-      add(state, moment, replicas.get(i), elections);
+      add(
+          state,
+          moment,
+          state.isr == null ? union(replicas.get(i), given) : replicas.get(i),
+          elections);
     }
     LoggedState last = states.get(states.size() - 1);
     isOpenEnded = last.noted == null;
@@ -86,16 +105,7 @@ public final class IsrBounds {
     endOffsets = new long[points.size() + 1];
     endOffsets[points.size()] = Long.MAX_VALUE;
     for (int i = points.size() - 1; i >= 0; i--) {
-      Point point = points.get(i);
-      endOffsets[i] =
-          Math.min(
-              endOffsets[i + 1],
-              point
-                  .state
-                  .leaderStart()
-                  .filter(any -> !point.isGap)
-                  .map(Returns::offset)
-                  .orElse(Long.MAX_VALUE));
+      endOffsets[i] = Math.min(endOffsets[i + 1], points.get(i).endOffset);
     }
   }
 
@@ -126,8 +136,10 @@ public final class IsrBounds {
     Set<Integer> nodes = new TreeSet<>();
     states.forEach(
         state -> {
-          nodes.addAll(state.isr);
-          state.lines(LinePattern.FOLLOWER_STARTS).forEach(line -> nodes.add(line.node()));
+          nodes.addAll(knownIsr(state));
+          Stream.concat(
+                  state.lines(LinePattern.FOLLOWER_STARTS), state.lines(LinePattern.FETCHER_ADDED))
+              .forEach(line -> nodes.add(line.node()));
         });
     Set<Integer> addedLater = new HashSet<>();
     List<List<Integer>> all = new ArrayList<>();
@@ -144,7 +156,7 @@ public final class IsrBounds {
         addedLater = new HashSet<>(state.adding);
         nodes.addAll(state.adding);
       }
-      nodes.addAll(state.isr);
+      nodes.addAll(knownIsr(state));
       all.add(List.copyOf(nodes));
       if (i > 0 && (!state.follows(states.get(i - 1)))) {
         addedLater = new HashSet<>();
@@ -154,26 +166,51 @@ public final class IsrBounds {
     return all;
   }
 
+  private static List<Integer> knownIsr(LoggedState state) {
+    return Objects.requireNonNullElse(
+        state.isr, state.leader < 0 ? List.of() : List.of(state.leader));
+  }
+
   private static List<Integer> union(Collection<Integer> some, Collection<Integer> others) {
     return Stream.concat(some.stream(), others.stream()).distinct().toList();
   }
 
   private void add(
       LoggedState state, Clocks.Moment moment, List<Integer> replicas, LoggedElections elections) {
-    if (elections.isUnclean(state) || state.leaderEpoch == elections.knownAfterEpoch()) {
-      highWatermark =
-          state.leaderStart().isPresent() || elections.isUnclean(state) ? 0 : highWatermark;
+    if (elections.mayFollowLoss(state)) {
+      highWatermark = 0;
     }
     // A leader logs other lines after it has advanced the high watermark under the new ISR.
     raiseHighWatermark(
         Stream.concat(
-            state.lines(LinePattern.LEADER_STARTS), state.lines(LinePattern.FOLLOWER_STARTS)));
-    points.add(new Point(state, false, moment, highWatermark));
-    raiseHighWatermark(state.lines.stream());
-    PartitionEvent event =
-        event(state, state.leader, moment, replicas, state.isr, elections.isUnclean(state));
-    proven.add(event);
-    possible.add(event);
+                state.lines(LinePattern.LEADER_STARTS), state.lines(LinePattern.FOLLOWER_STARTS))
+            .filter(state::isOfIsr));
+    // A cleaner stays below the high watermark. A new leader's can lag, so its log end counts.
+    long endOffset =
+        state
+            .leaderStart()
+            .map(Returns::offset)
+            .orElse(
+                state.leadersHighWatermark().stream()
+                    .filter(offset -> offset >= highWatermark)
+                    .findAny()
+                    .orElse(Long.MAX_VALUE));
+    points.add(
+        new Point(
+            state,
+            state.isr == null,
+            moment,
+            highWatermark,
+            Math.min(endOffset, startOfEpoch.applyAsLong(state.leaderEpoch + 1))));
+    raiseHighWatermark(state.lines.stream().filter(state::isOfIsr));
+    List<Integer> largestIsr =
+        state.isr != null
+            ? state.isr
+            : replicas.stream().filter(node -> !returns.isIn(node, state)).toList();
+    proven.add(
+        event(state, state.leader, moment, replicas, largestIsr, elections.isUnclean(state)));
+    possible.add(
+        event(state, state.leader, moment, replicas, knownIsr(state), elections.isUnclean(state)));
   }
 
   private void raiseHighWatermark(Stream<LogLine> lines) {
@@ -188,15 +225,51 @@ public final class IsrBounds {
   }
 
   /**
-   * In earlier leader epochs, any replica may have been away. The times only order these events.
+   * Whether the partition epoch leaves no room for a replica's return to the ISR. A return needs an
+   * earlier change, and raises the partition epoch without the leader epoch.
    */
-  private void addGapBefore(LoggedState first, List<Integer> replicas) {
-    if (first.leaderEpoch > 0) {
-      LoggedState earlier = new LoggedState(first.leaderEpoch - 1, LoggedState.UNKNOWN);
-      addInGap(earlier, -1, untimed(0), replicas);
-      addInGap(earlier, first.leader, untimed(1), replicas);
+  private static boolean hasOnlyShrunk(
+      LoggedState first, List<Integer> replicas, LoggedElections elections) {
+    return first.isr != null
+        && (first.leaderEpoch == 0
+            ? first.partitionEpoch == 1 && !first.isr.containsAll(replicas)
+            : first.partitionEpoch == first.leaderEpoch
+                && elections.knownAfterEpoch() < first.leaderEpoch);
+  }
+
+  /**
+   * Before the first line, a replica is known to have been in the ISR only while it led. The first
+   * of these events has the earliest time that is possible, and the others have the latest.
+   */
+  private void addGapBefore(
+      LoggedState first, Clocks.Moment moment, List<Integer> replicas, boolean hasOnlyShrunk) {
+    LoggedState creation = new LoggedState(0, LoggedState.UNKNOWN);
+    int leader = first.previousLeader().orElse(first.leader);
+    int epoch = first.leaderEpoch - (first.previousLeader().isPresent() ? 1 : 0);
+    if (hasOnlyShrunk) {
+      List<Integer> before = new ArrayList<>(replicas);
+      before.removeAll(Objects.requireNonNullElse(first.adding, List.<Integer>of()));
+      addInGap(
+          creation, leader, first.partitionEpoch == 1 ? before : first.isr, untimed(0), before, 0);
+      return;
     }
-    addInGap(first, first.leader, untimed(2), replicas);
+    addInGap(creation, epoch == 0 ? leader : -1, untimed(0), replicas);
+    if (epoch > 0) {
+      addElection(
+          new LoggedState(epoch, LoggedState.UNKNOWN), leader, untimed(moment.ms()), replicas);
+    }
+  }
+
+  /** The segments show at which offset a leader began whose election is not in the lines. */
+  private void addElection(
+      LoggedState near, int leader, Clocks.Moment moment, List<Integer> replicas) {
+    addInGap(
+        near,
+        leader,
+        leader < 0 ? List.of() : List.of(leader),
+        moment,
+        replicas,
+        startOfEpoch.applyAsLong(near.leaderEpoch));
   }
 
   private void addGap(
@@ -211,15 +284,17 @@ public final class IsrBounds {
       addInGap(before, -1, from, replicas);
       // Any replica may have led a hidden epoch, and have been copied from.
       for (int round = 0; hidesEpochs && round < 2; round++) {
-        replicas.forEach(leader -> addInGap(before, leader, List.of(), from, replicas));
+        replicas.forEach(
+            leader -> addInGap(before, leader, List.of(), from, replicas, Long.MAX_VALUE));
       }
-      addInGap(after, after.leader, until, replicas);
+      addElection(after, after.leader, until, replicas);
     }
   }
 
   private void addInGap(
       LoggedState near, int leader, Clocks.Moment moment, List<Integer> replicas) {
-    addInGap(near, leader, leader < 0 ? List.of() : List.of(leader), moment, replicas);
+    addInGap(
+        near, leader, leader < 0 ? List.of() : List.of(leader), moment, replicas, Long.MAX_VALUE);
   }
 
   private void addInGap(
@@ -227,8 +302,9 @@ public final class IsrBounds {
       int leader,
       List<Integer> isr,
       Clocks.Moment moment,
-      List<Integer> replicas) {
-    points.add(new Point(near, true, moment, highWatermark));
+      List<Integer> replicas,
+      long endOffset) {
+    points.add(new Point(near, true, moment, highWatermark, endOffset));
     proven.add(event(near, leader, moment, replicas, replicas, false));
     possible.add(event(near, leader, moment, replicas, isr, false));
   }
@@ -280,7 +356,7 @@ public final class IsrBounds {
         && points.get(from).moment.group() == points.get(until).moment.group();
   }
 
-  /** The leader's log ended at or below this offset at an event; MAX_VALUE if no line tells. */
+  /** No cleaner had reached this offset at an event; MAX_VALUE if nothing tells. */
   public long endOffset(int event) {
     return endOffsets[event];
   }
@@ -310,55 +386,12 @@ public final class IsrBounds {
                 .orElse(isOnlyInGap ? committed : 0));
   }
 
-  /**
-   * Those that a line shows; empty if some absence of the node touches a gap, since the others
-   * would look like the only ones.
-   */
-  public List<LoggedAbsence> absences(int node) {
-    return absencesByNode.computeIfAbsent(node, this::findAbsences);
+  public LoggedAbsences absences(int node) {
+    return absencesByNode.computeIfAbsent(node, any -> new LoggedAbsences(this, returns, node));
   }
 
-  private List<LoggedAbsence> findAbsences(int node) {
-    List<LoggedAbsence> absences = new ArrayList<>();
-    int end = points.size() - (isOpenEnded ? 1 : 0);
-    int left = -1;
-    for (int i = 0; i <= end; i++) {
-      boolean isOut = i < end && proven.get(i).isOutOfSync(node);
-      if (isOut && left < 0) {
-        left = i;
-      } else if (!isOut && left >= 0) {
-        if ((left > 0 && points.get(left - 1).isGap) || (i < end && points.get(i).isGap)) {
-          return List.of();
-        }
-        if (isTimed(left, Math.min(i, end - 1))) {
-          absences.add(absence(node, left, i, end));
-        }
-        left = -1;
-      }
-    }
-    return absences;
-  }
-
-  private LoggedAbsence absence(int node, int left, int back, int end) {
-    Point from = points.get(left);
-    Point until = points.get(Math.min(back, end - 1));
-    Optional<LogLine> returned = returns.lowest(node, from.state, until.state);
-    boolean isNew =
-        (left > 0 && !proven.get(left - 1).replicas().contains(node))
-            || returned
-                .filter(line -> Returns.offset(line) == 0 && from.committedBelow > 0)
-                .isPresent();
-    return new LoggedAbsence(
-        from.moment.ms(),
-        back < end ? until.moment.ms() : null,
-        from.moment.hasZone(),
-        isNew,
-        proven.get(back - 1).leader(),
-        returned.map(Returns::offset).orElse(isNew ? 0 : from.committedBelow),
-        back < end ? endOffsets[back] : Long.MAX_VALUE,
-        from.state.line().orElse(null),
-        returned.orElse(null),
-        back < end ? until.state.line().orElse(null) : null);
+  Point point(int event) {
+    return points.get(event);
   }
 
   /** The events of the logged states, as the metadata log has them where it does. */

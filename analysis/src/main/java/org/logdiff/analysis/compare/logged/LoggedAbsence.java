@@ -7,10 +7,12 @@ import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.brokerlog.LogTime;
 
 /**
- * A time out of the ISR of which no partition epoch is missing in the logs.
+ * A time out of the ISR that the logs show.
  *
  * @param fromMs by the brokers' clocks
+ * @param isLeftBefore whether it may have begun earlier, in a gap of the lines
  * @param untilMs null if the logs end first
+ * @param isBackLater whether it may have ended later, in such a gap
  * @param hasZone whether these times are known to be in UTC
  * @param isMadeAnew whether the replica was added, or began with an empty log
  * @param leader when it ended
@@ -22,7 +24,9 @@ import org.logdiff.analysis.brokerlog.LogTime;
  */
 public record LoggedAbsence(
     long fromMs,
+    boolean isLeftBefore,
     Long untilMs,
+    boolean isBackLater,
     boolean hasZone,
     boolean isMadeAnew,
     int leader,
@@ -41,5 +45,10 @@ public record LoggedAbsence(
   /** A time of this absence, with the zone only if that is known. */
   public String time(long ms) {
     return new LogTime(ms, hasZone).text();
+  }
+
+  /** Whether both its beginning and its end are known. */
+  public boolean isWhole() {
+    return untilMs != null && !isLeftBefore && !isBackLater;
   }
 }

@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.logged;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.brokerlog.LinePattern;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -19,6 +20,7 @@ final class LoggedElections {
   }
 
   private final Set<LoggedState> unclean = new HashSet<>();
+  private final Set<LoggedState> afterUnknown = new HashSet<>();
   private final boolean isOnZooKeeper;
   private int knownAfterEpoch;
 
@@ -38,11 +40,13 @@ final class LoggedElections {
         states.stream()
             .flatMap(state -> state.lines.stream())
             .anyMatch(LoggedStates::isOfController);
-    knownAfterEpoch = states.get(0).leaderEpoch;
+
     for (int i = 0; i < states.size(); i++) {
       LoggedState state = states.get(i);
       if (i > 0) {
         take(states.get(i - 1), state);
+      } else {
+        takeAfterUnknownEpoch(state);
       }
       if (state.leader != null && state.leader >= 0) {
         led = state;
@@ -54,6 +58,7 @@ final class LoggedElections {
           Math.max(
               highWatermark,
               state.lines.stream()
+                  .filter(line -> unclean.isEmpty() || state.isOfIsr(line))
                   .mapToLong(line -> line.message().offset("highWatermark").orElse(0))
                   .max()
                   .orElse(0));
@@ -69,7 +74,36 @@ final class LoggedElections {
     return unclean.contains(state);
   }
 
+  /** The lines of an election can show how it went, without those of the leader epoch before. */
+  private void takeAfterUnknownEpoch(LoggedState state) {
+    led = null;
+    isLedLast = false;
+    Election election = state.leaderEpoch == 0 ? Election.UNKNOWN : election(state);
+    if (election == Election.UNCLEAN) {
+      unclean.add(state);
+    }
+    knownAfterEpoch =
+        state.leaderEpoch - (election == Election.CLEAN && !hasLostData(state) ? 1 : 0);
+    highWatermark = 0;
+    afterUnknown.add(state);
+  }
+
+  /** Whether the high watermark may have fallen before a state, by an election that lost data. */
+  boolean mayFollowLoss(LoggedState state) {
+    return unclean.contains(state) || afterUnknown.contains(state);
+  }
+
+  /** Row g: a leader that begins below an earlier high watermark has lost data. */
+  private boolean hasLostData(LoggedState state) {
+    return state.noted == null
+        && state.leaderStart().filter(line -> Returns.offset(line) < highWatermark).isPresent();
+  }
+
   private void take(LoggedState before, LoggedState state) {
+    if (state.leaderEpoch > before.leaderEpoch + 1) {
+      takeAfterUnknownEpoch(state);
+      return;
+    }
     boolean isStillLeaderless =
         state.leaderEpoch == before.leaderEpoch && state.leader != null && state.leader < 0;
     boolean wasLeaderless = before.leader != null && before.leader < 0;
@@ -78,16 +112,8 @@ final class LoggedElections {
     if (election == Election.UNCLEAN) {
       unclean.add(state);
     }
-    // Row g: a leader that begins below an earlier high watermark has lost data.
-    boolean hasLostData =
-        state.noted == null
-            && state
-                .leaderStart()
-                .filter(line -> line.message().offset("offset").orElseThrow() < highWatermark)
-                .isPresent();
-    if (state.leaderEpoch > before.leaderEpoch + 1
-        || election == Election.UNKNOWN
-        || (election == Election.CLEAN && hasLostData)) {
+    if (election == Election.UNKNOWN || (election == Election.CLEAN && hasLostData(state))) {
+      afterUnknown.add(state);
       knownAfterEpoch = state.leaderEpoch;
       highWatermark = 0;
     } else if (election == Election.UNCLEAN) {
@@ -108,7 +134,8 @@ final class LoggedElections {
     if (state.recovering != null) { // a
       return Election.UNCLEAN;
     }
-    if (led != null && state.leader.equals(led.leader)) { // b
+    if ((led != null && state.leader.equals(led.leader))
+        || state.previousLeader().equals(Optional.of(state.leader))) { // b
       return Election.CLEAN;
     }
     boolean isAsElected =
@@ -121,6 +148,13 @@ final class LoggedElections {
       return Election.CLEAN;
     }
     if (isLedLast && (led.isr.contains(state.leader) || elr.contains(state.leader))) { // d
+      return Election.CLEAN;
+    }
+    if (state.isHandedOver()
+        || state
+            .lines(LinePattern.ELECTED)
+            .anyMatch(
+                line -> line.message().text("from").orElseThrow().equals("OnlinePartition"))) { // h
       return Election.CLEAN;
     }
     return isLedLast && isOnZooKeeper ? Election.UNCLEAN : Election.UNKNOWN; // e, f

@@ -7,8 +7,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -21,7 +24,13 @@ import org.logdiff.format.TopicPartition;
 public final class LoggedHistory {
   private static final int GAPS_SHOWN = 3;
 
+  /** Those whose leader is known. */
   private final List<LoggedState> states;
+
+  /** Those whose ISR is known too. */
+  private final List<LoggedState> whole;
+
+  private final int latestEpoch;
   private final LoggedElections elections;
   private final Clocks clocks;
   private final IsrBounds isr;
@@ -40,14 +49,27 @@ public final class LoggedHistory {
       List<LogLine> lines,
       List<LogLine> settings,
       List<LogLine> brokerSettings,
-      Set<Integer> given,
+      List<Replica> replicas,
       Passes passes) {
     this.passes = passes;
-    states = all.stream().filter(LoggedHistory::isWhole).toList();
+    states = all.stream().filter(state -> state.leader != null).toList();
+    whole = states.stream().filter(state -> state.isr != null).toList();
+    latestEpoch =
+        replicas.stream()
+            .mapToInt(replica -> replica.leaderEpochs().latest().orElse(0))
+            .max()
+            .orElse(0);
     Returns returns = new Returns(lines);
     elections = new LoggedElections(all);
     clocks = new Clocks(all, returns.all());
-    isr = new IsrBounds(states, given, clocks, returns, elections);
+    isr =
+        new IsrBounds(
+            states,
+            epoch -> LeaderEpochs.startOf(epoch, replicas),
+            nodes(replicas),
+            clocks,
+            returns,
+            elections);
     retention =
         new LoggedRetention(settings, line -> clocks.of(line).filter(any -> isr.hasOneClock()));
     brokerRetention =
@@ -56,14 +78,16 @@ public final class LoggedHistory {
     events = isr.states();
   }
 
-  private static boolean isWhole(LoggedState state) {
-    return state.leader != null && state.isr != null;
+  private static Set<Integer> nodes(List<Replica> replicas) {
+    return replicas.stream()
+        .flatMap(replica -> replica.nodeId().stream())
+        .collect(Collectors.toSet());
   }
 
   /**
    * @param topicId of the replicas; null if it is unknown
    * @param noted the partition's events in a metadata log that reaches to the present
-   * @return empty if no line shows a leader and an ISR of the partition
+   * @return empty if no line shows a leader of the partition
    */
   public static Optional<LoggedHistory> of(
       BrokerLogs logs,
@@ -74,7 +98,7 @@ public final class LoggedHistory {
       throws IOException, UnusableLogs {
     List<LogLine> lines = OwnLines.of(logs.states(partition), topicId);
     List<LoggedState> states = LoggedStates.of(lines, noted);
-    if (states.stream().noneMatch(state -> isWhole(state) && !state.lines.isEmpty())) {
+    if (states.stream().noneMatch(state -> state.leader != null && !state.lines.isEmpty())) {
       return Optional.empty();
     }
     for (int i = 1; i < states.size(); i++) {
@@ -87,15 +111,13 @@ public final class LoggedHistory {
         OwnLines.holdAgainst(replicas, start.get());
       }
     }
-    Set<Integer> given =
-        replicas.stream().flatMap(replica -> replica.nodeId().stream()).collect(Collectors.toSet());
     return Optional.of(
         new LoggedHistory(
             states,
             lines,
             logs.settings(partition.topic()),
             logs.brokerSettings(),
-            given,
+            replicas,
             () -> logs.passes(partition)));
   }
 
@@ -137,7 +159,7 @@ public final class LoggedHistory {
     int index = events.indexOf(event);
     return index < 0 || event.at().sighting() != null
         ? Optional.empty()
-        : Optional.ofNullable(states.get(index).recovering).or(states.get(index)::line);
+        : Optional.ofNullable(whole.get(index).recovering).or(whole.get(index)::line);
   }
 
   /** The passes of one broker's cleaner, in order. */
@@ -151,34 +173,106 @@ public final class LoggedHistory {
     return states.get(states.size() - 1);
   }
 
-  /**
-   * What the logs cover and what is missing, as a clause.
-   *
-   * @param latestEpoch the latest leader epoch in the replicas' files
-   */
-  public String coverage(int latestEpoch) {
-    List<String> gaps = new ArrayList<>();
-    if (states.get(0).partitionEpoch != 0) {
-      gaps.add("all before " + place(states.get(0)));
+  /** Whether the segments have a later leader epoch than the lines. */
+  public boolean endsEarly() {
+    return last().leaderEpoch < latestEpoch;
+  }
+
+  /** Whether the lines lack a change of the partition that can have followed an offset. */
+  public boolean hasGapAbove(long offset) {
+    return endsEarly()
+        || last().isr == null
+        || IntStream.range(1, isr.possible().size())
+            .anyMatch(
+                i ->
+                    isr.isGap(i - 1)
+                        && isr.endOffset(i) > offset
+                        && !isr.possible()
+                            .get(i - 1)
+                            .isr()
+                            .containsAll(isr.possible().get(i - 1).replicas()));
+  }
+
+  /** What the logs cover and what is missing, as a clause. */
+  public String coverage(BrokerLogs logs) {
+    int first = states.get(0).leaderEpoch;
+    String epochs =
+        "leader epoch"
+            + (first == last().leaderEpoch
+                ? " " + first
+                : "s " + first + " to " + last().leaderEpoch);
+    if (whole.stream().allMatch(state -> state.lines.isEmpty())) {
+      return "show only the leaders that followers fetched from, in " + epochs;
     }
-    for (int i = 1; i < states.size(); i++) {
-      if (!states.get(i).follows(states.get(i - 1))) {
-        gaps.add("changes between " + place(states.get(i - 1)) + " and " + place(states.get(i)));
+    List<String> gaps = gaps();
+    return "show "
+        + epochs
+        + (gaps.isEmpty()
+            ? " without a gap" + (isr.isOpenEnded() ? ", and no change after " + place(last()) : "")
+            : ", and lack " + Words.some(gaps, GAPS_SHOWN))
+        + aboutTimes(logs);
+  }
+
+  private String aboutTimes(BrokerLogs logs) {
+    List<LogLine> lines = whole.stream().flatMap(state -> state.lines.stream()).toList();
+    if (lines.stream().anyMatch(line -> line.time() == null)) {
+      return ". They have lines without a usable time, so the length of outages is unknown";
+    }
+    if (whole.stream()
+        .flatMap(state -> clocks.of(state).stream())
+        .noneMatch(Clocks.Moment::hasZone)) {
+      return ". They show no time zone, so only --verbose gives the outages, in local time";
+    }
+    return logs.mayBeAnHourOff(lines.get(0)) || logs.mayBeAnHourOff(lines.get(lines.size() - 1))
+        ? ". They do not show whether summer time began or ended meanwhile, so times may be an hour off"
+        : "";
+  }
+
+  private List<String> gaps() {
+    List<String> gaps = new ArrayList<>();
+    LoggedState first = whole.get(0);
+    if (first.partitionEpoch != 0) {
+      gaps.add(
+          "the changes before "
+              + clocks
+                  .of(first)
+                  .filter(Clocks.Moment::hasZone)
+                  .map(moment -> UtcTime.of(moment.ms()) + " (" + place(first) + ")")
+                  .orElse(place(first)));
+    }
+    for (int i = 1; i < whole.size(); i++) {
+      if (!whole.get(i).follows(whole.get(i - 1))) {
+        gaps.add("changes between " + place(whole.get(i - 1)) + " and " + place(whole.get(i)));
       }
     }
-    if (last().leaderEpoch < latestEpoch) {
-      gaps.add("all after " + place(last()) + ", up to leader epoch " + latestEpoch);
+    if (endsEarly() || last().isr == null) {
+      gaps.add(
+          "the changes after "
+              + place(whole.get(whole.size() - 1))
+              + ", up to leader epoch "
+              + Math.max(latestEpoch, last().leaderEpoch));
     }
     if (gaps.isEmpty() && elections.knownAfterEpoch() > 0) {
       gaps.add(
-          "whether the election of leader epoch " + elections.knownAfterEpoch() + " was clean");
+          "proof that the election of leader epoch " + elections.knownAfterEpoch() + " was clean");
     }
-    int first = states.get(0).leaderEpoch;
-    return "show leader epoch"
-        + (first == last().leaderEpoch ? " " + first : "s " + first + " to " + last().leaderEpoch)
-        + (gaps.isEmpty()
-            ? " without a gap" + (isr.isOpenEnded() ? ", and no change after " + place(last()) : "")
-            : ", and lack " + Words.some(gaps, GAPS_SHOWN));
+    return gaps;
+  }
+
+  /** Names the brokers whose state-change.log was not given, as a further sentence; else empty. */
+  public static String missingFiles(BrokerLogs logs, List<Replica> replicas) {
+    List<String> without =
+        nodes(replicas).stream()
+            .filter(node -> !logs.nodesWithStateChanges().contains(node))
+            .sorted()
+            .map(node -> "broker " + node)
+            .toList();
+    return without.isEmpty()
+        ? ""
+        : ". The lines of state-change.log (logger state.change.logger, level INFO) are missing"
+            + (logs.nodesWithStateChanges().isEmpty()
+                ? "; by default, Kafka writes them neither to server.log nor to standard output"
+                : " for " + Words.and(without));
   }
 
   private static String place(LoggedState state) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.brokerlog.LinePattern;
@@ -93,5 +94,44 @@ final class LoggedState {
         .filter(line -> leader != null && line.node() == leader)
         .findFirst()
         .or(() -> lines.stream().findFirst());
+  }
+
+  /** The leader of the leader epoch before, if the new leader's first line names one. */
+  Optional<Integer> previousLeader() {
+    return leaderStart().flatMap(this::previousLeader);
+  }
+
+  /**
+   * Whether the previous leader became a follower, and had committed nothing that the new one
+   * lacks.
+   */
+  boolean isHandedOver() {
+    long startOffset = leaderStart().map(Returns::offset).orElse(-1L);
+    return lines(LinePattern.FOLLOWER_STARTS)
+        .anyMatch(
+            line ->
+                previousLeader(line).equals(Optional.of(line.node()))
+                    && line.message().offset("highWatermark").orElseThrow() <= startOffset);
+  }
+
+  private Optional<Integer> previousLeader(LogLine line) {
+    int previous = line.message().integer("previousLeader").orElse(-1);
+    return previous >= 0 && line.message().integer("previousEpoch").orElseThrow() == leaderEpoch - 1
+        ? Optional.of(previous)
+        : Optional.empty();
+  }
+
+  /** Not 0, which a leader also logs after it has lost its checkpoint. */
+  OptionalLong leadersHighWatermark() {
+    return lines.stream()
+        .filter(line -> leader != null && line.node() == leader)
+        .flatMapToLong(line -> line.message().offset("highWatermark").stream())
+        .filter(offset -> offset > 0)
+        .max();
+  }
+
+  /** Any other broker can still have a high watermark from before an unclean election. */
+  boolean isOfIsr(LogLine line) {
+    return isr != null && isr.contains(line.node());
   }
 }

@@ -1,13 +1,16 @@
 package org.logdiff.analysis.compare.logged;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import org.logdiff.analysis.brokerlog.LinePattern;
 import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -19,6 +22,8 @@ final class LoggedStates {
 
   /** A leader logs that it recovers in the same call in which it begins to lead. */
   private static final long MOST_RECOVERY_MS = 10_000;
+
+  private static final long MOST_RECOVERY_LINES = 20;
 
   private final TreeMap<Long, LoggedState> states = new TreeMap<>();
 
@@ -35,6 +40,8 @@ final class LoggedStates {
       all.state(event.leaderEpoch(), event.partitionEpoch()).add(event);
     }
     all.addWithoutLeaderEpochs(lines);
+    all.addFetchers(lines);
+    lines.stream().filter(line -> line.is(LinePattern.RECOVERING)).forEach(all::addRecovery);
     List<LoggedState> states = new ArrayList<>(all.states.values());
     countPartitionEpochs(states);
     for (int i = 1; i < states.size(); i++) {
@@ -70,7 +77,7 @@ final class LoggedStates {
     }
     for (LogLine line : lines) {
       int leaderEpoch = line.message().integer("leaderEpoch").orElse(-1);
-      if (leaderEpoch >= 0) {
+      if (leaderEpoch >= 0 && !line.is(LinePattern.FETCHER_ADDED)) {
         state(
                 leaderEpoch,
                 line.message()
@@ -94,18 +101,9 @@ final class LoggedStates {
     }
     byPartitionEpoch.remove(LoggedState.UNKNOWN);
     Map<Integer, Integer> ledEpochs = new HashMap<>();
-    Map<Integer, LogLine> recovering = new HashMap<>();
+
     for (LogLine line : lines) {
-      if (line.is(LinePattern.RECOVERING)) {
-        recovering.put(line.node(), line);
-      } else if (line.is(LinePattern.LEADER_STARTS)) {
-        LogLine before = recovering.remove(line.node());
-        if (before != null
-            && before.time() != null
-            && line.time() != null
-            && line.time().ms() - before.time().ms() < MOST_RECOVERY_MS) {
-          ofStarts.get(line).recovering = before;
-        }
+      if (line.is(LinePattern.LEADER_STARTS)) {
         if (line.time() != null && line.message().integer("partitionEpoch").isEmpty()) {
           ledEpochs.put(line.node(), ofStarts.get(line).leaderEpoch);
         }
@@ -124,6 +122,52 @@ final class LoggedStates {
         }
       }
     }
+  }
+
+  /**
+   * These lines have no partition epoch, so they count only for leader epochs without other lines.
+   */
+  private void addFetchers(List<LogLine> lines) throws UnusableLogs {
+    Set<Integer> known = new HashSet<>();
+    states.values().forEach(state -> known.add(state.leaderEpoch));
+    for (LogLine line : lines) {
+      int leaderEpoch = line.message().integer("leaderEpoch").orElse(-1);
+      if (leaderEpoch >= 0 && !known.contains(leaderEpoch)) {
+        state(leaderEpoch, LoggedState.UNKNOWN).add(line);
+      }
+    }
+  }
+
+  /**
+   * The line has no epoch. It belongs to the nearest start of its broker as the only one in the
+   * ISR.
+   */
+  private void addRecovery(LogLine line) {
+    ToLongFunction<LoggedState> distance =
+        state ->
+            state
+                .lines(LinePattern.LEADER_STARTS)
+                .filter(start -> start.node() == line.node() && state.isr.size() == 1)
+                .mapToLong(start -> distance(line, start))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    states.values().stream()
+        .filter(
+            state ->
+                distance.applyAsLong(state)
+                    < (line.time() == null ? MOST_RECOVERY_LINES : MOST_RECOVERY_MS))
+        .min(Comparator.comparingLong(distance))
+        .ifPresent(state -> state.recovering = line);
+  }
+
+  /** In milliseconds, or in lines if the first has no time. */
+  private static long distance(LogLine line, LogLine other) {
+    if (line.time() == null) {
+      return line.file().equals(other.file())
+          ? Math.abs(line.number() - other.number())
+          : Long.MAX_VALUE;
+    }
+    return other.time() == null ? Long.MAX_VALUE : Math.abs(line.time().ms() - other.time().ms());
   }
 
   /**

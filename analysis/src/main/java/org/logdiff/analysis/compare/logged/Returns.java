@@ -28,14 +28,16 @@ final class Returns {
     for (LogLine line : lines) {
       if (line.is(LinePattern.LOG_LOADED)) {
         loaded.put(line.node(), line);
-      } else if (line.is(LinePattern.FOLLOWER_STARTS) || line.is(LinePattern.LEADER_STARTS)) {
+      } else if (line.is(LinePattern.FOLLOWER_STARTS)
+          || line.is(LinePattern.FETCHER_ADDED)
+          || line.is(LinePattern.LEADER_STARTS)) {
         LogLine load = loaded.remove(line.node());
         boolean isFirst =
             load != null
                 && load.time() != null
                 && line.time() != null
                 && line.time().ms() - load.time().ms() < MOST_LOADING_MS;
-        if (isFirst && line.is(LinePattern.FOLLOWER_STARTS)) {
+        if (isFirst && !line.is(LinePattern.LEADER_STARTS)) {
           byNode.computeIfAbsent(line.node(), any -> new ArrayList<>()).add(line);
         }
       }
@@ -48,6 +50,17 @@ final class Returns {
     return late;
   }
 
+  /** Whether a node came back in a state. An empty log can also be that of a new partition. */
+  boolean isIn(int node, LoggedState state) {
+    return state.lines.stream()
+        .anyMatch(line -> line.node() == node && late.contains(line) && offset(line) > 0);
+  }
+
+  /** How often a node came back with a log. */
+  long count(int node) {
+    return byNode.getOrDefault(node, List.of()).stream().filter(line -> offset(line) > 0).count();
+  }
+
   /** The return with the shortest log, from one state up to another. */
   Optional<LogLine> lowest(int node, LoggedState from, LoggedState until) {
     return byNode.getOrDefault(node, List.of()).stream()
@@ -55,7 +68,8 @@ final class Returns {
             line -> {
               int leaderEpoch = line.message().integer("leaderEpoch").orElseThrow();
               OptionalInt epoch = line.message().integer("partitionEpoch");
-              return leaderEpoch >= from.leaderEpoch
+              return (!line.is(LinePattern.FETCHER_ADDED) || from.lines.contains(line))
+                  && leaderEpoch >= from.leaderEpoch
                   && leaderEpoch <= until.leaderEpoch
                   && (epoch.isEmpty()
                       || (epoch.getAsInt() >= from.partitionEpoch

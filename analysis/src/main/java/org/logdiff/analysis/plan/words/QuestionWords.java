@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.PastFact;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.format.TopicPartition;
 
 /** The words for the question with which a plan ends. No command in them contains an answer. */
 public final class QuestionWords {
@@ -46,7 +48,8 @@ public final class QuestionWords {
         all.stream().anyMatch(Premises.Inquiry::isByProducerClock),
         lowest(all, Premises.Inquiry::shortestOutageMs),
         all.get(0).outcomes(),
-        all.get(0).logFolders());
+        all.get(0).logFolders(),
+        all.stream().allMatch(Premises.Inquiry::areLogsComplete));
   }
 
   private static Long lowest(List<Premises.Inquiry> all, Function<Premises.Inquiry, Long> value) {
@@ -95,22 +98,35 @@ public final class QuestionWords {
         .risk("An answer that is not true can make a wrong replica look correct.");
   }
 
+  private String aboutLogs(List<String> logFolders) {
+    if (subject.has(Provision.OFFER_BROKER_LOGS)) {
+      return "The brokers' server.log and state-change.log can tell: add --broker-logs PATH"
+          + (logFolders.isEmpty()
+              ? ". "
+              : ". Logs seem to lie in " + Words.some(logFolders, 3) + ". ");
+    }
+    return inquiry.areLogsComplete()
+        ? ""
+        : "Give --broker-logs the server.log and state-change.log of all brokers, back to "
+            + (inquiry.sinceMs() == null
+                ? "the topic's creation"
+                : "the last broker restart before " + UtcTime.of(inquiry.sinceMs()))
+            + ". ";
+  }
+
   private AdviceBuilder ask(AdviceBuilder advice, List<String> logFolders) {
     if (subject.has(Provision.ASK_ABOUT_RETENTION)) {
       advice.say(
           "The evidence shows outages, but not the delete.retention.ms of that time. If you know the lowest value that the topic or a broker's server.properties had, add --config delete.retention.ms=MS.");
     }
-    advice.say(
-        (subject.has(Provision.OFFER_BROKER_LOGS)
-                ? "The brokers' server.log and state-change.log can tell: add --broker-logs PATH"
-                    + (logFolders.isEmpty()
-                        ? ". "
-                        : ". Logs seem to lie in " + Words.some(logFolders, 3) + ". ")
-                : "Add any other logs of the brokers to --broker-logs. ")
+    String evidence =
+        aboutLogs(logFolders)
             + (subject.has(FETCH_FROM_CONTROLLERS)
                 ? "A fetch with --bootstrap-controller can tell too. "
-                : "")
-            + "Otherwise answer this.");
+                : "");
+    if (!evidence.isEmpty()) {
+      advice.say(evidence + "Otherwise answer this.");
+    }
     char letter = 'a';
     List<PastFact> facts =
         PastFact.takenBy(questions.stream().flatMap(each -> each.options().stream()).toList());
@@ -127,6 +143,18 @@ public final class QuestionWords {
                 : "")
             + howToAnswer(),
         command(asksOutages ? "--away BROKERS" : "ANSWER"));
+    if (asksElections
+        && subject.targets().stream()
+                .map(
+                    each ->
+                        TopicPartition.parse(each.assessment().partition())
+                            .map(TopicPartition::topic))
+                .distinct()
+                .count()
+            > 1) {
+      advice.say(
+          "If only some topics had an unclean election, decide the others first: select them with --topic, and answer for them.");
+    }
     if (!inquiry.outcomes().isEmpty()) {
       advice.say(
           "Do not guess: the files fit more than one answer."

@@ -34,7 +34,6 @@ import org.logdiff.cli.output.text.Summary.Paragraph;
 final class MissedRecords implements Cause {
   private static final String ANY_MARKER_NAME = "transaction marker";
 
-  private static final int OUTAGES_SHOWN = 2;
   private static final int SYMPTOMS_SHOWN = 3;
 
   private final List<PlacedFinding> findings;
@@ -373,37 +372,8 @@ final class MissedRecords implements Cause {
         + ".";
   }
 
-  /**
-   * The most likely one of each finding. A broker leaves each ISR at a slightly different time, so
-   * spans that overlap are one outage.
-   */
   private Optional<String> outages() {
-    List<long[]> spans = new ArrayList<>();
-    findings.stream()
-        .flatMap(
-            placed ->
-                placed.finding().timeline().stream().filter(TimelineEntry::isAbsence).limit(1))
-        .sorted(Comparator.comparingLong(TimelineEntry::fromMs))
-        .forEach(
-            absence -> {
-              long untilMs = Objects.requireNonNullElse(absence.untilMs(), Long.MAX_VALUE);
-              long[] last = spans.isEmpty() ? null : spans.get(spans.size() - 1);
-              if (last != null && absence.fromMs() <= last[1]) {
-                last[1] = Math.max(last[1], untilMs);
-              } else {
-                spans.add(new long[] {absence.fromMs(), untilMs});
-              }
-            });
-    if (spans.size() > OUTAGES_SHOWN) {
-      return Optional.of(spans.size() + " times since " + Times.readable(spans.get(0)[0]));
-    }
-    return spans.stream()
-        .map(
-            span ->
-                span[1] == Long.MAX_VALUE
-                    ? "since " + Times.readable(span[0])
-                    : "from " + Times.readable(span[0], span[1]))
-        .reduce((one, other) -> one + " and " + other);
+    return OutageTimes.of(findings.stream().map(PlacedFinding::finding).toList());
   }
 
   String whoIsCorrect() {

@@ -1,0 +1,76 @@
+package org.logdiff.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.model.Witnessed;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.TimelineEntry;
+
+/** Checks each outage that a finding names against the history. */
+final class OutageCheck {
+  enum Flaw {
+    /** The replica was in the ISR for some of that time. */
+    NO_SUCH_OUTAGE,
+    /** The finding allows no other outage, and the replica lost the record in another. */
+    WRONG_OUTAGE
+  }
+
+  private final Witnessed life;
+  private final Set<Long> clocksAheadMs;
+
+  /**
+   * @param clocksAheadMs the errors of the clocks by which an outage can be dated
+   */
+  OutageCheck(Witnessed life, Set<Long> clocksAheadMs) {
+    this.life = life;
+    this.clocksAheadMs = clocksAheadMs;
+  }
+
+  static List<TimelineEntry> outages(Finding finding) {
+    return finding.timeline().stream().filter(TimelineEntry::isAbsence).toList();
+  }
+
+  List<String> flaws(PartitionReport partition) {
+    List<String> flaws = new ArrayList<>();
+    for (Finding finding : partition.findings()) {
+      if (outages(finding).stream().anyMatch(named -> real(finding, named).isEmpty())) {
+        flaws.add(Flaw.NO_SUCH_OUTAGE + ": " + finding.kind().id());
+      } else if (!outages(finding).isEmpty() && !allowsTrueOutage(finding)) {
+        flaws.add(Flaw.WRONG_OUTAGE + ": " + finding.kind().id());
+      }
+    }
+    return flaws;
+  }
+
+  private List<Witnessed.Away> real(Finding finding, TimelineEntry named) {
+    long untilMs = named.untilMs() == null ? named.fromMs() : named.untilMs();
+    return life.absences().stream()
+        .filter(away -> finding.replica().equals("kafka" + away.nodeId()))
+        .filter(
+            away ->
+                clocksAheadMs.stream()
+                    .anyMatch(
+                        aheadMs ->
+                            away.fromMs() <= named.fromMs() - aheadMs
+                                && untilMs - aheadMs <= away.untilMs().orElse(Long.MAX_VALUE)))
+        .toList();
+  }
+
+  /** {@link ClaimCheck} judges a finding whose record was not missed at all. */
+  private boolean allowsTrueOutage(Finding finding) {
+    Set<Long> missed = new ClaimCheck(life).missed(finding);
+    boolean isCopied =
+        finding.detail().has(Fact.MAY_BE_COPIED)
+            && life.copyings().stream()
+                .anyMatch(copy -> finding.replica().equals("kafka" + copy.nodeId()));
+    return missed.isEmpty()
+        || isCopied
+        || finding.detail().has(Fact.MAY_BE_OTHER_OUTAGE)
+        || outages(finding).stream()
+            .flatMap(named -> real(finding, named).stream())
+            .anyMatch(away -> missed.stream().anyMatch(offset -> life.hadToFetch(away, offset)));
+  }
+}

@@ -1,0 +1,120 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Trust;
+
+/** Text logs that begin late or lack a file, as those of an old cluster do. */
+class PartialLogsTest {
+  private static final String TWO_OUTAGES =
+      "brokers 4 | k=1 j=1 | kill 2 | k=- a=1 | clean 1 3 | back 2 | b=1 | wait 5000 | kill 2 | a=2 a=3 | clean 1 3 | wait 90000 | back 2 | c=1";
+
+  @Test
+  void inOrdinaryLivesNoCutMisleadsAndTheLogsThatTheQuestionAsksForAreEnough() {
+    Map<Knowledge, Tally> tallies =
+        RealLivesCampaign.judge(
+            RealLife::ordinary, 0, 40, EnumSet.range(Knowledge.BROKER_LOGS, Knowledge.SERVER_LOGS));
+
+    tallies.forEach((knowledge, tally) -> assertEquals(Map.of(), tally.counts(), knowledge::name));
+    int withAll = tallies.get(Knowledge.BROKER_LOGS).deadEndCount();
+    assertEquals(withAll, tallies.get(Knowledge.LOGS_AS_ASKED).deadEndCount());
+    assertTrue(withAll < tallies.get(Knowledge.LOGS_OF_7_DAYS).deadEndCount());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"brokers 3", "brokers 4", "replicas 2 | brokers 3", "replicas 2 | brokers 4"})
+  void logsThatBeginWithTheOutageDecide(String cluster) {
+    RealLife life =
+        life(
+            cluster
+                + " | away 2 | back 2 | k=1 j=1 | kill 2 | k=- a=1 | clean | back 2 | b=1 | away 1 | back 1 | c=1");
+
+    assertEquals(List.of(), Trust.of(compare(life, Map.of())).right());
+    assertEquals(
+        new HarmCheck(life.aftermath()).sound(),
+        Trust.of(compare(life, sinceAbsence(life, 1))).right());
+  }
+
+  @Test
+  void ofTwoOutagesThatFitTheLongerIsNotCalledTheCause() {
+    RealLife life = life(TWO_OUTAGES);
+    PartitionReport report = compare(life, life.textLogs(Knowledge.BROKER_LOGS));
+
+    assertEquals(2, OutageCheck.outages(report.findings().get(0)).size());
+  }
+
+  @Test
+  void anOutageBeforeTheFirstLineKeepsItsOffsetsAmongTheCandidates() {
+    RealLife life = life(TWO_OUTAGES);
+    Finding finding = compare(life, sinceAbsence(life, 1)).findings().get(0);
+
+    assertTrue(finding.candidateOffsets().stream().anyMatch(range -> range.contains(2)));
+    assertTrue(finding.detail().has(Detail.Fact.MAY_BE_OTHER_OUTAGE));
+  }
+
+  @Test
+  void aRestartIsNotNamedForAnOutageBeforeTheFirstLine() {
+    RealLife life =
+        life(
+            "brokers 4 | properties | k=1 j=1 | kill 2 | k=- a=1 | clean 1 3 | back 2 | b=1 | away 2 | a=2 a=3 | back 2 | clean");
+
+    assertEquals(
+        List.of(), OutageCheck.outages(compare(life, sinceAbsence(life, 1)).findings().get(0)));
+  }
+
+  @Test
+  void serverLogsAloneDecideWhereTheLeaderHasStayed() {
+    RealLife life = life("replicas 2 | brokers 3 | k=1 j=1 | kill 2 | k=- a=1 | clean 1 | back 2");
+
+    assertEquals(List.of(), Trust.of(compare(life, Map.of())).right());
+    assertEquals(
+        List.of("kafka1"), Trust.of(compare(life, life.textLogs(Knowledge.SERVER_LOGS))).right());
+  }
+
+  @Test
+  void anUncleanElectionIsFoundWithTheNewestLineFirst() {
+    RealLife life =
+        life("brokers 4 | k=1 | kill 3 | k=2 | clean 1 2 | unclean 3 | j=1 | back 1 | back 2");
+    List<String> lines =
+        new ArrayList<>(
+            String.join("", life.textLogs(Knowledge.BROKER_LOGS).values()).lines().toList());
+    lines.removeIf(line -> line.contains("Skipped"));
+    Collections.reverse(lines);
+
+    assertTrue(
+        compare(life, Map.of("all", String.join("\n", lines))).findings().stream()
+            .anyMatch(finding -> finding.kind() == FindingKind.UNCLEAN_ELECTION));
+  }
+
+  private static RealLife life(String history) {
+    return new RealLife(History.history(history), 0);
+  }
+
+  private static Map<String, String> sinceAbsence(RealLife life, int number) {
+    return new WrittenLogs(life.witnessed(), 0)
+        .since(life.witnessed().absences().get(number).fromMs());
+  }
+
+  private static PartitionReport compare(RealLife life, Map<String, String> logs) {
+    return life.compare(
+            Knowledge.BROKER_LOGS, GivenConfig.NONE.withBrokerLogs(WrittenLogs.read(logs)))
+        .partitions()
+        .get(0);
+  }
+}

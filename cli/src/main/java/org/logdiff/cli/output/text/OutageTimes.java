@@ -1,0 +1,120 @@
+package org.logdiff.cli.output.text;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.TimelineEntry;
+
+/**
+ * Says when one broker missed the records of some findings. People copy these times into incident
+ * reports, so an outage stands alone only if no other can be the cause.
+ */
+final class OutageTimes {
+  private static final int OUTAGES_SHOWN = 3;
+
+  /**
+   * @param untilMs MAX_VALUE if the outage is not over
+   * @param isCause whether it is the only possible outage of some finding, or still lasts
+   */
+  private record Span(
+      long fromMs, boolean mayBeEarlier, long untilMs, boolean mayBeLater, boolean isCause) {
+    Span with(Span next) {
+      return new Span(
+          fromMs,
+          mayBeEarlier,
+          Math.max(untilMs, next.untilMs),
+          next.untilMs > untilMs ? next.mayBeLater : mayBeLater,
+          isCause || next.isCause);
+    }
+
+    String text() {
+      if (untilMs == Long.MAX_VALUE) {
+        return "since " + Times.readable(fromMs) + (mayBeEarlier ? " (or earlier)" : "");
+      }
+      if (fromMs == untilMs && (mayBeEarlier || mayBeLater)) {
+        return (!mayBeLater ? "until " : mayBeEarlier ? "around " : "for some time after ")
+            + Times.readable(fromMs);
+      }
+      return "from "
+          + (mayBeEarlier
+              ? Times.readable(fromMs) + " (or earlier) to " + Times.readable(untilMs)
+              : Times.readable(fromMs, untilMs))
+          + (mayBeLater ? " (or later)" : "");
+    }
+  }
+
+  private OutageTimes() {}
+
+  /** The words that follow "was out of the ISR"; empty if no finding has an outage. */
+  static Optional<String> of(List<Finding> findings) {
+    List<Span> spans = merged(findings.stream().flatMap(each -> spans(each).stream()).toList());
+    if (spans.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean mayBeOther =
+        findings.stream().anyMatch(each -> each.detail().has(Fact.MAY_BE_OTHER_OUTAGE));
+    List<Span> causes = spans.stream().filter(Span::isCause).toList();
+    List<String> possible = new ArrayList<>();
+    if (spans.size() <= OUTAGES_SHOWN) {
+      spans.stream().filter(span -> !span.isCause).forEach(span -> possible.add(span.text()));
+    } else if (causes.size() < spans.size()) {
+      return Optional.of(
+          "in one or more of "
+              + spans.size()
+              + " outages since "
+              + Times.readable(spans.get(0).fromMs)
+              + (mayBeOther ? ", or at another time" : ""));
+    }
+    if (mayBeOther) {
+      possible.add("at another time");
+    }
+    if (causes.isEmpty()) {
+      return Optional.of(String.join(", or ", possible));
+    }
+    return Optional.of(
+        (causes.size() > OUTAGES_SHOWN
+                ? causes.size() + " times since " + Times.readable(causes.get(0).fromMs)
+                : causes.stream().map(Span::text).collect(Collectors.joining(" and ")))
+            + (possible.isEmpty() ? "" : ", and possibly " + String.join(" or ", possible)));
+  }
+
+  private static List<Span> spans(Finding finding) {
+    List<TimelineEntry> outages =
+        finding.timeline().stream().filter(TimelineEntry::isAbsence).toList();
+    return outages.stream()
+        .map(
+            each ->
+                new Span(
+                    each.fromMs(),
+                    finding.detail().has(Fact.OUTAGE_MAY_BEGIN_EARLIER)
+                        && each.equals(outages.get(0)),
+                    Objects.requireNonNullElse(each.untilMs(), Long.MAX_VALUE),
+                    finding.detail().has(Fact.OUTAGE_MAY_END_LATER)
+                        && each.equals(outages.get(outages.size() - 1)),
+                    each.untilMs() == null
+                        || (outages.size() == 1
+                            && !finding.detail().has(Fact.MAY_BE_OTHER_OUTAGE))))
+        .toList();
+  }
+
+  /**
+   * A broker leaves each ISR at a slightly different time, so spans that overlap are one outage.
+   */
+  private static List<Span> merged(List<Span> all) {
+    List<Span> spans = new ArrayList<>();
+    for (Span span : all.stream().sorted(Comparator.comparingLong(Span::fromMs)).toList()) {
+      int last = spans.size() - 1;
+      if (last >= 0 && span.fromMs <= spans.get(last).untilMs) {
+        spans.set(last, spans.get(last).with(span));
+      } else {
+        spans.add(span);
+      }
+    }
+    return spans;
+  }
+}
