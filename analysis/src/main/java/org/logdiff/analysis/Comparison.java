@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.compare.job.ComparisonInParts;
 import org.logdiff.analysis.compare.job.Sequel;
@@ -13,6 +15,7 @@ import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.StartOrder;
+import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -58,6 +61,25 @@ public final class Comparison {
   public static Result<ComparisonReport> result(
       EvidenceView view, ComparisonRequest request, Progress progress) {
     return result(view, request, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
+  }
+
+  /** Compares some partitions for another command, and returns their assessments by name. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static Map<String, Assessment> assessments(
+      EvidenceView view,
+      List<List<Path>> directories,
+      List<String> partitions,
+      BrokerNames names,
+      Progress progress) {
+    return new ComparedPartitions(
+            view,
+            directories,
+            partitions,
+            names,
+            Runtime.getRuntime().availableProcessors(),
+            progress)
+        .assessments();
   }
 
   /** The same for replicas that are never all on the disk at once. */

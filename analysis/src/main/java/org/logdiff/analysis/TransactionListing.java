@@ -38,11 +38,15 @@ import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.transaction.survey.OtherBrokers;
 import org.logdiff.analysis.transaction.survey.Outlooks;
+import org.logdiff.analysis.transaction.survey.SurveyReport;
+import org.logdiff.analysis.transaction.survey.SurveyRequest;
+import org.logdiff.analysis.transaction.survey.TransactionSurvey;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.layout.LogDirectory;
 
 /** Lists the transactions of one replica. */
 public final class TransactionListing {
@@ -117,6 +121,28 @@ public final class TransactionListing {
       BrokerNames names,
       Progress progress) {
     return new TransactionListing(view, request, others, names, progress).run();
+  }
+
+  /** Surveys the transactions in some directories, and adds the markers that replicas lack. */
+  @Internal
+  @SuppressWarnings("exports")
+  public static SurveyReport survey(EvidenceView view, SurveyRequest request, Progress progress) {
+    TransactionSurvey survey = new TransactionSurvey(LogDirectory.keepingListings(view), request);
+    survey.read(request.directories(), progress::advanced);
+    SurveyReport report = survey.report(OtherBrokers.NONE);
+    ComparedPartitions compared =
+        new ComparedPartitions(
+            view,
+            request.directories(),
+            survey.worthComparing(),
+            request.brokerNames(),
+            request.threads(),
+            progress);
+    return report.compared(
+        compared.lostMarkers().stream()
+            .filter(each -> request.filter().producerId().stream().allMatch(each::mayBeOf))
+            .toList(),
+        compared.notes());
   }
 
   private TransactionsReport run() {

@@ -3,20 +3,24 @@ package org.logdiff.analysis;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.AbortCause;
 import org.logdiff.analysis.transaction.health.CoordinatorDigest;
+import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.WholeFates;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
@@ -27,6 +31,7 @@ import org.logdiff.analysis.transaction.survey.SurveyRequest;
 import org.logdiff.analysis.transaction.survey.TransactionSurvey;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.Internal;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
 /** Lists the transactions of a producer across partitions and replicas. */
@@ -75,7 +80,7 @@ public final class WholeTransactions {
       int listed,
       BrokerNames names) {
     RequestResolver resolver = new RequestResolver(view, directories, names);
-    resolver.held();
+    Set<TopicPartition> held = resolver.held().keySet();
     List<String> failures = new ArrayList<>(resolver.failures());
     CoordinatorDigest digest = new CoordinatorDigest();
     TransactionCoordinatorLog coordinator =
@@ -97,14 +102,33 @@ public final class WholeTransactions {
     }
     Siblings siblings = new Siblings(view, resolver.logDirs());
     List<WholeTransaction> all = new ArrayList<>();
+    Set<LostMarker> lost = new LinkedHashSet<>();
+    Set<NotExamined> undecided = new LinkedHashSet<>();
     for (long producerId : producerIds) {
+      Function<Set<TopicPartition>, List<LostMarker>> comparison =
+          written -> {
+            ComparedPartitions compared =
+                new ComparedPartitions(
+                    view,
+                    directories,
+                    written.stream().filter(held::contains).map(Object::toString).toList(),
+                    names,
+                    Runtime.getRuntime().availableProcessors(),
+                    Progress.NONE);
+            List<LostMarker> own =
+                compared.lostMarkers().stream().filter(each -> each.mayBeOf(producerId)).toList();
+            lost.addAll(own);
+            undecided.addAll(compared.notes());
+            return own;
+          };
       siblings
           .transactionsOf(
               producerId,
               coordinator.of(producerId).stream()
                   .flatMap(entry -> entry.partitions().stream())
                   .collect(Collectors.toSet()),
-              digest.protocol2From(producerId))
+              digest.protocol2From(producerId),
+              comparison)
           .ifPresentOrElse(
               all::addAll,
               () ->
@@ -118,7 +142,8 @@ public final class WholeTransactions {
       all.removeIf(
           each ->
               !(filter.open() && has(each, Outcome.OPEN))
-                  && !(filter.aborted() && has(each, Outcome.ABORTED)));
+                  && !(filter.aborted()
+                      && (each.outcome() == Outcome.ABORTED || has(each, Outcome.ABORTED))));
     }
     List<WholeTransaction> shown =
         IntStream.range(0, all.size())
@@ -126,6 +151,7 @@ public final class WholeTransactions {
                 i ->
                     i >= all.size() - listed
                         || all.get(i).holdsInPart()
+                        || all.get(i).outcome() == Outcome.OPEN
                         || has(all.get(i), Outcome.OPEN)
                         || causeOf(all.get(i), digest)
                             .filter(cause -> cause.kind() == AbortCause.Kind.TIMEOUT)
@@ -145,10 +171,10 @@ public final class WholeTransactions {
         shown,
         all.size() - shown.size(),
         failures,
-        Stream.of(resolver.notes(), coordinator.notes(), siblings.notes())
+        Stream.of(resolver.notes(), coordinator.notes(), siblings.notes(), List.copyOf(undecided))
             .flatMap(List::stream)
             .toList(),
-        new WholeFates(outlooks(view, directories, shown, names), causes));
+        new WholeFates(outlooks(view, directories, shown, names), causes, List.copyOf(lost)));
   }
 
   private static Optional<AbortCause> causeOf(WholeTransaction whole, CoordinatorDigest digest) {

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +20,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -170,6 +176,45 @@ class LossRowsTest {
     assertTrue(
         test.out().matches("(?s).*\n  300 tombstones +within 301-899 +300 keys .*"), test::out);
     assertTrue(test.out().lines().count() <= 24, test::out);
+  }
+
+  @Test
+  @Tag(Effort.SLOW)
+  void manyMarkersAreOneRow() throws IOException {
+    int producers = 1200;
+    ManyFindingsTest.write(folder, "foo-0", 0);
+    for (int node = 1; node <= 3; node++) {
+      try (FileChannel log =
+          FileChannel.open(
+              folder.resolve("kafka" + node + "/foo-0/00000000000000000000.log"),
+              StandardOpenOption.APPEND)) {
+        for (int id = 1; node == 2 && id <= producers; id++) {
+          log.write(
+              MemoryRecords.withTransactionalRecords(
+                      id, Compression.NONE, id, (short) 0, 0, 0, value("key-" + id))
+                  .buffer());
+        }
+        log.write(
+            MemoryRecords.withRecords(2L * producers + 1, Compression.NONE, 0, value("last"))
+                .buffer());
+      }
+    }
+    TestConsole test = TestConsole.screen();
+    assertEquals(
+        1,
+        Program.run(
+            test.console,
+            folder.resolve("kafka1").toString(),
+            folder.resolve("kafka2").toString(),
+            folder.resolve("kafka3").toString()));
+    assertTrue(
+        test.out().matches("(?s).*\n  1200 ABORT markers.* within 1201-2400 +1200 producers .*"),
+        test::out);
+    assertTrue(test.out().lines().count() <= 25, test::out);
+  }
+
+  private static SimpleRecord value(String key) {
+    return new SimpleRecord(1_790_000_000_000L, key.getBytes(StandardCharsets.UTF_8), new byte[1]);
   }
 
   private static String run(String sample, String... options) {

@@ -72,6 +72,23 @@ public record LossDetail(Offsets possible, Period written, String transactionalI
     }
   }
 
+  /**
+   * The deleted value, or the first to the last record of the transaction; empty if none is left.
+   */
+  public static Optional<OffsetRange> recordsOf(Finding finding) {
+    return finding.fault() == null || finding.detail().has(Detail.Fact.TRANSACTION_IS_GONE)
+        ? Optional.empty()
+        : span(finding.fault().records().stream());
+  }
+
+  /** From the lowest offset to the highest. */
+  public static Optional<OffsetRange> span(Stream<OffsetRange> ranges) {
+    return ranges.reduce(
+        (one, other) ->
+            new OffsetRange(
+                Math.min(one.first(), other.first()), Math.max(one.last(), other.last())));
+  }
+
   public static LossDetail among(Candidates possible) {
     return new LossDetail(Offsets.of(possible), null, null, null);
   }

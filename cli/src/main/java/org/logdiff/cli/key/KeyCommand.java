@@ -247,6 +247,7 @@ public final class KeyCommand extends ConsoleCommand {
       KeySearch found =
           KeySearch.run(console.view(), brokers, selection, filter, limit, console.brokerNames());
       question.followInFiles(brokers, selection, found);
+      question.compare(console, brokers, found);
       return tell(found, question, redaction.of(question.diagnosis()));
     }
     try (FetchedEvidence fetched = connect(selection, brokers)) {

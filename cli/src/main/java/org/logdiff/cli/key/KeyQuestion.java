@@ -4,15 +4,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.KeyForm;
 import org.logdiff.analysis.deletion.KeyInquiry;
+import org.logdiff.analysis.deletion.StoredKey;
 import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.key.cause.Answer;
 import org.logdiff.cli.key.cause.AnswerWords;
+import org.logdiff.cli.key.cause.ComparisonWords;
 import org.logdiff.cli.key.cause.ReaderWords;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.key.history.KeySearch;
@@ -27,6 +34,7 @@ final class KeyQuestion {
   private final KeyForm.Reader forms;
   private final Optional<Bytes> typed;
   private final Set<String> topicsWithKey = new HashSet<>();
+  private Map<String, Assessment> compared = Map.of();
 
   /**
    * @param typed the key, if it was given as text
@@ -59,6 +67,21 @@ final class KeyQuestion {
     inquiry.follow(brokers, isWanted, keys, topicsWithKey);
   }
 
+  /** Compares the replicas of the partitions in which they differ about a key that was found. */
+  void compare(Console console, List<List<Path>> brokers, KeySearch found) {
+    List<String> partitions =
+        found.histories().stream()
+            .filter(ComparisonWords::isWorthComparing)
+            .map(KeyHistory::partition)
+            .distinct()
+            .toList();
+    try (ProgressLine progress = console.progress()) {
+      compared =
+          Comparison.assessments(
+              console.view(), brokers, partitions, console.brokerNames(), progress);
+    }
+  }
+
   void readGroupsIn(List<Path> logDirs) {
     inquiry.readGroupsIn(logDirs);
   }
@@ -72,10 +95,36 @@ final class KeyQuestion {
     if (diagnosis.answers().isEmpty() && search.replicasSearched() > 0) {
       return search.histories().isEmpty()
           ? List.of(ReaderWords.of(diagnosis, search.replicasSearched(), search.gaps().isEmpty()))
-          : List.of();
+          : search.histories().stream()
+              .flatMap(
+                  history ->
+                      assessment(history.partition())
+                          .flatMap(partition -> ComparisonWords.ofUncommitted(history, partition))
+                          .stream())
+              .limit(1)
+              .toList();
     }
     return diagnosis.answers().stream()
-        .map(facts -> AnswerWords.of(diagnosis, facts, typed))
+        .map(facts -> withComparison(AnswerWords.of(diagnosis, facts, typed), search))
         .toList();
+  }
+
+  private Answer withComparison(Answer answer, KeySearch search) {
+    StoredKey key = answer.facts().orElseThrow().subject();
+    String name = key.partition().toString();
+    assessment(name)
+        .ifPresent(
+            partition ->
+                search.histories().stream()
+                    .filter(
+                        history ->
+                            history.partition().equals(name)
+                                && history.key().equals(key.key().bytes()))
+                    .forEach(history -> ComparisonWords.addTo(answer, history, partition)));
+    return answer;
+  }
+
+  private Optional<Assessment> assessment(String partition) {
+    return Optional.ofNullable(compared.get(partition));
   }
 }

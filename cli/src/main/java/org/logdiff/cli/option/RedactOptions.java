@@ -11,6 +11,7 @@ import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.listing.ListedReplica;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
@@ -116,7 +117,7 @@ public final class RedactOptions {
               report.transactions().stream()
                   .flatMap(each -> each.parts().stream())
                   .map(WholeTransaction.Part::replica),
-              brokers(report.notExamined())),
+              brokers(report.notExamined(), report.fates().lostMarkers())),
           transactionalId);
     }
 
@@ -135,7 +136,7 @@ public final class RedactOptions {
           view,
           directories,
           new PartitionSelection(partitions, selection.topicGlobs()),
-          brokers(report.notExamined()),
+          brokers(report.notExamined(), report.lostMarkers()),
           Optional.empty());
     }
 
@@ -153,6 +154,10 @@ public final class RedactOptions {
               .withBrokers(directories, brokers);
       transactionalId.ifPresent(names::withTransactionalId);
       return new Redaction(salt.get(), names);
+    }
+
+    private static Stream<String> brokers(List<NotExamined> notes, List<LostMarker> lost) {
+      return Stream.concat(brokers(notes), lost.stream().map(LostMarker::replica));
     }
 
     private static Stream<String> brokers(List<NotExamined> notes) {

@@ -11,12 +11,14 @@ import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.Excerpt;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.format.TopicPartition;
 
 /** What comparing the session's replicas has given, compared when it is first needed. */
 final class Comparisons {
@@ -177,6 +179,19 @@ final class Comparisons {
       }
     }
     return findings;
+  }
+
+  /** Says which markers are lost, since the listing of one replica cannot show that. */
+  void warnOfLostMarkers() throws NotHere {
+    TopicPartition partition = session.position().partition().orElseThrow();
+    if (session.holdings().ofPartition(partition).size() > 1) {
+      findingsOf(partition.toString()).stream()
+          .filter(each -> TxnCommand.placeOfLostMarker(each.finding()).isPresent())
+          .limit(FindingGroup.FEW)
+          .forEach(
+              each ->
+                  session.say("Finding " + each.number() + ": " + each.finding().summary() + "."));
+    }
   }
 
   /** The findings that say something about an offset. */

@@ -125,6 +125,9 @@ final class LineRunner {
     List<String> whole;
     try {
       whole = defaults.complete(words);
+      if (defaults.listsTransactionsHere(words)) {
+        new Comparisons(session).warnOfLostMarkers();
+      }
     } catch (NotHere e) {
       session.console().complain(e.getMessage());
       return SessionCommand.NOT_DONE;

@@ -37,9 +37,7 @@ final class SessionDefaults {
    *     write into the evidence
    */
   List<String> complete(List<String> words) throws NotHere {
-    CommandLine command = tree.command(words.get(0));
-    command.getCommandSpec().parser().collectErrors(true);
-    ParseResult parsed = command.parseArgs(words.subList(1, words.size()).toArray(String[]::new));
+    ParseResult parsed = parse(words);
     if (parsed.isUsageHelpRequested() || parsed.isVersionHelpRequested()) {
       return words;
     }
@@ -59,6 +57,29 @@ final class SessionDefaults {
       session.finding().ifPresent(finding -> whole.add(finding.kind().id()));
     }
     return whole;
+  }
+
+  private ParseResult parse(List<String> words) {
+    CommandLine command = tree.command(words.get(0));
+    command.getCommandSpec().parser().collectErrors(true);
+    return command.parseArgs(words.subList(1, words.size()).toArray(String[]::new));
+  }
+
+  /**
+   * Whether the words print, in plain text, the transactions of the one replica of the position.
+   */
+  boolean listsTransactionsHere(List<String> words) {
+    if (!words.get(0).equals("txns") || session.position().broker().isEmpty()) {
+      return false;
+    }
+    ParseResult parsed = parse(words);
+    for (String option :
+        List.of("--json", "--metrics", "--redact", "--bootstrap-server", "--help")) {
+      if (parsed.hasMatchedOption(option)) {
+        return false;
+      }
+    }
+    return !partition("txns", parsed).isEmpty();
   }
 
   private void refuseToWriteIntoEvidence(ParseResult parsed) throws NotHere {

@@ -23,6 +23,7 @@ public record SurveyJson(
     long abortsNotListed,
     List<OfTopicJson> topics,
     List<OfProducerJson> producers,
+    List<LostMarkerJson> lostMarkers,
     PlanJson plan,
     List<String> failures,
     List<NotExaminedJson> notExamined) {
@@ -48,6 +49,7 @@ public record SurveyJson(
                     new OfProducerJson(
                         each.transactionalId(), each.producerIds(), FiguresJson.of(each.figures())))
             .toList(),
+        LostMarkerJson.of(report.lostMarkers()),
         PlanJson.of(result.plan()),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());

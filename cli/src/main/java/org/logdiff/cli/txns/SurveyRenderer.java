@@ -39,6 +39,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
       title(report, filter, page);
     }
     if (report.partitions() > 0 && detail != Detail.QUIET) {
+      new LostMarkerSection(report.lostMarkers()).render(page, most);
       if (filter.open() || !filter.aborted()) {
         blocked(report, page);
         new PlanSection(page).render(result.plan(), detail);
@@ -62,11 +63,13 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
             + (report.brokers().isEmpty() || report.isOfCluster()
                 ? ""
                 : " on " + brokers(report.brokers()));
+    String lost = new LostMarkerSection(report.lostMarkers()).headline();
     if (report.blocked().isEmpty()) {
       page.heading(
           0,
-          report.isIncomplete() ? Style.WARNING : Style.STRONG,
-          "No transaction"
+          !lost.isEmpty() ? Style.BAD : report.isIncomplete() ? Style.WARNING : Style.STRONG,
+          lost
+              + "No transaction"
               + of
               + " is open in "
               + examined
@@ -91,9 +94,10 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
     }
     page.heading(
         0,
-        report.blocked().get(0).worst().isStuck() ? Style.BAD : Style.WARNING,
-        "Open transactions%s hold back the last stable offset in %d of %s. %s."
-            .formatted(of, held, examined, Phrases.capital(String.join("; ", clauses))));
+        !lost.isEmpty() || report.blocked().get(0).worst().isStuck() ? Style.BAD : Style.WARNING,
+        lost
+            + "Open transactions%s hold back the last stable offset in %d of %s. %s."
+                .formatted(of, held, examined, Phrases.capital(String.join("; ", clauses))));
   }
 
   /** As in {@code brokers 1, 2 and 3}. */

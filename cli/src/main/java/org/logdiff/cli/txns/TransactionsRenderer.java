@@ -67,6 +67,11 @@ public final class TransactionsRenderer {
       new StuckLsoSection(page).render(report, detail);
       new TransactionRemarks(page).render(report, detail);
       transactions(report, filter, page);
+      if (report.transactions().stream().anyMatch(TransactionsRenderer::mayHideMarker)) {
+        page.paragraph(
+            INDENT,
+            "If this replica missed a marker, these outcomes are wrong. To check that, give txns the log dirs of all brokers.");
+      }
       new TimeoutSection(page, FetchedReplica.isIn(view, report.replica().get().directory()))
           .render(report.fates().aborts(), detail == Detail.VERBOSE ? mostEnded : 1);
       new PlanSection(page).render(result.plan(), detail);
@@ -208,5 +213,15 @@ public final class TransactionsRenderer {
         + (filter.producerId().isPresent()
             ? " of producer " + filter.producerId().getAsLong()
             : "");
+  }
+
+  /** Whether some offset between its first record and its marker is none of its own records. */
+  private static boolean mayHideMarker(ListedTransaction transaction) {
+    return transaction
+        .data()
+        .flatMap(
+            data ->
+                transaction.end().filter(end -> end.offset() - data.firstOffset() > data.records()))
+        .isPresent();
   }
 }

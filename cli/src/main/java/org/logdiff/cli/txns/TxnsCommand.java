@@ -23,7 +23,6 @@ import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
 import org.logdiff.analysis.transaction.survey.OtherBrokers;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
 import org.logdiff.analysis.transaction.survey.SurveyRequest;
-import org.logdiff.analysis.transaction.survey.TransactionSurvey;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
@@ -77,8 +76,8 @@ import picocli.CommandLine.Parameters;
       "  logdiff txns /mnt/kafka1 --partition foo-0 --open",
       "  logdiff txns /mnt/kafka1/foo-0 --producer 2000",
       "",
-      "Outcomes are shown as this replica serves them. If it missed a marker, they are",
-      "wrong; only comparing the replicas can show that."
+      "With several brokers, txns compares the replicas and names each lost marker.",
+      "With one, it shows the outcomes that this broker serves, which may be wrong."
     })
 public final class TxnsCommand extends ConsoleCommand {
   /** Each listed transaction is kept on the heap, some hundred bytes. */
@@ -269,7 +268,7 @@ public final class TxnsCommand extends ConsoleCommand {
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     SurveyReport found;
     try (ProgressLine progress = console.progress()) {
-      found = TransactionSurvey.run(console.view(), request, progress::advanced);
+      found = TransactionListing.survey(console.view(), request, progress);
     }
     return tell(found, brokers, privacy, detail);
   }

@@ -16,6 +16,7 @@ public record WholeTransactionsJson(
     ToolJson tool,
     List<WholeJson> transactions,
     long transactionsNotListed,
+    List<LostMarkerJson> lostMarkers,
     List<String> failures,
     List<NotExaminedJson> notExamined) {
   public static WholeTransactionsJson of(WholeTransactionsReport report, ToolJson tool) {
@@ -24,6 +25,7 @@ public record WholeTransactionsJson(
         tool,
         report.transactions().stream().map(whole -> WholeJson.of(whole, report.fates())).toList(),
         report.notListed(),
+        LostMarkerJson.of(report.fates().lostMarkers()),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());
   }

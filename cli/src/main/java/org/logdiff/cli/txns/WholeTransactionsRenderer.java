@@ -38,19 +38,24 @@ public record WholeTransactionsRenderer(
   public void render(WholeTransactionsReport report, Appendable out) throws IOException {
     Page page = new Page(out, paint, printable);
     long broken = report.transactions().stream().filter(WholeTransaction::holdsInPart).count();
+    LostMarkerSection lost = new LostMarkerSection(report.fates().lostMarkers());
     if (report.failures().isEmpty() || !report.transactions().isEmpty()) {
       page.heading(
           0,
-          broken == 0 ? Paint.Style.STRONG : Paint.Style.BAD,
-          Phrases.count(
+          broken == 0 && lost.lost().isEmpty() ? Paint.Style.STRONG : Paint.Style.BAD,
+          lost.headline()
+              + Phrases.count(
                   report.transactions().size() + report.notListed(), "transaction", "transactions")
-              + " found; "
-              + (broken == 0
-                  ? "none has different outcomes"
-                  : Phrases.count(broken, "is", "are") + " NOT ATOMIC")
+              + " found"
+              + (broken > 0
+                  ? "; " + Phrases.count(broken, "is", "are") + " NOT ATOMIC"
+                  : lost.lost().isEmpty()
+                      ? "; none has different outcomes" + onOnlyBroker(report)
+                      : "")
               + ".");
     }
     if (detail != Detail.QUIET) {
+      lost.render(page, mostAtomic);
       long skipped =
           Math.max(
               0,
@@ -131,7 +136,7 @@ public record WholeTransactionsRenderer(
                 transaction.producerId(),
                 transaction.producerEpoch(),
                 transaction.endedMs() == null
-                    ? "no COMMIT or ABORT found"
+                    ? withoutMarker(transaction, fates)
                     : Phrases.name(transaction.outcome())
                         + " at "
                         + Times.readable(transaction.endedMs())
@@ -141,18 +146,25 @@ public record WholeTransactionsRenderer(
                 transaction.isByEpoch() ? "" : " (matched by timestamp)"));
     if (transaction.holdsInPart()) {
       page.item(2, "Not atomic: ", inPart(transaction));
-      if (transaction.parts().stream().anyMatch(part -> part.endOffset() == null)) {
+      if (transaction.parts().stream()
+          .anyMatch(part -> part.endOffset() == null && !lacksMarker(transaction, part, fates))) {
         page.paragraph(
             2,
             "A replica on which it is open may just be behind, or may have been copied earlier. Only a comparison of the replicas can tell.");
       }
     }
     for (List<Part> alike :
-        grouped(transaction.parts().stream(), part -> part.partition() + content(part))) {
+        grouped(
+            transaction.parts().stream(),
+            part -> part.partition() + content(part, lacksMarker(transaction, part, fates)))) {
       page.item(
           2,
           "- ",
-          alike.get(0).partition() + " on " + replicas(alike) + ": " + content(alike.get(0)));
+          alike.get(0).partition()
+              + " on "
+              + replicas(alike)
+              + ": "
+              + content(alike.get(0), lacksMarker(transaction, alike.get(0), fates)));
     }
     Map<String, Set<String>> partitionsByWords = new LinkedHashMap<>();
     for (Part part : transaction.parts()) {
@@ -201,15 +213,42 @@ public record WholeTransactionsRenderer(
     return String.join(", ", clauses);
   }
 
-  private static String content(Part part) {
+  private static boolean lacksMarker(WholeTransaction transaction, Part part, WholeFates fates) {
+    return fates
+        .lostMarkersOf(transaction.producerId(), part.partition(), part.data())
+        .anyMatch(lost -> lost.replica().equals(part.replica()));
+  }
+
+  private static String withoutMarker(WholeTransaction transaction, WholeFates fates) {
+    return transaction.parts().stream()
+        .flatMap(
+            part -> fates.lostMarkersOf(transaction.producerId(), part.partition(), part.data()))
+        .findFirst()
+        .map(
+            lost ->
+                (lost.isCertain() ? "" : "probably ")
+                    + lost.isCommit()
+                        .map(isCommit -> isCommit ? "committed" : "aborted")
+                        .orElse("ended")
+                    + ", but no replica has its marker")
+        .orElse("no COMMIT or ABORT found");
+  }
+
+  private static String content(Part part, boolean lacksMarker) {
+    String end =
+        part.endOffset() == null
+            ? Phrases.name(part.outcome())
+            : (lacksMarker
+                    ? "served as %s because of a later transaction's marker at offset %d"
+                    : "%s by the marker at offset %d")
+                .formatted(Phrases.name(part.outcome()), part.endOffset());
     return (part.data() == null
             ? "no data left"
             : Phrases.offsets(part.data())
                 + ", written at "
                 + Times.readable(part.firstTimestampMs()))
         + ", "
-        + Phrases.name(part.outcome())
-        + (part.endOffset() == null ? "" : " by the marker at offset " + part.endOffset());
+        + end;
   }
 
   private static String replicas(List<Part> parts) {
@@ -220,5 +259,16 @@ public record WholeTransactionsRenderer(
     return parts
         .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
         .values();
+  }
+
+  /** A single replica always agrees with itself. */
+  private static String onOnlyBroker(WholeTransactionsReport report) {
+    List<String> brokers =
+        report.transactions().stream()
+            .flatMap(each -> each.parts().stream())
+            .map(Part::replica)
+            .distinct()
+            .toList();
+    return brokers.size() == 1 ? " as " + brokers.get(0) + " alone serves them" : "";
   }
 }

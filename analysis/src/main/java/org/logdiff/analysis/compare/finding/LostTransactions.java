@@ -69,13 +69,9 @@ public final class LostTransactions {
             .detail()
             .loss()
             .withTransactionalId(coordinator.transactionalId(producerId).orElse(null));
-    List<OffsetRange> data = finding.fault() == null ? List.of() : finding.fault().records();
-    if (loss.keys() == null && !data.isEmpty()) {
-      loss =
-          loss.with(
-              keys(
-                  producerId,
-                  new OffsetRange(data.get(0).first(), data.get(data.size() - 1).last())));
+    Optional<OffsetRange> data = LossDetail.recordsOf(finding);
+    if (data.isPresent()) {
+      loss = loss.with(keys(producerId, data.get()));
     }
     return finding
         .detail()

@@ -7,6 +7,7 @@ import java.util.Map;
  * The result of a {@link TransactionPass}.
  *
  * @param damages how many parts of the log are unreadable
+ * @param mayLackMarker whether the log has both transactions and gaps in its offsets
  * @param open the oldest first
  * @param ofPartition null if no transaction is counted
  */
@@ -15,6 +16,7 @@ public record ReplicaFacts(
     long logEndOffset,
     ReplicaAge age,
     long damages,
+    boolean mayLackMarker,
     List<OpenData> open,
     List<AbortedData> aborted,
     Tally ofPartition,
@@ -23,6 +25,6 @@ public record ReplicaFacts(
   /** Without what only one replica of a partition has to contribute. */
   public ReplicaFacts onlyOpen() {
     return new ReplicaFacts(
-        logStartOffset, logEndOffset, age, damages, open, List.of(), null, Map.of());
+        logStartOffset, logEndOffset, age, damages, mayLackMarker, open, List.of(), null, Map.of());
   }
 }

@@ -316,6 +316,7 @@ public final class TransactionPass {
         replica.logEndOffset(),
         age,
         damages,
+        gaps > 0 && !(lastMarkers.isEmpty() && running.isEmpty()),
         open,
         aborted,
         ofPartition.isEmpty() ? null : ofPartition,

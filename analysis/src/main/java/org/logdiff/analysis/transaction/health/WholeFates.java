@@ -3,10 +3,16 @@ package org.logdiff.analysis.transaction.health;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.report.OffsetRange;
 
-/** What becomes of a producer's open transactions, and why its aborted ones were aborted. */
-public record WholeFates(List<Open> open, Map<Ended, AbortCause> causes) {
-  public static final WholeFates NONE = new WholeFates(List.of(), Map.of());
+/**
+ * What becomes of a producer's open transactions, why its aborted ones were aborted, and which of
+ * its markers a replica lacks.
+ */
+public record WholeFates(
+    List<Open> open, Map<Ended, AbortCause> causes, List<LostMarker> lostMarkers) {
+  public static final WholeFates NONE = new WholeFates(List.of(), Map.of(), List.of());
 
   /** A transaction's part in one partition. */
   public record Open(String partition, Outlook outlook) {}
@@ -29,5 +35,10 @@ public record WholeFates(List<Open> open, Map<Ended, AbortCause> causes) {
                     && each.data().firstOffset() <= offset
                     && offset <= each.data().lastOffset())
         .findFirst();
+  }
+
+  /** The lost markers that ended some records of a producer; the records may be null. */
+  public Stream<LostMarker> lostMarkersOf(long producerId, String partition, OffsetRange records) {
+    return lostMarkers.stream().filter(each -> each.ends(producerId, partition, records));
   }
 }

@@ -6,8 +6,9 @@ import org.logdiff.analysis.report.OffsetRange;
 /**
  * A transaction in all its partitions, on all replicas that have something of it.
  *
- * @param outcome by its own markers; OPEN if none of them is left
- * @param endedMs timestamp of the first of them; null without one
+ * @param outcome by its own markers, or else by the comparison of the replicas; OPEN if neither
+ *     shows one
+ * @param endedMs timestamp of the first of its markers; null without one
  * @param isByEpoch whether protocol 2 proves that the parts belong together; else clocks say so
  */
 public record WholeTransaction(
@@ -36,8 +37,9 @@ public record WholeTransaction(
       Outcome outcome,
       Long endOffset) {}
 
-  /** Whether replicas or partitions serve it with different outcomes. */
+  /** Whether replicas or partitions serve it with different outcomes, or with a wrong one. */
   public boolean holdsInPart() {
-    return parts.stream().map(Part::outcome).distinct().count() > 1;
+    return parts.stream().map(Part::outcome).distinct().count() > 1
+        || (outcome != Outcome.OPEN && parts.stream().anyMatch(part -> part.outcome() != outcome));
   }
 }

@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -116,9 +119,13 @@ public final class Siblings {
    *
    * @param named partitions that are read whatever their snapshots say
    * @param protocol2From the first epoch at which the coordinator saw it use transaction protocol 2
+   * @param comparison finds the lost markers of the partitions that the producer has written to
    */
   public synchronized Optional<List<WholeTransaction>> transactionsOf(
-      long producerId, Set<TopicPartition> named, int protocol2From) {
+      long producerId,
+      Set<TopicPartition> named,
+      int protocol2From,
+      Function<Set<TopicPartition>, List<LostMarker>> comparison) {
     List<Trace> found = new ArrayList<>();
     traces.find(
         producerId,
@@ -129,9 +136,13 @@ public final class Siblings {
             found.add(trace);
           }
         });
-    return found.size() > MOST_TRACES
-        ? Optional.empty()
-        : Optional.of(TraceGroups.of(producerId, found, protocol2From));
+    if (found.size() > MOST_TRACES) {
+      return Optional.empty();
+    }
+    Set<TopicPartition> written = new TreeSet<>(named);
+    found.forEach(trace -> written.add(trace.partition()));
+    return Optional.of(
+        new TraceGroups(producerId, comparison.apply(written)).of(found, protocol2From));
   }
 
   /** Of log dirs that go by their own names. */

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.format.TopicPartition;
@@ -22,9 +23,15 @@ import org.logdiff.format.TopicPartition;
  * markers.
  */
 final class TraceGroups {
-  private TraceGroups() {}
+  private final long producerId;
+  private final List<LostMarker> lost;
 
-  static List<WholeTransaction> of(long producerId, List<Trace> traces, int byCoordinator) {
+  TraceGroups(long producerId, List<LostMarker> lost) {
+    this.producerId = producerId;
+    this.lost = lost.stream().filter(each -> each.mayBeOf(producerId)).toList();
+  }
+
+  List<WholeTransaction> of(List<Trace> traces, int byCoordinator) {
     Map<Integer, List<Trace>> byEpoch =
         traces.stream()
             .filter(trace -> trace.data() != null)
@@ -62,7 +69,6 @@ final class TraceGroups {
                   .noneMatch(trace -> trace.hasMarkerOf(epoch) && trace.marker().isCommit())) {
             all.add(
                 whole(
-                    producerId,
                     epoch,
                     alike.stream()
                         .filter(trace -> trace.hasMarkerOf(epoch + 1))
@@ -73,8 +79,7 @@ final class TraceGroups {
                     alike));
           } else {
             byClocks(alike)
-                .forEach(
-                    group -> all.add(whole(producerId, epoch, group.marker, false, group.traces)));
+                .forEach(group -> all.add(whole(epoch, group.marker, false, group.traces)));
           }
         });
     return all;
@@ -88,6 +93,17 @@ final class TraceGroups {
       this(marker, new HashMap<>(), new ArrayList<>());
     }
 
+    /** Without a marker, the time of its first data. */
+    long endMs() {
+      return marker != null ? marker.timestampMs() : traces.get(0).data().lastMs();
+    }
+
+    boolean mayEndWith(LostMarker loss, Trace trace) {
+      Long offset = offsets.get(trace.partition());
+      return loss.isCommit().orElse(marker.isCommit()) == marker.isCommit()
+          && (offset == null || (loss.offsets() != null && loss.offsets().contains(offset)));
+    }
+
     boolean takes(Trace trace) {
       Long offset = offsets.get(trace.partition());
       return offset != null
@@ -97,10 +113,11 @@ final class TraceGroups {
     }
   }
 
-  private static List<Group> byClocks(List<Trace> traces) {
+  private List<Group> byClocks(List<Trace> traces) {
     List<Group> groups = new ArrayList<>();
     NavigableMap<Long, Group> byEnd = new TreeMap<>();
     Group open = new Group(null);
+    Map<LostMarker, Group> withoutMarker = new LinkedHashMap<>();
     // Adjacent ones first: they tell whether a marker begins a new group.
     for (Trace trace :
         traces.stream()
@@ -119,8 +136,15 @@ final class TraceGroups {
         group.offsets.put(trace.partition(), trace.marker().offset());
         byEnd.putIfAbsent(group.marker.timestampMs(), group);
       }
-      missedEnd(trace, byEnd).orElse(group).traces.add(trace);
+      Optional<Group> missed = missedEnd(trace, byEnd);
+      Optional<LostMarker> loss = lostMarkerOf(trace);
+      if (loss.isPresent() && missed.filter(each -> each.mayEndWith(loss.get(), trace)).isEmpty()) {
+        missed = Optional.of(withoutMarker.computeIfAbsent(loss.get(), any -> new Group(null)));
+      }
+      missed.orElse(group).traces.add(trace);
     }
+    groups.addAll(withoutMarker.values());
+    groups.sort(Comparator.comparingLong(Group::endMs));
     groups.add(open);
     groups.removeIf(group -> group.traces.isEmpty());
     return groups;
@@ -140,8 +164,8 @@ final class TraceGroups {
                     > trace.data().offsets().last());
   }
 
-  private static WholeTransaction whole(
-      long producerId, int epoch, Trace.Marker marker, boolean isByEpoch, List<Trace> traces) {
+  private WholeTransaction whole(
+      int epoch, Trace.Marker marker, boolean isByEpoch, List<Trace> traces) {
     Map<List<Object>, List<Trace>> byReplica =
         traces.stream()
             .sorted(Comparator.comparing(Trace::partition).thenComparing(Trace::broker))
@@ -153,7 +177,7 @@ final class TraceGroups {
     return new WholeTransaction(
         producerId,
         epoch,
-        outcome(marker),
+        marker != null ? outcome(marker) : outcomeByComparison(traces),
         marker == null ? null : marker.timestampMs(),
         isByEpoch,
         byReplica.values().stream().map(TraceGroups::part).toList());
@@ -181,5 +205,24 @@ final class TraceGroups {
 
   private static Outcome outcome(Trace.Marker marker) {
     return marker == null ? Outcome.OPEN : marker.isCommit() ? Outcome.COMMITTED : Outcome.ABORTED;
+  }
+
+  private Optional<LostMarker> lostMarkerOf(Trace trace) {
+    return lost.stream()
+        .filter(
+            each ->
+                trace.data() != null
+                    && each.ends(producerId, trace.partition().toString(), trace.data().offsets()))
+        .findFirst();
+  }
+
+  private Outcome outcomeByComparison(List<Trace> traces) {
+    return traces.stream()
+        .flatMap(trace -> lostMarkerOf(trace).stream())
+        .filter(LostMarker::isCertain)
+        .flatMap(each -> each.isCommit().stream())
+        .findFirst()
+        .map(isCommit -> isCommit ? Outcome.COMMITTED : Outcome.ABORTED)
+        .orElse(Outcome.OPEN);
   }
 }

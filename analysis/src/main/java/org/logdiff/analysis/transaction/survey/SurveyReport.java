@@ -11,6 +11,7 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.Abort;
 import org.logdiff.analysis.transaction.health.Figures;
+import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.Outlook;
 
 /**
@@ -24,6 +25,7 @@ import org.logdiff.analysis.transaction.health.Outlook;
  * @param abortsNotListed how many others were asked for and are left out
  * @param topics by name; empty if only open or aborted transactions were asked for
  * @param producers likewise; those that held the last stable offset back most come first
+ * @param lostMarkers by the comparison of the replicas, where several were given
  * @param failures what was asked for and could not be done
  */
 public record SurveyReport(
@@ -35,6 +37,7 @@ public record SurveyReport(
     long abortsNotListed,
     List<OfTopic> topics,
     List<OfProducer> producers,
+    List<LostMarker> lostMarkers,
     List<String> failures,
     List<NotExamined> notExamined) {
 
@@ -51,7 +54,8 @@ public record SurveyReport(
   /** Of a cluster of which nothing had to be read. */
   public static final SurveyReport EMPTY =
       new SurveyReport(
-          List.of(), false, 0, List.of(), List.of(), 0, List.of(), List.of(), List.of(), List.of());
+          List.of(), false, 0, List.of(), List.of(), 0, List.of(), List.of(), List.of(), List.of(),
+          List.of());
 
   /** The same with what a fetch from a running cluster adds. */
   public SurveyReport ofCluster(long asked, List<NotExamined> notes) {
@@ -64,6 +68,7 @@ public record SurveyReport(
         abortsNotListed,
         topics,
         producers,
+        lostMarkers,
         failures,
         Stream.concat(notes.stream(), notExamined.stream()).distinct().toList());
   }
@@ -79,8 +84,25 @@ public record SurveyReport(
         abortsNotListed,
         topics,
         producers,
+        lostMarkers,
         failures,
         Stream.concat(notes.stream(), notExamined.stream()).toList());
+  }
+
+  /** The same with what the comparison of the replicas adds. */
+  public SurveyReport compared(List<LostMarker> lost, List<NotExamined> notes) {
+    return new SurveyReport(
+        brokers,
+        isOfCluster,
+        partitions,
+        blocked,
+        aborts,
+        abortsNotListed,
+        topics,
+        producers,
+        lost,
+        failures,
+        Stream.concat(notExamined.stream(), notes.stream()).toList());
   }
 
   /** In how many partitions the worst open transaction has this outlook. */

@@ -29,6 +29,7 @@ import org.logdiff.analysis.transaction.health.AbortedData;
 import org.logdiff.analysis.transaction.health.CoordinatorDigest;
 import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.Figures;
+import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.Tally;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
@@ -80,6 +81,10 @@ public final class TransactionSurvey {
     Job(TopicPartition partition, List<ReplicaSource> sources) {
       this.partition = partition;
       this.sources = sources;
+    }
+
+    boolean hasOpen() {
+      return read.replicas().stream().anyMatch(each -> !each.facts().open().isEmpty());
     }
   }
 
@@ -137,6 +142,23 @@ public final class TransactionSurvey {
    */
   public boolean hasOpenTransactions() {
     return !open.isEmpty();
+  }
+
+  /** The partitions whose comparison may find a lost marker; for open transactions, only theirs. */
+  public List<String> worthComparing() {
+    return jobs.stream()
+        .filter(job -> job.read.replicas().size() > 1)
+        .filter(
+            job ->
+                job.read.replicas().stream()
+                        .map(ReadReplica::facts)
+                        .anyMatch(ReplicaFacts::mayLackMarker)
+                    || (job.hasOpen()
+                        && job.read.replicas().stream()
+                            .anyMatch(each -> each.facts().open().isEmpty())))
+        .filter(job -> !request.isOnlyOpen() || job.hasOpen())
+        .map(job -> job.partition.toString())
+        .toList();
   }
 
   /** Whether a replica that was read has a transaction about which the coordinators are asked. */
@@ -302,6 +324,7 @@ public final class TransactionSurvey {
             .map(each -> new SurveyReport.OfTopic(each.getKey(), each.getValue().figures()))
             .toList(),
         producers(outlooks.digest()),
+        List.of(),
         failures,
         notes.stream().distinct().toList());
   }

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.assess.LossDetail.Keys;
 import org.logdiff.analysis.assess.LossDetail.Offsets;
 import org.logdiff.analysis.assess.LossDetail.Period;
@@ -89,24 +89,22 @@ public record Loss(List<PlacedFinding> findings) {
   /** The offsets that the missing records can have had, without any guess. */
   public Optional<Offsets> offsets() {
     if (findings.size() == 1) {
-      return possible(first().finding());
+      return Offsets.possibleFor(first().finding());
     }
-    return span(all().flatMap(finding -> possible(finding).stream()).map(Offsets::span))
+    return LossDetail.span(
+            all().flatMap(finding -> Offsets.possibleFor(finding).stream()).map(Offsets::span))
         .map(span -> new Offsets(span, span.count(), false));
-  }
-
-  private static Optional<Offsets> possible(Finding finding) {
-    return Offsets.possibleFor(finding);
   }
 
   /** The part of {@link #offsets} that the assumptions leave; empty if they narrow nothing. */
   public Optional<OffsetRange> likeliestOffsets() {
-    return span(all()
-            .flatMap(
-                finding ->
-                    finding.offset() == null
-                        ? finding.candidateOffsets().stream()
-                        : Stream.of(new OffsetRange(finding.offset(), finding.offset()))))
+    return LossDetail.span(
+            all()
+                .flatMap(
+                    finding ->
+                        finding.offset() == null
+                            ? finding.candidateOffsets().stream()
+                            : Stream.of(new OffsetRange(finding.offset(), finding.offset()))))
         .filter(span -> !offsets().map(Offsets::span).equals(Optional.of(span)));
   }
 
@@ -145,13 +143,7 @@ public record Loss(List<PlacedFinding> findings) {
    * records may lie between them. Empty if none is left.
    */
   public Optional<OffsetRange> records() {
-    return span(
-        all()
-            .filter(
-                finding ->
-                    finding.fault() != null
-                        && !finding.detail().has(Detail.Fact.TRANSACTION_IS_GONE))
-            .flatMap(finding -> finding.fault().records().stream()));
+    return LossDetail.span(all().flatMap(finding -> LossDetail.recordsOf(finding).stream()));
   }
 
   /** The deleted keys, or those of the transactions. */
@@ -188,12 +180,5 @@ public record Loss(List<PlacedFinding> findings) {
 
   private Stream<Finding> all() {
     return findings.stream().map(PlacedFinding::finding);
-  }
-
-  private static Optional<OffsetRange> span(Stream<OffsetRange> ranges) {
-    return ranges.reduce(
-        (one, other) ->
-            new OffsetRange(
-                Math.min(one.first(), other.first()), Math.max(one.last(), other.last())));
   }
 }

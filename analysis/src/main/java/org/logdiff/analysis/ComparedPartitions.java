@@ -1,0 +1,88 @@
+package org.logdiff.analysis;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.transaction.health.LostMarker;
+import org.logdiff.format.disk.EvidenceView;
+
+/**
+ * The comparison of some partitions on behalf of {@code txns} and {@code key}. One replica cannot
+ * show that it has missed a record, so these commands would else repeat what a wrong replica
+ * serves.
+ */
+final class ComparedPartitions {
+  private final Map<String, Assessment> assessments = new LinkedHashMap<>();
+  private final List<NotExamined> notes = new ArrayList<>();
+
+  /**
+   * @param partitions as in {@code foo-0}; those with fewer than two replicas are left out
+   */
+  ComparedPartitions(
+      EvidenceView view,
+      List<List<Path>> directories,
+      Collection<String> partitions,
+      BrokerNames names,
+      int threads,
+      Progress progress) {
+    if (partitions.isEmpty()) {
+      return;
+    }
+    ComparisonRequest.Builder request = ComparisonRequest.builder().threads(threads);
+    partitions.forEach(request::partition);
+    ClusterComparison cluster =
+        new ClusterComparison(
+            view,
+            request
+                .build()
+                .withDirectories(directories)
+                .withItemized(false)
+                .withBrokerNames(names));
+    for (ClusterComparison.Outcome outcome :
+        cluster.compare(cluster.partitions(), progress).partitions()) {
+      outcome
+          .result()
+          .map(PartitionResult::assessment)
+          .ifPresent(each -> assessments.put(each.partition(), each));
+    }
+    for (String partition : partitions) {
+      if (Optional.ofNullable(assessments.get(partition))
+          .filter(each -> each.facts().verdict() != Verdict.UNDETERMINED)
+          .isEmpty()) {
+        notes.add(
+            new NotExamined(
+                null,
+                partition,
+                "whether a replica has missed a marker is not decided; compare all replicas with logdiff DIR DIR...",
+                false));
+      }
+    }
+  }
+
+  /** By the names of the partitions that were compared. */
+  Map<String, Assessment> assessments() {
+    return Map.copyOf(assessments);
+  }
+
+  List<LostMarker> lostMarkers() {
+    return assessments.values().stream()
+        .flatMap(
+            each ->
+                each.findings().stream().flatMap(finding -> LostMarker.of(finding, each).stream()))
+        .toList();
+  }
+
+  /** The partitions of which {@link #lostMarkers} may lack some. */
+  List<NotExamined> notes() {
+    return List.copyOf(notes);
+  }
+}

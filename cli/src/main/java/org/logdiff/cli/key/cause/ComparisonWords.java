@@ -1,0 +1,117 @@
+package org.logdiff.cli.key.cause;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.deletion.KeyCause;
+import org.logdiff.analysis.inspect.Explained;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.key.history.KeyHistory;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.text.PlacedFinding;
+
+/** Adds to the answer about a key what the comparison of the replicas has found. */
+public final class ComparisonWords {
+  private ComparisonWords() {}
+
+  /**
+   * Whether a replica may have missed a tombstone of the key, or the marker of one of its records.
+   */
+  public static boolean isWorthComparing(KeyHistory history) {
+    return !history.endsAlike()
+        || history.replicas().stream()
+                .map(
+                    replica ->
+                        replica.versions().stream()
+                            .filter(each -> each.outcome() != Explained.Outcome.NONE)
+                            .map(each -> Map.entry(each.offset(), each.outcome()))
+                            .toList())
+                .distinct()
+                .count()
+            > 1;
+  }
+
+  /**
+   * For a key that has no committed record, and so no other answer; empty if no loss concerns it.
+   */
+  public static Optional<Answer> ofUncommitted(KeyHistory history, Assessment partition) {
+    Answer answer =
+        new Answer(Names.hyphenated(KeyCause.REPLICAS_DIFFER), Optional.empty())
+            .summary(
+                "No replica of "
+                    + history.partition()
+                    + " serves this key as committed, but the replicas differ on its transaction.");
+    addTo(answer, history, partition);
+    return Optional.of(answer).filter(any -> !answer.details().isEmpty());
+  }
+
+  /** Leaves the answer as it is if the comparison blames no replica for this key. */
+  public static void addTo(Answer answer, KeyHistory history, Assessment partition) {
+    List<PlacedFinding> losses =
+        PlacedFinding.of(history.partition(), partition.findings(), partition).stream()
+            .filter(
+                placed ->
+                    placed.isLoss()
+                        && placed.finding().severity() == Severity.ERROR
+                        && concerns(placed.finding(), history))
+            .limit(FindingGroup.FEW)
+            .toList();
+    List<String> wrong = partition.names(ReplicaState.WRONG);
+    boolean differs =
+        answer.facts().filter(facts -> facts.cause() == KeyCause.REPLICAS_DIFFER).isPresent();
+    if (losses.isEmpty() && (wrong.isEmpty() || !differs)) {
+      return;
+    }
+    for (PlacedFinding loss : losses) {
+      answer.detail(
+          (loss.isOnlyProbable() ? "Most likely, " : "")
+              + loss.finding().summary()
+              + "."
+              + (loss.finding().key() == null
+                  ? " The history below has the outcome that each replica serves."
+                  : ""));
+    }
+    if (!wrong.isEmpty()) {
+      List<String> correct = partition.correctNames();
+      answer.detail(
+          "By the comparison of "
+              + history.partition()
+              + ", "
+              + are(wrong)
+              + " wrong"
+              + (correct.isEmpty() ? "" : ", and " + are(correct) + " correct")
+              + ".");
+    }
+    // Other advice may rest on a record that the wrong replica alone takes for committed.
+    answer.advice().clear();
+    answer.advise(
+        "Follow the plan of the comparison, and then look at the key again: logdiff DIR... -p "
+            + history.partition()
+            + " --plan");
+  }
+
+  private static String are(List<String> brokers) {
+    return Words.and(brokers) + (brokers.size() == 1 ? " is" : " are");
+  }
+
+  private static boolean concerns(Finding finding, KeyHistory history) {
+    if (finding.key() != null) {
+      return finding.key().bytes().equals(history.key());
+    }
+    boolean isNamed =
+        Stream.ofNullable(finding.detail().loss().keys())
+            .flatMap(keys -> keys.examples().stream())
+            .anyMatch(key -> key.bytes().equals(history.key()));
+    List<Long> offsets = history.offsets(Integer.MAX_VALUE);
+    return isNamed
+        || Stream.ofNullable(finding.fault())
+            .flatMap(fault -> fault.records().stream())
+            .anyMatch(range -> offsets.stream().anyMatch(range::contains));
+  }
+}

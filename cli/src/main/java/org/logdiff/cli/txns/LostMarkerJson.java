@@ -1,0 +1,33 @@
+package org.logdiff.cli.txns;
+
+import java.util.List;
+import org.logdiff.analysis.transaction.health.LostMarker;
+import org.logdiff.cli.output.json.BrokerName;
+import org.logdiff.cli.output.json.Names;
+
+/** A marker that a replica lacks, as data for programs. */
+record LostMarkerJson(
+    String partition,
+    @BrokerName String replica,
+    String finding,
+    boolean certain,
+    Long producerId,
+    String transactionalId,
+    List<Long> data,
+    List<Long> offsets) {
+  static List<LostMarkerJson> of(List<LostMarker> lost) {
+    return lost.stream()
+        .map(
+            each ->
+                new LostMarkerJson(
+                    each.partition(),
+                    each.replica(),
+                    each.kind().id(),
+                    each.isCertain(),
+                    each.producerId(),
+                    each.transactionalId(),
+                    Names.of(each.data()),
+                    Names.of(each.offsets())))
+        .toList();
+  }
+}

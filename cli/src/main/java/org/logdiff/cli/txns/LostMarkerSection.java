@@ -1,0 +1,55 @@
+package org.logdiff.cli.txns;
+
+import java.io.IOException;
+import java.util.List;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.transaction.health.LostMarker;
+import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
+
+/** The markers that replicas lack, in the words of the comparison. */
+record LostMarkerSection(List<LostMarker> lost) {
+  /** A sentence for the first line, with a space after it; empty if no marker is lost. */
+  String headline() {
+    if (lost.isEmpty()) {
+      return "";
+    }
+    List<String> brokers = lost.stream().map(LostMarker::replica).distinct().sorted().toList();
+    return "INCONSISTENT: "
+        + Words.some(brokers, FindingGroup.FEW)
+        + (lost.stream().allMatch(LostMarker::isCertain) ? "" : " probably")
+        + (brokers.size() == 1 ? " lacks " : " lack ")
+        + Phrases.count(lost.size(), "transaction marker", "transaction markers")
+        + ". ";
+  }
+
+  void render(Page page, int most) throws IOException {
+    if (lost.isEmpty()) {
+      return;
+    }
+    page.blank();
+    for (LostMarker marker : lost.stream().limit(most).toList()) {
+      page.item(
+          2,
+          "- ",
+          "In "
+              + marker.partition()
+              + ", "
+              + marker.summary()
+              + (marker.transactionalId() == null
+                  ? ""
+                  : " (transactional id " + marker.transactionalId() + ")")
+              + ".");
+    }
+    if (lost.size() > most) {
+      page.item(2, "- ", "and " + (lost.size() - most) + " more: --limit N lists them.");
+    }
+    List<String> partitions = lost.stream().map(LostMarker::partition).distinct().toList();
+    page.paragraph(
+        2,
+        "The comparison has the proof and the repair: logdiff DIR..."
+            + (partitions.size() == 1 ? " -p " + partitions.get(0) : ""));
+    page.blank();
+  }
+}
