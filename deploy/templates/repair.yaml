@@ -72,6 +72,7 @@ spec:
             - {name: COMMAND_CONFIG, value: /etc/logdiff/client.properties}
             - {name: PATH, value: "/tmp/logdiff/bin:/opt/kafka/bin:/usr/local/bin:/usr/bin:/bin"}
             - {name: HOME, value: /repair}
+            - {name: BACKUP_DIR, value: /repair}
             - {name: TMPDIR, value: /repair}
             - {name: LOG_DIR, value: /tmp}
             - {name: LOGDIFF_ARCHIVE, value: "off"}

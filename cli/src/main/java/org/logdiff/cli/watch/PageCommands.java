@@ -56,8 +56,10 @@ record PageCommands(RunArguments arguments, WatchMemory memory, Optional<Pod> po
 
   /** The options that {@code watch} has in LOGDIFF_OPTS can hold secrets, so they are not shown. */
   private ShownStep logdiff(String why, List<String> words) {
+    String heap = "LOGDIFF_OPTS=\"${LOGDIFF_OPTS:-} " + memory.heapOption() + "\"";
+    // In the pod's shell, the limit must also hold for the commands that the report prints.
     Command command =
-        Command.of("LOGDIFF_OPTS=\"${LOGDIFF_OPTS:-} " + memory.heapOption() + "\"", "logdiff")
+        Command.of(pod.isPresent() ? "export " + heap + ";" : heap, "logdiff")
             .and(words.stream().map(Shell::word).toList());
     return pod.isPresent()
         ? step(

@@ -251,7 +251,7 @@ public final class PlanScript {
           case PAUSE_RECONCILIATION ->
               ofTopics("pause_reconciliation", action.targets(), partition -> "").with(text);
           case RESUME_RECONCILIATION ->
-              ofTopics("resume_reconciliation", action.targets(), partition -> "");
+              ofTopics("resume_reconciliation", action.targets(), partition -> "").with(text);
           case MOVE_LEADERSHIP ->
               canMove(action)
                   ? call(

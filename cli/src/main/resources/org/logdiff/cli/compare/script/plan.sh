@@ -167,6 +167,7 @@ restore_preferred_leaders() {
 # The operator would revert whatever is still changed, so the rest is undone first.
 resume_reconciliation() {
   check_compared
+  if "$acts" && grep -q ' - -$' "$state/resources"; then remark; fi # they were annotated by hand
   if "$acts"; then undo_changes "$work/topics"; fi
 }
 

@@ -311,8 +311,7 @@ class PlanScriptTest {
     foo.settings.keySet().removeAll(List.of(MIN_LAG, MAX_LAG));
   }
 
-  @Test
-  void strimziIsPausedFirstAndResumedLast() throws Exception {
+  private void writeScriptUnderStrimzi() throws Exception {
     PartitionReport report = lostTombstone("foo");
     write(
         "script",
@@ -321,6 +320,17 @@ class PlanScriptTest {
                     report.withBackground(
                         report.background().withPlacement(Placement.UNKNOWN.underStrimzi()))))
             .plan());
+  }
+
+  @Test
+  void withoutKubectlBothCommandsForStrimziArePrinted() throws Exception {
+    writeScriptUnderStrimzi();
+    answering("yes\n").ends(0, "pause-reconciliation=true", "strimzi.io/pause-reconciliation-");
+  }
+
+  @Test
+  void strimziIsPausedFirstAndResumedLast() throws Exception {
+    writeScriptUnderStrimzi();
     execute().ends(1, "pause-reconciliation=true", "Have you done it?");
     assertTrue(cluster.calls.stream().noneMatch(call -> call.startsWith("kubectl")));
     tools.environment.put("TOPIC_NAMESPACE", "kafka");
