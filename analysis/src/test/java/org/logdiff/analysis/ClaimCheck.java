@@ -109,7 +109,7 @@ final class ClaimCheck {
   }
 
   /** An assumption may narrow the finding's candidates, but not the range on the screen. */
-  private static boolean isPossible(long offset, Finding finding) {
+  static boolean isPossible(long offset, Finding finding) {
     LossDetail.Offsets shown = finding.detail().loss().possible();
     if (shown != null && !shown.span().contains(offset)) {
       return false;

@@ -59,9 +59,12 @@ final class OutageCheck {
         .toList();
   }
 
-  /** {@link ClaimCheck} judges a finding whose record was not missed at all. */
+  /**
+   * {@link ClaimCheck} judges a finding whose record was not missed at the offsets that it gives.
+   */
   private boolean allowsTrueOutage(Finding finding) {
     Set<Long> missed = new ClaimCheck(life).missed(finding);
+    missed.removeIf(offset -> !ClaimCheck.isPossible(offset, finding));
     boolean isCopied =
         finding.detail().has(Fact.MAY_BE_COPIED)
             && life.copyings().stream()

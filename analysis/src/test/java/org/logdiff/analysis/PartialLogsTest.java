@@ -102,6 +102,16 @@ class PartialLogsTest {
             .anyMatch(finding -> finding.kind() == FindingKind.UNCLEAN_ELECTION));
   }
 
+  /** In these lives, a broker is out of the ISR at the last line, returns, and stops again. */
+  @ParameterizedTest
+  @ValueSource(longs = {104, 1731})
+  void anOutageAtTheLastLineIsNotSaidToLast(long seed) {
+    Tally tally = new Tally();
+    tally.add(seed, RealLife.of(seed), Knowledge.LOGS_WITH_HOLES);
+
+    assertEquals(Map.of(), tally.counts());
+  }
+
   private static RealLife life(String history) {
     return new RealLife(History.history(history), 0);
   }

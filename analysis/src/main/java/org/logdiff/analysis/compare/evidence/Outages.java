@@ -221,7 +221,7 @@ public final class Outages {
         .loggedAbsences(r)
         .filter(
             lines ->
-                context.cluster().cited().orElseThrow().endsEarly()
+                logged.endsEarly()
                     || !traces.get(r).areExplained(lines.unseenFromOffset() - 1, lines))
         .isPresent();
   }
@@ -239,9 +239,7 @@ public final class Outages {
     LoggedAbsences lines = context.loggedAbsences(replica).orElseThrow();
     boolean isOutAtLastLine = lines.dated().stream().anyMatch(each -> each.untilMs() == null);
     boolean mayBeLater =
-        isOutAtLastLine
-            ? !context.isBehind(replica) || context.cluster().cited().orElseThrow().endsEarly()
-            : seemsAwayAfterLastLine(replica);
+        isOutAtLastLine ? !context.isBehind(replica) : seemsAwayAfterLastLine(replica);
     return (mayBeLater
             && hasOffsetsToMiss(Math.max(fromOffset, lines.unseenFromOffset()), endOffset))
         || lines.undated().stream()

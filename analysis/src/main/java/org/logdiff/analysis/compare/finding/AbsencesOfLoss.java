@@ -118,7 +118,10 @@ public final class AbsencesOfLoss {
                 !inOrder.isEmpty() && inOrder.get(inOrder.size() - 1).isBackLater())
             .with(
                 Detail.Fact.MAY_BE_COPIED,
-                r >= 0 && (absences.isEmpty() || mayBeCopied(finding, r)));
+                r >= 0
+                    && (absences.isEmpty()
+                        || absences.stream().skip(1).anyMatch(ClusterWord.Absence::isMadeAnew)
+                        || mayBeCopied(finding, r)));
     if (!finding.timeline().isEmpty()) {
       detail = detail.with(detail.loss().writtenAt(finding.timeline().get(0)));
     }
@@ -138,6 +141,7 @@ public final class AbsencesOfLoss {
           && (mayBeUnseen(r, offsets) || withoutRestarts(all, false).size() > 1);
     }
     return mayBeUnseen(r, offsets)
+        || named.stream().anyMatch(ClusterWord.Absence::isBackLater)
         || withoutRestarts(possible(finding, r, offsets), false).stream()
             .filter(each -> named.stream().noneMatch(own -> own.fromMs() == each.fromMs()))
             .anyMatch(each -> each.isMadeAnew() || !isAfter(each, offsets));
@@ -179,9 +183,10 @@ public final class AbsencesOfLoss {
       for (PartitionEvent event : context.cluster().leadership().past()) {
         boolean isDuring =
             event.timestampMs() >= own.fromMs()
-                && (!own.isOver() || event.timestampMs() < own.untilMs());
+                && (!own.isOver()
+                    || event.timestampMs() < Math.max(own.untilMs(), own.fromMs() + 1));
         if (isDuring
-            && wasAwayForLong(event.leader(), electedMs, event.timestampMs())
+            && wasAwayOrCopied(event.leader(), electedMs, event.timestampMs())
             && mayHaveLacked(event, finding)) {
           return true;
         }
@@ -198,13 +203,13 @@ public final class AbsencesOfLoss {
             .anyMatch(later -> later.isMadeAnew() && later.fromMs() >= led.timestampMs());
   }
 
-  private boolean wasAwayForLong(int node, long afterMs, long untilMs) {
+  private boolean wasAwayOrCopied(int node, long afterMs, long untilMs) {
     DeleteRetention retention = context.cluster().deleteRetention();
     return context.cluster().absences(node).stream()
         .filter(
             absence ->
                 absence.isOver() && absence.untilMs() > afterMs && absence.untilMs() <= untilMs)
-        .anyMatch(retention::isProbablyLong);
+        .anyMatch(absence -> absence.isMadeAnew() || retention.isProbablyLong(absence));
   }
 
   /** Whether timestamps date it before its partition or its leader epoch began, as in a mirror. */
@@ -318,10 +323,7 @@ public final class AbsencesOfLoss {
         .stream()
         .filter(
             absence ->
-                absence.isMadeAnew()
-                    || logged(r, absence)
-                        .filter(lines -> !LoggedSteps.mayHold(lines, offsets))
-                        .isEmpty())
+                logged(r, absence).filter(lines -> !LoggedSteps.mayHold(lines, offsets)).isEmpty())
         .filter(
             absence ->
                 absence.isOver()

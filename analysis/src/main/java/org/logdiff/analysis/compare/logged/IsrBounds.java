@@ -345,6 +345,12 @@ public final class IsrBounds {
     return isOpenEnded;
   }
 
+  /** Whether the segments have a later leader epoch than the lines. */
+  public boolean endsEarly() {
+    return startOfEpoch.applyAsLong(points.get(points.size() - 1).state.leaderEpoch + 1)
+        != Long.MAX_VALUE;
+  }
+
   public boolean isGap(int event) {
     return points.get(event).isGap;
   }

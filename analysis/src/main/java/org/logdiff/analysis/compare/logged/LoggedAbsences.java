@@ -113,7 +113,7 @@ public final class LoggedAbsences {
   }
 
   private void add(int left, int back) {
-    boolean isBackLater = back < end && mayBeOutInGap(back);
+    boolean isBackLater = back < end ? mayBeOutInGap(back) : isr.endsEarly();
     int last = back == end || isBackLater ? back - 1 : back;
     int first =
         IntStream.rangeClosed(left, last).filter(i -> isr.isTimed(i, last)).findFirst().orElse(-1);
@@ -136,7 +136,7 @@ public final class LoggedAbsences {
         new LoggedAbsence(
             from.moment().ms(),
             isLeftBefore,
-            back < end ? until.moment().ms() : null,
+            back < end || isBackLater ? until.moment().ms() : null,
             isBackLater,
             from.moment().hasZone(),
             isNew,

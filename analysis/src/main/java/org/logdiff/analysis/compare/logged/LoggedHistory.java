@@ -173,14 +173,9 @@ public final class LoggedHistory {
     return states.get(states.size() - 1);
   }
 
-  /** Whether the segments have a later leader epoch than the lines. */
-  public boolean endsEarly() {
-    return last().leaderEpoch < latestEpoch;
-  }
-
   /** Whether the lines lack a change of the partition that can have followed an offset. */
   public boolean hasGapAbove(long offset) {
-    return endsEarly()
+    return isr.endsEarly()
         || last().isr == null
         || IntStream.range(1, isr.possible().size())
             .anyMatch(
@@ -245,7 +240,7 @@ public final class LoggedHistory {
         gaps.add("changes between " + place(whole.get(i - 1)) + " and " + place(whole.get(i)));
       }
     }
-    if (endsEarly() || last().isr == null) {
+    if (isr.endsEarly() || last().isr == null) {
       gaps.add(
           "the changes after "
               + place(whole.get(whole.size() - 1))

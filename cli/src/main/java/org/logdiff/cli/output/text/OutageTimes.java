@@ -17,6 +17,9 @@ import org.logdiff.analysis.report.TimelineEntry;
 final class OutageTimes {
   private static final int OUTAGES_SHOWN = 3;
 
+  /** Returns to ISRs within this time end one outage, if its beginning is unknown. */
+  private static final long MOST_CATCH_UP_MS = 600_000;
+
   /**
    * @param untilMs MAX_VALUE if the outage is not over
    * @param isCause whether it is the only possible outage of some finding, or still lasts
@@ -36,9 +39,10 @@ final class OutageTimes {
       if (untilMs == Long.MAX_VALUE) {
         return "since " + Times.readable(fromMs) + (mayBeEarlier ? " (or earlier)" : "");
       }
-      if (fromMs == untilMs && (mayBeEarlier || mayBeLater)) {
+      if ((mayBeEarlier && untilMs - fromMs < MOST_CATCH_UP_MS)
+          || (mayBeLater && fromMs == untilMs)) {
         return (!mayBeLater ? "until " : mayBeEarlier ? "around " : "for some time after ")
-            + Times.readable(fromMs);
+            + Times.readable(untilMs);
       }
       return "from "
           + (mayBeEarlier
@@ -109,7 +113,8 @@ final class OutageTimes {
     List<Span> spans = new ArrayList<>();
     for (Span span : all.stream().sorted(Comparator.comparingLong(Span::fromMs)).toList()) {
       int last = spans.size() - 1;
-      if (last >= 0 && span.fromMs <= spans.get(last).untilMs) {
+      if (last >= 0
+          && span.fromMs - (span.mayBeEarlier ? MOST_CATCH_UP_MS : 0) <= spans.get(last).untilMs) {
         spans.set(last, spans.get(last).with(span));
       } else {
         spans.add(span);
