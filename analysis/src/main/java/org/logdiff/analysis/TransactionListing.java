@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -199,7 +200,11 @@ public final class TransactionListing {
       throws IOException {
     TopicPartition held = choice.source().partition();
 
-    placement = Placement.of(held, metadata, GivenConfig.NONE);
+    placement =
+        FetchManifest.in(view, replica.directory().toAbsolutePath().getParent())
+            .map(manifest -> manifest.partitions().get(held.toString()))
+            .map(Placement::of)
+            .orElseGet(() -> Placement.of(held, metadata, GivenConfig.NONE));
     ReplicaFacts facts =
         pass.finish(
             new CopyTimes(view, choice.logDirs()).inSyncUntilMs(replica, held, metadata), held);

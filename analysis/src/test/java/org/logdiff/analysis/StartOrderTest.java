@@ -52,7 +52,7 @@ class StartOrderTest {
           Planner.resultOf(facts(FIRST_IS_WRONG, placement)).plan().actions().stream()
               .filter(
                   action ->
-                      PlanWords.of(action).title().startsWith("Start kafka2 and kafka3, and move"))
+                      PlanWords.of(action).title().startsWith("Start kafka2 and kafka3, so that"))
               .filter(
                   action ->
                       action.operations().stream()
@@ -86,6 +86,14 @@ class StartOrderTest {
                 .toList();
         List<?> types = actions.stream().map(Action::type).toList();
         String plan = electable + " " + actions;
+        // Kafka's tool refuses a list of replicas that has a stopped broker.
+        assertEquals(
+            started.contains(1),
+            actions.stream()
+                .filter(action -> action.phase().isUrgent())
+                .anyMatch(
+                    action -> PlanWords.of(action).toString().contains("--reassignment-json-file")),
+            plan);
         assertTrue(
             started.containsAll(List.of(2, 3)) && electable.stream().anyMatch(started::contains),
             plan);

@@ -52,6 +52,9 @@ public record Detail(
     ABANDONED,
     /** The coordinators look for its transactional id in another partition. */
     HAS_NO_COORDINATOR,
+    /** The open transaction has the last producer epoch, at which no coordinator commits. */
+    EPOCH_IS_EXHAUSTED,
+
     /** All replicas were read, and have the transaction open. */
     OPEN_ON_ALL_REPLICAS,
     /** The producer runs a later transaction, whose marker will end the open one too. */
@@ -90,6 +93,12 @@ public record Detail(
 
     /** The batches are intact, and out of order only because two segments overlap. */
     SEGMENTS_OVERLAP,
+
+    /** Another replica ends before the damage does, and has records to fetch from this one. */
+    BLOCKS_FOLLOWER,
+
+    /** The logs differ where no follower truncates, so no start or election makes them equal. */
+    SURVIVES_TRUNCATION,
 
     /** The broker builds the missing index by itself. */
     INDEX_IS_BUILT_AT_START,

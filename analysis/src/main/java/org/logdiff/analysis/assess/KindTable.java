@@ -33,15 +33,10 @@ public record KindTable(
    */
   public static KindTable of(Finding finding) {
     if (finding.detail().has(Detail.Fact.SEGMENTS_OVERLAP)) {
-      KindTable row = of(finding.kind());
-      return new KindTable(
-          row.verdict,
-          row.meaning,
-          row.lack,
-          row.divergence,
-          row.event,
-          Consequence.FILES_DISAGREE,
-          row.followUp);
+      return of(finding.kind()).with(Consequence.FILES_DISAGREE);
+    }
+    if (finding.detail().has(Detail.Fact.SURVIVES_TRUNCATION)) {
+      return of(finding.kind()).with(Consequence.RECORDS_DIFFER);
     }
     return of(
         finding.detail().has(Detail.Fact.IS_OTHER_PARTITIONS_LOG)
@@ -242,7 +237,6 @@ public record KindTable(
           LINGERING_TOMBSTONES,
           FUTURE_TIMESTAMP,
           SPLIT_TRANSACTION,
-          MISPLACED_GROUP_OFFSETS,
           SCHEMAS_TOPIC_NOT_COMPACTED,
           START_DISCARDS_DIRECTORY,
           VOTER_DISK_REPLACED ->
@@ -253,6 +247,24 @@ public record KindTable(
               Divergence.NONE,
               NO_EVENT,
               Consequence.NONE,
+              FollowUp.NONE);
+      case MISPLACED_GROUP_OFFSETS ->
+          new KindTable(
+              Verdict.CONSISTENT,
+              KindMeaning.NONE,
+              Lack.NONE,
+              Divergence.NONE,
+              NO_EVENT,
+              Consequence.GROUPS_LOSE_OFFSETS,
+              FollowUp.NONE);
+      case UNREACHABLE_LOG_END ->
+          new KindTable(
+              Verdict.CONSISTENT,
+              KindMeaning.NONE,
+              Lack.NONE,
+              Divergence.NONE,
+              NO_EVENT,
+              Consequence.LOG_END_IS_UNREACHABLE,
               FollowUp.NONE);
       case STALLED_CLEANER ->
           new KindTable(
@@ -408,6 +420,10 @@ public record KindTable(
               Consequence.RECORDS_ARE_UNACCOUNTED,
               FollowUp.NONE);
     };
+  }
+
+  private KindTable with(Consequence other) {
+    return new KindTable(verdict, meaning, lack, divergence, event, other, followUp);
   }
 
   /** A kind that is not listed here counts against a start, which is the safe side. */

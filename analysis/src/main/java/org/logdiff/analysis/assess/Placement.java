@@ -3,12 +3,14 @@ package org.logdiff.analysis.assess;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
@@ -152,6 +154,19 @@ public record Placement(
   public static Placement of(
       TopicPartition partition, ClusterMetadataLog metadata, GivenConfig given) {
     return of(partition, metadata.topic(partition.topic()), given).until(metadata.lastRecordMs());
+  }
+
+  /** As a running cluster has described it. */
+  public static Placement of(FetchManifest.Partition fetched) {
+    return new Placement(
+        fetched.replicas(),
+        fetched.isr(),
+        Objects.requireNonNullElse(fetched.elr(), List.of()),
+        fetched.leader(),
+        null,
+        fetched.describedAtMs(),
+        Set.copyOf(fetched.isr()),
+        Map.of());
   }
 
   /** The same, knowing up to when the metadata log that it is from has no further change. */

@@ -108,6 +108,7 @@ public final class ReplicaStates {
           Math.max(
               lastMissingOffset,
               finding.kind() == FindingKind.MISSING_SEGMENT
+                      || finding.detail().has(Detail.Fact.BLOCKS_FOLLOWER)
                   ? finding.candidateOffsets().get(0).last()
                   : finding.candidateOffsets().get(0).first());
     }

@@ -57,6 +57,7 @@ final class HangingTransactionCheck implements ReplicaCheck {
           case LATE_DATA, NOT_RUNNING -> "has no transaction to which the data belongs";
           case NO_COORDINATOR ->
               "no longer finds it, because __transaction_state has got more partitions";
+          case EPOCH_EXHAUSTED -> "cannot end it at producer epoch 32767 (KAFKA-20090)";
           case FORGOTTEN -> "has forgotten the producer";
           case FINISHED, MAY_BE_COMMITTED -> "has ended it";
           // Other checks report what the log shows by itself.
@@ -86,7 +87,9 @@ final class HangingTransactionCheck implements ReplicaCheck {
                     .formatted(data.firstOffset(), data.lastOffset(), data.epoch()))
             .observed(statement(judged))
             .inferred(
-                (outlook.eventMs() == null || outlook.reason() == Outlook.Reason.NO_COORDINATOR
+                (outlook.eventMs() == null
+                            || outlook.reason() == Outlook.Reason.NO_COORDINATOR
+                            || outlook.reason() == Outlook.Reason.EPOCH_EXHAUSTED
                         ? ""
                         : "all its markers were written by "
                             + Instant.ofEpochMilli(outlook.eventMs())

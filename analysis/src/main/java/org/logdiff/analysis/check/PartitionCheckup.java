@@ -12,6 +12,7 @@ import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.check.account.PartitionAccount;
 import org.logdiff.analysis.check.account.SegmentTraces;
+import org.logdiff.analysis.check.account.UnreachableLogEnd;
 import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.check.start.StartFindings;
 import org.logdiff.analysis.config.ConfigKey;
@@ -129,6 +130,11 @@ final class PartitionCheckup {
         coordinator
             .contradictionIn(source)
             .ifPresent(each -> notes.add(each.openNote(replica.name())));
+      }
+      if (target.isWhole()
+          && bytes.total == 0
+          && notes.stream().noneMatch(NotExamined::leavesVerdictOpen)) {
+        UnreachableLogEnd.of(context.partition(), topicId, replica).ifPresent(findings::add);
       }
       return new CheckedPartition(
           source.partition().toString(),

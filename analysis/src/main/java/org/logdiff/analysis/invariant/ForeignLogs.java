@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.LogEnd;
 import org.logdiff.analysis.replica.PartitionCopy;
@@ -28,6 +30,8 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.checkpoint.CleanShutdownMarker;
+import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.index.TimeIndexEntry;
@@ -46,7 +50,7 @@ import org.logdiff.format.layout.PartitionDirectoryName;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>another partition has the same segment, and more speaks for this partition</td><td>its own log</td></tr>
+ * <tr><td>a</td><td>another partition has the same segment, and more speaks for this partition, or another replica confirms it and nothing contradicts it</td><td>its own log</td></tr>
  * <tr><td>b</td><td>another partition has the same segment, and more speaks for that partition</td><td>a copy</td></tr>
  * <tr><td>c</td><td>another partition has the same segment, and as much speaks for either</td><td>in doubt</td></tr>
  * <tr><td>d</td><td>its leader epochs contradict the metadata log</td><td>in doubt</td></tr>
@@ -161,7 +165,11 @@ public final class ForeignLogs {
     Standing theirs = standing(twin, other, last);
     long first = Math.max(replica.logStartOffset(), shared.get(0).baseOffset());
     long end = Math.min(replica.logEndOffset(), LogEnd.of(last));
-    if (ours.compareTo(theirs) > 0 || end <= first) {
+    boolean isConfirmed =
+        ours == Standing.CONFIRMED
+            && fitsTimeIndex(replica, last, new BatchLocator())
+            && !showsCopying(own, last, twin, other);
+    if (isConfirmed || ours.compareTo(theirs) > 0 || end <= first) {
       return Optional.empty();
     }
     OffsetRange offsets = new OffsetRange(first, end - 1);
@@ -171,7 +179,13 @@ public final class ForeignLogs {
     if (ours == theirs || ours == Standing.SHARED) {
       return Optional.of(
           new Suspicion(
-              offsets, same + ", so one is probably a copy of the other", Optional.empty()));
+              offsets,
+              same
+                  + ", so one is probably a copy of the other"
+                  + (ours == Standing.UNKNOWN
+                      ? ", unless a producer writes the same records to both; another replica would tell"
+                      : ""),
+              Optional.empty()));
     }
     boolean hasOwnTail = end < replica.logEndOffset();
     for (Log sibling : siblingsOf(own)) {
@@ -184,6 +198,35 @@ public final class ForeignLogs {
             offsets,
             same + contradiction(own, replica).map(why -> ", and " + why).orElse(""),
             hasOwnTail ? Optional.empty() : Optional.of(twin.partition())));
+  }
+
+  /**
+   * Whether the files' times are those of a copy. Either the segment was written after the broker's
+   * shutdown, or all files have the other partition's times to the millisecond, although a broker
+   * writes and syncs the files of two partitions one after the other.
+   */
+  private boolean showsCopying(Log own, Segment shared, Log twin, Replica ofTwin)
+      throws IOException {
+    Map<String, Long> times = timesOf(own);
+    DirectoryEntry shutdown =
+        view.describe(own.directory().resolveSibling(CleanShutdownMarker.FILE_NAME));
+    String segment = shared.log().path().getFileName().toString();
+    if (shutdown != null
+        && times.getOrDefault(segment, 0L) > shutdown.lastModifiedMs() + Invariant.CLOCKS_APART_MS
+        && ofTwin.inventory().has(EvidenceKind.FILE_TIMES)) {
+      return true;
+    }
+    boolean isEqual = times.equals(timesOf(twin));
+    for (Log other : siblingsOf(twin)) {
+      isEqual |= times.equals(timesOf(other));
+    }
+    return isEqual && times.values().stream().filter(ms -> ms % 1000 != 0).distinct().count() > 1;
+  }
+
+  private Map<String, Long> timesOf(Log log) throws IOException {
+    Map<String, Long> times = new HashMap<>();
+    view.list(log.directory()).forEach(file -> times.put(file.name(), file.lastModifiedMs()));
+    return times;
   }
 
   /**

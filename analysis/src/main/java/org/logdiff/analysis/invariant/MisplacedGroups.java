@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -16,11 +18,14 @@ import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.analysis.witness.GroupPosition;
+import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.group.GroupPlacement;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -65,6 +70,46 @@ public final class MisplacedGroups {
   }
 
   /**
+   * A note if partitions were added since a broker's last start, and some of the earlier ones,
+   * which have the commits, were not given.
+   */
+  public static Optional<NotExamined> unreadBeforeStart(
+      ClusterMetadataLog metadata, int nodeId, Set<TopicPartition> given) {
+    Map<Integer, Long> createdMs = new TreeMap<>();
+    metadata
+        .topic(GroupPlacement.TOPIC)
+        .ifPresent(
+            topic ->
+                topic
+                    .partitions()
+                    .forEach(
+                        (number, history) ->
+                            createdMs.put(number, createdMs(history.events().get(0)))));
+    long raisedMs = createdMs.values().stream().reduce(-1L, Math::max);
+    long unread =
+        createdMs.entrySet().stream()
+            .filter(
+                each ->
+                    each.getValue() < raisedMs
+                        && !given.contains(new TopicPartition(GroupPlacement.TOPIC, each.getKey())))
+            .count();
+    boolean hasRestarted =
+        metadata.brokerEvents(nodeId).stream()
+            .anyMatch(
+                event ->
+                    event.kind() == BrokerEvent.Kind.REGISTERED && event.timestampMs() > raisedMs);
+    return unread == 0 || hasRestarted
+        ? Optional.empty()
+        : Optional.of(
+            new NotExamined(
+                null,
+                "which consumer groups lose their offsets at this start",
+                "partitions were added to __consumer_offsets, and other brokers have %d of the earlier ones; give their log dirs with --beside"
+                    .formatted(unread),
+                true));
+  }
+
+  /**
    * The offsets that these findings have lost, by group. They are read from the findings' text, so
    * that the plan of a redacted report has the redacted names.
    */
@@ -84,6 +129,11 @@ public final class MisplacedGroups {
       }
     }
     return byGroup;
+  }
+
+  /** A snapshot does not show when a partition was created; that gives -1. */
+  private static long createdMs(PartitionEvent first) {
+    return first.kind() == PartitionEvent.Kind.CREATED ? first.timestampMs() : -1;
   }
 
   private static String groupIn(String summary) {

@@ -82,6 +82,12 @@ final class FindingActions {
     return hazard == null || (isByKind && isCompared) ? isByKind : isOfBrokenLog(hazard);
   }
 
+  /** Whether the finding's replica has records that it gives up as a follower. */
+  static boolean isTruncatedByStart(Finding finding) {
+    return KindMeaning.of(finding) == KindMeaning.CONTRADICTION
+        && !finding.detail().has(Fact.SURVIVES_TRUNCATION);
+  }
+
   /** A wrong or unfounded entry can show that the log has lost a marker; these cannot. */
   private static boolean isOfIndexAlone(Finding finding) {
     return finding.kind() == FindingKind.TRANSACTION_INDEX_MISSING_ENTRY
@@ -116,6 +122,9 @@ final class FindingActions {
   void addAll() {
     for (Finding finding : assessment.findings()) {
       if (isLackedByAll(assessment, finding)) {
+        if (!assessment.facts().comparison().coverage().hasAllReplicas()) {
+          actions.add(Note.FIND_OTHER_REPLICAS, null, List.of(finding));
+        }
         ofMarkerLackedByAll(finding).forEach(type -> actions.add(type, null, List.of(finding)));
         continue;
       }
@@ -134,8 +143,8 @@ final class FindingActions {
   }
 
   /**
-   * Whether every replica lacks the finding's marker, and is stuck without it, or has a later
-   * marker in its place that may be of the right type. The replicas then agree on all keys.
+   * Whether every compared replica lacks the finding's marker, and is stuck without it, or has a
+   * later marker in its place that may be of the right type. The replicas then agree on all keys.
    */
   static boolean isLackedByAll(Assessment assessment, Finding finding) {
     Detail detail = finding.detail();
@@ -143,7 +152,7 @@ final class FindingActions {
         && (detail.has(Fact.OPEN_ON_ALL_REPLICAS)
             || (detail.has(Fact.REPLACED_BY_COMMIT) && !isAborted(finding))
             || (detail.has(Fact.REPLACED_BY_ABORT) && !isCommitted(finding)))
-        && assessment.facts().comparison().coverage().hasAllReplicas();
+        && assessment.isCompared();
   }
 
   /**
@@ -153,7 +162,8 @@ final class FindingActions {
    * The cleaner stops at a transaction that is still open.
    */
   static boolean needsPause(Assessment assessment, Finding finding) {
-    if (!isLackedByAll(assessment, finding)) {
+    if (!isLackedByAll(assessment, finding)
+        || assessment.facts().comparison().coverage().replicasNotCompared() > 0) {
       return KindMeaning.of(finding).isWorsenedByCompaction();
     }
     return !finding.detail().has(Fact.OPEN_ON_ALL_REPLICAS)
@@ -176,6 +186,12 @@ final class FindingActions {
             .filter(each -> each.producerId().equals(finding.producerId()))
             .sorted(Comparator.comparingLong(Target::startOffset))
             .toList();
+    // No marker is written while a replica that was not compared may still be the source of a
+    // rebuild.
+    if (!assessment.facts().comparison().coverage().hasAllReplicas()
+        && isCommitted(ofProducer.get(0))) {
+      return List.of(Note.KEEP_COMMITTED_TRANSACTION, Note.RELEASE_CONSUMERS);
+    }
     if (isCommitted(ofProducer.get(0))
         && ofProducer.stream().noneMatch(FindingActions::isAborted)) {
       return List.of(
@@ -185,10 +201,9 @@ final class FindingActions {
               : COMMIT_TRANSACTION);
     }
     // txns gets the proof that an abort needs.
-    return List.of(
-        ofProducer.stream().allMatch(FindingActions::isAborted)
-            ? Note.RELEASE_CONSUMERS
-            : Note.FIND_OUTCOME);
+    return ofProducer.stream().allMatch(FindingActions::isAborted)
+        ? List.of(Note.RELEASE_CONSUMERS)
+        : List.of(Note.FIND_OUTCOME, Note.RELEASE_CONSUMERS);
   }
 
   private static boolean isCommitted(Finding finding) {
@@ -315,6 +330,7 @@ final class FindingActions {
       case DUPLICATE_PARTITION_DIRECTORY -> List.of(ofDuplicate(finding));
       case TOPIC_ID_MISMATCH -> List.of(MOVE_DIRECTORY_OF_OTHER_TOPIC);
       case STALLED_CLEANER -> List.of(ofStalledCleaner(finding));
+      case UNREACHABLE_LOG_END -> List.of(Note.APPEND_RECORD);
       case UNCLEAN_ELECTION -> List.of(Note.ASK_ABOUT_LOST_RECORDS);
       case MISPLACED_GROUP_OFFSETS -> List.of(Note.COMMIT_OFFSETS_AGAIN);
       case SEGMENT_LOST_ON_ALL_REPLICAS -> List.of(Note.RESTORE_SEGMENT_FROM_BACKUP);

@@ -55,6 +55,25 @@ public record Leaders(Assessment assessment) {
     return assessment.placement().awaitedLeaders().stream().map(this::broker).toList();
   }
 
+  /**
+   * Whether only this replica can be elected; without the ISR, whether it alone has all committed
+   * offsets.
+   */
+  boolean mustLeadFirst(AssessedReplica replica) {
+    if (assessment.placement().isKnown()) {
+      return electable().equals(List.of(replica.broker()));
+    }
+    return assessment.facts().replicas().stream()
+        .filter(own -> own.name().equals(replica.name()) && own.highWatermark() != null)
+        .anyMatch(
+            own ->
+                candidates().stream()
+                    .allMatch(
+                        other ->
+                            other.logEndOffset() != null
+                                && other.logEndOffset() < own.highWatermark()));
+  }
+
   /** All brokers of a partition without a leader; otherwise the candidates outside the ISR. */
   List<Broker> stopped() {
     Placement placement = assessment.placement();

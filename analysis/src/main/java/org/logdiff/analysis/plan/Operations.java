@@ -50,6 +50,7 @@ final class Operations {
       case REBUILD_ON_DISK ->
           own(STOP, SIMULATE_START, WAIT_UNTIL_OUT_OF_ISR_AND_ELR, START, WAIT_UNTIL_IN_ISR);
       case START_BROKER -> own(SIMULATE_START, START, WAIT_UNTIL_IN_ISR);
+      case CHOOSE_REPLICA -> rebuildOutdated();
       case REPLACE_VOTER -> List.of(START.of(Nodes.ALL), WAIT_UNTIL_OBSERVER.of(own()));
       default -> stopIfRequired();
     };
@@ -76,6 +77,18 @@ final class Operations {
 
   private List<Operation> stopIfRequired() {
     return action.preconditions().contains(Precondition.BROKER_STOPPED) ? own(STOP) : List.of();
+  }
+
+  private List<Operation> rebuildOutdated() {
+    Nodes outdated =
+        Nodes.of(
+            action.targets().stream()
+                .flatMap(target -> target.outdated().stream())
+                .distinct()
+                .toList());
+    return outdated.brokers().isEmpty()
+        ? List.of()
+        : List.of(WAIT_UNTIL_DIRECTORY_DROPPED.of(outdated), WAIT_UNTIL_IN_ISR.of(outdated));
   }
 
   private List<Operation> startInOrder() {

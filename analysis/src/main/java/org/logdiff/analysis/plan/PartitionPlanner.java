@@ -34,6 +34,7 @@ import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
@@ -139,8 +140,7 @@ final class PartitionPlanner {
 
   private void ofReplica(AssessedReplica replica) {
     List<Finding> own = grave(finding -> replica.name().equals(finding.replica()));
-    List<Finding> onlyHere =
-        own.stream().filter(each -> KindMeaning.of(each) == KindMeaning.CONTRADICTION).toList();
+    List<Finding> onlyHere = own.stream().filter(FindingActions::isTruncatedByStart).toList();
     if (!onlyHere.isEmpty()) { // a
       actions.add(KEEP_STOPPED, replica, onlyHere);
       actions.add(assessment.isMetadataLog() ? Note.RUN_START : EXPORT_RECORDS, replica, onlyHere);
@@ -163,6 +163,9 @@ final class PartitionPlanner {
     if (assessment.isMetadataLog()) { // c
       actions.add(FileAction.REPLACE_METADATA_LOG, replica, lacks);
       start(replica, lacks);
+    } else if (mustBeSalvaged(replica, lacks)) { // v
+      actions.add(FileAction.SALVAGE, replica, lacks);
+      start(replica, lacks);
     } else if (hasSource || !(assessment.isCompared() || assessment.hasOneReplica())) { // d, e
       actions
           .add(REBUILD_BY_REASSIGNMENT, replica, lacks)
@@ -183,6 +186,27 @@ final class PartitionPlanner {
     } else if (assessment.isStopped(replica) || replica.is(ReplicaState.UNSAFE_TO_START)) { // g
       start(replica, lacks);
     }
+  }
+
+  /** Whether no other replica can take over before this damaged one has led the partition. */
+  private boolean mustBeSalvaged(AssessedReplica replica, List<Finding> lacks) {
+    if (!hasSource) {
+      return lacks.stream().anyMatch(each -> each.detail().has(Detail.Fact.BLOCKS_FOLLOWER));
+    }
+    return FindingActions.areSalvageable(lacks)
+        && lacks.stream().anyMatch(each -> each.kind() == FindingKind.DAMAGED_BATCH)
+        && (replica.is(ReplicaState.UNSAFE_TO_START) || assessment.isAboutToStart(replica))
+        && new Leaders(assessment).mustLeadFirst(replica);
+  }
+
+  /** No replica can catch up, or take the leadership, before the salvaged log is in place. */
+  private boolean waitsForSalvage() {
+    return assessment.replicas().stream()
+        .anyMatch(
+            replica ->
+                mustBeSalvaged(
+                    replica,
+                    grave(each -> replica.name().equals(each.replica()) && needsRebuild(each))));
   }
 
   private void start(AssessedReplica replica, List<Finding> findings) {
@@ -247,7 +271,9 @@ final class PartitionPlanner {
   private void moveLeadership(List<Finding> findings) {
     Leaders leaders = new Leaders(assessment);
     Placement placement = assessment.placement();
-    if (!leaders.mustMove() || (!hasSource && !placement.outOfIsr().isEmpty())) {
+    if (!leaders.mustMove()
+        || waitsForSalvage()
+        || (!hasSource && !placement.outOfIsr().isEmpty())) {
       return;
     }
     actions
@@ -266,7 +292,11 @@ final class PartitionPlanner {
     } else if (assessment.hasGaps()) {
       actions.add(COMPLETE_EVIDENCE, null, findings);
     }
-    assessment.replicas(ReplicaState.BEHIND).forEach(each -> actions.add(CATCH_UP, each, findings));
+    if (!waitsForSalvage()) {
+      assessment
+          .replicas(ReplicaState.BEHIND)
+          .forEach(each -> actions.add(CATCH_UP, each, findings));
+    }
     List<Finding> deleted = assessment.isInternal() ? List.of() : assessment.deletedKeys();
     if (!deleted.isEmpty()) { // k
       actions.add(WRITE_TOMBSTONES, null, deleted);
@@ -291,7 +321,7 @@ final class PartitionPlanner {
   /** Its records are exported, or its log is salvaged. */
   private boolean isSettledByStart(Finding finding) {
     return finding.replica() != null
-        && (KindMeaning.of(finding) == KindMeaning.CONTRADICTION
+        && (FindingActions.isTruncatedByStart(finding)
             || actions.has(FileAction.SALVAGE, assessment.replica(finding.replica()).orElse(null)));
   }
 
@@ -308,7 +338,7 @@ final class PartitionPlanner {
       for (RecordAtRisk.Need need : record.needs()) {
         assessment
             .replica(need.replica())
-            .filter(replica -> need.reason() == RecordAtRisk.Reason.BEHIND)
+            .filter(replica -> need.reason() == RecordAtRisk.Reason.BEHIND && !waitsForSalvage())
             .filter(replica -> !actions.has(REBUILD_BY_REASSIGNMENT, replica))
             .ifPresent(replica -> actions.add(CATCH_UP, replica, List.of()));
       }

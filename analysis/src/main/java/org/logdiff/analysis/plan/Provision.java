@@ -25,7 +25,6 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.KindMeaning;
-import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
@@ -55,6 +54,12 @@ public enum Provision {
   ORDER_ALLOWS_WRONG_LEADER(START_IN_ORDER),
   FOLLOWS_LIKELIEST_CAUSE(MOVE_LEADERSHIP),
   WRONG_REPLICA_LEADS_FIRST(MOVE_LEADERSHIP),
+
+  /** All wrong replicas stay stopped, so the start of the other brokers elects the next leader. */
+  ELECTED_BY_START(MOVE_LEADERSHIP),
+
+  /** {@code ReassignPartitionsCommand.verifyBrokerIds} (Kafka 4.4.0) knows only running brokers. */
+  LIST_MAY_HAVE_STOPPED_BROKER(MOVE_LEADERSHIP),
 
   /** The partition cannot get its next leader without a broker that a later step starts. */
   MOVE_AFTER_REPAIR(MOVE_LEADERSHIP),
@@ -89,6 +94,11 @@ public enum Provision {
       Note.ASK_ABOUT_LOST_RECORDS),
   NEVER_PRODUCE(PRODUCE_AGAIN.types),
   RESET_GROUP_OFFSETS(PRODUCE_AGAIN.types),
+  SALVAGE_FOR_FOLLOWERS(FileAction.SALVAGE),
+  REBUILD_DIVERGED_REPLICA(CHOOSE_REPLICA),
+  RELEASE_BY_OUTCOME(Note.RELEASE_CONSUMERS),
+  STOP_CONSUMERS_BEFORE_START(Note.COMMIT_OFFSETS_AGAIN),
+  REPLACE_TRANSACTIONAL_ID(ClusterAction.ABORT_TRANSACTION),
   FIND_WRONG_TOPIC_ID(FileAction.MOVE_DIRECTORY_OF_OTHER_TOPIC),
   WRITE_TOPIC_ID_BY_HAND(FileAction.RESTORE_STRAY_DIRECTORY),
   CONSIDER_OTHER_REPLICAS(FileAction.RESTORE_MISSING_FILES, FileAction.RESTORE_DELETED_SEGMENTS),
@@ -118,7 +128,11 @@ public enum Provision {
       case FETCH_FROM_CLUSTER -> partition(Assessment::isFetched);
       case REBUILD_IF_COPY_IS_WHOLE -> finding(Finding::mayBeOfIncompleteCopy);
       case START_IS_UNSAFE -> finding(each -> KindMeaning.of(each) == KindMeaning.UNSAFE_TO_START);
-      case START_TRUNCATES -> target -> target.replica().is(ReplicaState.ONLY_COPY);
+      case START_TRUNCATES ->
+          target ->
+              target.assessment().allFindings().stream()
+                  .filter(each -> target.replica().name().equals(each.replica()))
+                  .anyMatch(FindingActions::isTruncatedByStart);
       case START_MAKES_LOSS_FINAL ->
           finding(each -> each.kind() == FindingKind.UNACCOUNTED_RECORDS);
       case START_MISSES_TOMBSTONES -> finding(each -> KindMeaning.of(each).isOfReplicaBehind());
@@ -152,6 +166,28 @@ public enum Provision {
               electsOnly(
                   target,
                   target.assessment().lacking().stream().map(AssessedReplica::broker).toList());
+      case ELECTED_BY_START ->
+          all(!action.started().isEmpty())
+              .and(MOVE_AFTER_REPAIR.rule(action).negate())
+              .and(
+                  partition(
+                      each ->
+                          each.placement().isOffline()
+                              && each.lacking().stream()
+                                  .map(AssessedReplica::broker)
+                                  .allMatch(action.leftStopped()::contains)));
+      case LIST_MAY_HAVE_STOPPED_BROKER ->
+          ELECTED_BY_START
+              .rule(action)
+              .negate()
+              .and(
+                  partition(
+                      each ->
+                          each.replicas().stream()
+                              .anyMatch(
+                                  replica ->
+                                      each.isStopped(replica)
+                                          || action.leftStopped().contains(replica.broker()))));
       case MOVE_AFTER_REPAIR ->
           target ->
               electsOnly(target, action.leftStopped())
@@ -185,6 +221,16 @@ public enum Provision {
       case PRODUCE_AGAIN -> partition(each -> !each.isInternal());
       case NEVER_PRODUCE -> partition(Assessment::isInternal);
       case RESET_GROUP_OFFSETS -> partition(each -> each.topic().equals("__consumer_offsets"));
+      case SALVAGE_FOR_FOLLOWERS ->
+          finding(each -> each.detail().has(Detail.Fact.BLOCKS_FOLLOWER))
+              .or(target -> !target.sources().isEmpty());
+      case REBUILD_DIVERGED_REPLICA ->
+          finding(each -> each.detail().has(Detail.Fact.SURVIVES_TRUNCATION));
+      case RELEASE_BY_OUTCOME -> finding(each -> each.kind() != FindingKind.LOST_ABORT_MARKER);
+      case STOP_CONSUMERS_BEFORE_START ->
+          partition(each -> !each.facts().command().aboutToStart().isEmpty());
+      case REPLACE_TRANSACTIONAL_ID ->
+          target -> target.details().anyMatch(each -> each.has(Detail.Fact.EPOCH_IS_EXHAUSTED));
       case FIND_WRONG_TOPIC_ID -> finding(each -> Directories.of(each).size() != 1);
       case WRITE_TOPIC_ID_BY_HAND -> finding(each -> Directories.topicIdToWrite(each).isEmpty());
       case CONSIDER_OTHER_REPLICAS -> partition(each -> !each.hasOneReplica());

@@ -7,8 +7,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
@@ -102,6 +105,27 @@ public record Target(
     return finding.fault() == null || finding.fault().records().isEmpty()
         ? finding.offset()
         : finding.fault().records().get(0).first();
+  }
+
+  /**
+   * The replicas that have the records of an earlier leader epoch where the logs differ. Empty
+   * unless nothing else is at issue, and a reassignment can leave them out.
+   */
+  public List<Broker> outdated() {
+    List<Finding> open =
+        assessment.allFindings().stream().filter(KindMeaning::asksWhoIsCorrect).toList();
+    List<Broker> named =
+        assessment.replicas(ReplicaState.ONLY_COPY).stream().map(AssessedReplica::broker).toList();
+    return open.stream()
+                .allMatch(
+                    each ->
+                        each.replica() != null
+                            && each.detail().has(Detail.Fact.SURVIVES_TRUNCATION))
+            && named.size() < assessment.replicas().size()
+            && leaders().assigned().size() == assessment.replicas().size()
+            && named.stream().allMatch(each -> each.nodeId() != null)
+        ? named
+        : List.of();
   }
 
   /** Who is to lead, and the lists for reassignments. */

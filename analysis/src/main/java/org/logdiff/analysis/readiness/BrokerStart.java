@@ -43,6 +43,7 @@ import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.invariant.ClusterWitnesses;
 import org.logdiff.analysis.invariant.LinkedFiles;
+import org.logdiff.analysis.invariant.MisplacedGroups;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -218,6 +219,24 @@ final class BrokerStart {
     return name;
   }
 
+  /** A broker reads the number of partitions of __consumer_offsets only when it starts. */
+  void addMisplacedGroups() {
+    Map<Path, String> names = new LinkedHashMap<>();
+    cluster.nodes().forEach(node -> node.paths().forEach(path -> names.put(path, node.name())));
+    MisplacedGroups.in(view, names, metadata, request.config())
+        .forEach(
+            (partition, found) -> found.forEach(each -> add(partition, each.withReplica(name))));
+    Set<TopicPartition> given = new HashSet<>();
+    cluster.nodes().forEach(node -> given.addAll(node.partitions()));
+    nodeId()
+        .flatMap(node -> MisplacedGroups.unreadBeforeStart(metadata, node, given))
+        .ifPresent(notes::add);
+  }
+
+  boolean hasData() {
+    return own.hasData();
+  }
+
   /** The errors of the start itself, as far as they are known. */
   List<Finding> harm(ComparedReplicas compared) {
     return Stream.concat(
@@ -300,6 +319,16 @@ final class BrokerStart {
           .ifPresent(balances::add);
     }
     balances.forEach(this::requireFindings);
+    checked.forEach(
+        (directory, log) ->
+            log.findings().stream()
+                .filter(finding -> finding.kind() == FindingKind.UNREACHABLE_LOG_END)
+                .forEach(
+                    finding ->
+                        add(
+                            directory.getFileName().toString(),
+                            finding.withSummary(
+                                directory.getFileName() + ": " + finding.summary()))));
     List<Finding> all = new ArrayList<>(compared.asFollower(nodeId()));
     all.addAll(served.join(findings, this::brokerOf));
     List<StartReport.StartedLogDir> started =

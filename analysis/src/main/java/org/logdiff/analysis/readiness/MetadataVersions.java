@@ -85,14 +85,31 @@ public record MetadataVersions(String release, int lowest, int highest) {
    * Why the controller refuses a broker of this release ({@code
    * ClusterControlManager.registerBroker}); empty if it does not.
    */
-  Optional<String> refusalOfFeatures(Map<String, Integer> features) {
-    return features.entrySet().stream()
-        .filter(feature -> !supports(feature.getKey(), feature.getValue()))
+  Optional<String> refusalOfFeatures(RaftLog log, int nodeId) {
+    List<String> foreign = foreignFeatures(log, nodeId);
+    return log.features().entrySet().stream()
+        .filter(
+            feature ->
+                !supports(feature.getKey(), feature.getValue())
+                    && !foreign.contains(feature.getKey()))
         .findFirst()
         .map(
             feature ->
                 "the cluster has %s=%d, which Kafka %s does not support, so the broker cannot register"
                     .formatted(feature.getKey(), feature.getValue(), release));
+  }
+
+  /**
+   * The enabled features that Apache Kafka does not have, unless the node's own registration shows
+   * that its software lacks them too.
+   */
+  static List<String> foreignFeatures(RaftLog log, int nodeId) {
+    Map<String, Integer> supported = log.registeredFeatures().getOrDefault(nodeId, log.features());
+    return log.features().entrySet().stream()
+        .filter(feature -> feature.getValue() > 0 && !FEATURES.containsKey(feature.getKey()))
+        .filter(feature -> supported.getOrDefault(feature.getKey(), 0) >= feature.getValue())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   public boolean supports(String feature, int level) {

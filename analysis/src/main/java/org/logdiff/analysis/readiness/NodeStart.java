@@ -50,6 +50,11 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
         .ifPresent(check -> hazards.addAll(check.hazards(request.release())));
     if (isKRaft(own, cluster, request)) {
       ofSeveralLogDirs(own, cluster).ifPresent(notes::add);
+      cluster
+          .quorum()
+          .latest()
+          .flatMap(log -> ofDistribution(own, log, request.release()))
+          .ifPresent(notes::add);
       newDisks.forEach(
           path -> hazards.add(new Hazard(Hazard.Cause.NOT_FORMATTED, path, path + " is empty")));
     }
@@ -76,7 +81,7 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
             () ->
                 latest
                     .filter(any -> own.hasData())
-                    .flatMap(each -> release.refusalOfFeatures(each.features())))
+                    .flatMap(each -> release.refusalOfFeatures(each, own.nodeId().orElse(-1))))
         .map(
             why ->
                 new Hazard(
@@ -84,6 +89,28 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
                     own.inUse(PartitionStart.METADATA)
                         .orElse(own.first().resolve(PartitionStart.METADATA.toString())),
                     why));
+  }
+
+  /** The answer is open unless the node starts with software that is known to have the features. */
+  private static Optional<NotExamined> ofDistribution(
+      BrokerLogDirs own, RaftLog log, MetadataVersions release) {
+    int node = own.nodeId().orElse(-1);
+    List<String> foreign = MetadataVersions.foreignFeatures(log, node);
+    boolean isOpen =
+        !release.equals(MetadataVersions.any())
+            || (own.hasData() && !log.registeredFeatures().containsKey(node));
+    return foreign.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new NotExamined(
+                own.name(),
+                "the rules of another distribution or release",
+                "the cluster has %s, which Apache Kafka %s lacks. The start was simulated by Apache Kafka's rules%s"
+                    .formatted(
+                        Words.and(foreign),
+                        release.release(),
+                        isOpen ? ", and fails unless the node's software has these features" : ""),
+                isOpen));
   }
 
   /** Source: {@code MetadataVersion.isDirectoryAssignmentSupported}, Kafka 4.4.0. */

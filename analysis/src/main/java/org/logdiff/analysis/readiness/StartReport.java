@@ -112,13 +112,17 @@ public record StartReport(
           absent);
     }
 
-    /** Whether records may drop out that the evidence does not account for, or files disagree. */
+    /**
+     * Whether records or committed offsets may drop out that the evidence does not account for, or
+     * files disagree.
+     */
     public boolean hasUnaccountedRecords() {
       return findings.stream()
           .anyMatch(
               finding ->
                   finding.kind() == FindingKind.UNACCOUNTED_RECORDS
-                      || finding.kind() == FindingKind.FILES_DISAGREE);
+                      || finding.kind() == FindingKind.FILES_DISAGREE
+                      || finding.kind() == FindingKind.MISPLACED_GROUP_OFFSETS);
     }
 
     /** Whether the start itself does harm, or fails. */

@@ -142,6 +142,12 @@ public final class Starts {
             new ComparedReplicas(comparison.partitions(), cluster.metadata(), request.config());
         tellHarm(starts, compared, reading.get().listener());
       }
+      if (reading.isPresent()) {
+        starts.stream()
+            .filter(BrokerStart::hasData)
+            .findFirst()
+            .ifPresent(BrokerStart::addMisplacedGroups);
+      }
       facts =
           new StartFacts(
               view,

@@ -80,7 +80,8 @@ public enum FindingKind {
   SCHEMAS_TOPIC_NOT_COMPACTED("schemas-topic-not-compacted", Severity.WARNING),
   FILES_DISAGREE("files-disagree", Severity.WARNING),
   MISPLACED_GROUP_OFFSETS("misplaced-group-offsets", Severity.WARNING),
-  SEGMENT_LOST_ON_ALL_REPLICAS("segment-lost-on-all-replicas", Severity.ERROR);
+  SEGMENT_LOST_ON_ALL_REPLICAS("segment-lost-on-all-replicas", Severity.ERROR),
+  UNREACHABLE_LOG_END("unreachable-log-end", Severity.WARNING);
 
   private final String id;
   private final Severity severity;

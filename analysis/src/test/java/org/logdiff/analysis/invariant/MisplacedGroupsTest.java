@@ -1,6 +1,7 @@
 package org.logdiff.analysis.invariant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -89,5 +90,25 @@ class MisplacedGroupsTest {
     commit(added, 0, moved, 9, 5000);
     added.writeTo(logDir, TOPIC + "-1");
     assertEquals(List.of(), summaries());
+  }
+
+  @Test
+  void aStartIsOpenIfItIsTheFirstSinceTheRaiseAndTheCommitsAreElsewhere() {
+    new WrittenMetadata(TOPIC, 1000)
+        .registers(1)
+        .partition(0, 2)
+        .at(4000)
+        .partition(1, 1)
+        .at(5000)
+        .registers(3)
+        .writeTo(logDir);
+    ClusterMetadataLog metadata = ClusterMetadataLog.read(List.of(logDir), Set.of(TOPIC));
+
+    assertTrue(
+        MisplacedGroups.unreadBeforeStart(metadata, 1, Set.of()).orElseThrow().leavesVerdictOpen());
+    assertTrue(MisplacedGroups.unreadBeforeStart(metadata, 3, Set.of()).isEmpty());
+    assertTrue(
+        MisplacedGroups.unreadBeforeStart(metadata, 1, Set.of(new TopicPartition(TOPIC, 0)))
+            .isEmpty());
   }
 }

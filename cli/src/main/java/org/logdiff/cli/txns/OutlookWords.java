@@ -56,7 +56,7 @@ final class OutlookWords {
   /** Whether the coordinator's times are those of this transaction. */
   private static boolean isOfThisOne(Outlook outlook) {
     return switch (outlook.reason()) {
-      case RUNNING, NO_TIMEOUT, NO_COORDINATOR, COORDINATOR_CHANGED -> true;
+      case RUNNING, NO_TIMEOUT, NO_COORDINATOR, EPOCH_EXHAUSTED, COORDINATOR_CHANGED -> true;
       case COORDINATOR_LATE, COORDINATOR_OFFLINE -> outlook.abortsAtMs() != null;
       default -> false;
     };
@@ -125,6 +125,9 @@ final class OutlookWords {
           NO
               + "the coordinators have forgotten this producer. No partition of __transaction_state has an entry for it."
               + outcome(outlook);
+      case EPOCH_EXHAUSTED ->
+          NO
+              + "its producer epoch is 32767, the highest possible, so the coordinator can neither commit nor abort it (KAFKA-20090). Only a release with the fix, such as Kafka 4.4, aborts it at its timeout.";
       case NO_COORDINATOR ->
           NO
               + "__transaction_state has got more partitions, and the transactional id no longer hashes to the partition that has its Ongoing entry. The brokers were restarted since, so no coordinator will ever end it. It was never committed.";

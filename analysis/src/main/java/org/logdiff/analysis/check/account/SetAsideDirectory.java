@@ -1,10 +1,12 @@
 package org.logdiff.analysis.check.account;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.UtcTime;
+import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -12,9 +14,14 @@ import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.batch.SegmentCursor;
+import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.EpochEntry;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
@@ -54,20 +61,81 @@ final class SetAsideDirectory {
         .orElse(-1);
   }
 
-  /** A deleted topic begins no further leader epoch, and taking a replica away does. */
+  /**
+   * Whether the partition has outlived this directory on another broker. A deleted topic begins no
+   * further leader epoch, and a broker gives up all its partitions at once. The directory's own
+   * leader epochs do not suffice: Kafka 4.4.0 can leave that checkpoint empty.
+   */
   private boolean goesOnIn(List<Path> logDirs) throws IOException {
     for (Path logDir : logDirs) {
       Optional<PartitionDirectory> other =
           PartitionDirectory.list(view, logDir.resolve(name.partition().toString()));
-      if (other.isPresent()
-          && topicId.isPresent()
-          && topicId.equals(topicIdOf(other.get()))
-          && lastEpoch >= 0
-          && lastEpochOf(other.get()) > lastEpoch) {
+      if (other.isEmpty() || !isOfSameTopic(other.get())) {
+        continue;
+      }
+      int epoch = lastEpochOf(other.get());
+      if (lastEpoch >= 0 && epoch > lastEpoch) {
+        return true;
+      }
+      long end = PartitionCopy.of(view, other.get().path(), name.partition()).logEndOffset();
+      boolean hasLaterEpoch =
+          lastEpoch < 0
+              && lastBatchUpTo(directory)
+                  .filter(batch -> epoch > batch.partitionLeaderEpoch())
+                  .isPresent();
+      if (end > offsets.last() && (hasLaterEpoch || keepsAnotherPartition())) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Before Kafka 2.8 topics have no ids, so an equal batch has to show it. */
+  private boolean isOfSameTopic(PartitionDirectory other) throws IOException {
+    if (topicId.isPresent()) {
+      return topicId.equals(topicIdOf(other));
+    }
+    Optional<RecordBatchHeader> own = lastBatchUpTo(directory);
+    return own.isPresent() && own.equals(lastBatchUpTo(other.path()));
+  }
+
+  private boolean keepsAnotherPartition() throws IOException {
+    Optional<LogDirectory> logDir = LogDirectory.list(view, directory.toAbsolutePath().getParent());
+    for (PartitionDirectoryName other : logDir.map(LogDirectory::partitions).orElse(List.of())) {
+      if (other.state() == PartitionDirectoryName.State.CURRENT
+          && other.partition().topic().equals(name.partition().topic())) {
+        Optional<PartitionDirectory> listing = logDir.orElseThrow().partition(other);
+        if (topicId.isPresent()
+            && listing.isPresent()
+            && topicId.equals(topicIdOf(listing.get()))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** The last batch of a log that does not lie beyond this directory's offsets. */
+  private Optional<RecordBatchHeader> lastBatchUpTo(Path log) throws IOException {
+    Optional<SegmentFiles> segment =
+        PartitionDirectory.list(view, log).stream()
+            .flatMap(listing -> listing.segments().stream())
+            .filter(each -> each.log().sizeBytes() > 0 && each.baseOffset() <= offsets.last())
+            .reduce((earlier, later) -> later);
+    if (segment.isEmpty()) {
+      return Optional.empty();
+    }
+    try (ReadOnlyFile file = view.open(segment.get().log().path())) {
+      SegmentCursor headers = SegmentCursor.ofHeaders();
+      headers.open(file, segment.get().baseOffset());
+      RecordBatchHeader last = null;
+      while (headers.next() == SpanKind.BATCH && headers.baseOffset() <= offsets.last()) {
+        last = headers.header();
+      }
+      return Optional.ofNullable(last);
+    } catch (NoSuchFileException e) {
+      return Optional.empty(); // a running broker has erased it meanwhile
+    }
   }
 
   /**
@@ -131,7 +199,7 @@ final class SetAsideDirectory {
     if (name.state() == PartitionDirectoryName.State.DELETE && goesOnIn(allLogDirs)) {
       return entry(
           Reason.REASSIGNED,
-          "another broker has the partition in a later leader epoch, so the replica was reassigned");
+          "the partition has gone on without this broker, so the replica was reassigned");
     }
     return entry(
         Reason.TOPIC_UNKNOWN,

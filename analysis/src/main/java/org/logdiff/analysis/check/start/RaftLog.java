@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * @param firstMetadataVersion the one that a start loads first, from the snapshot if there is one
  * @param highestMetadataVersion of all that a start loads
  * @param features the last level of each other feature
+ * @param registeredFeatures by node id, the highest level of each feature that the broker supports
  * @param storedEpoch by {@code quorum-state}; 0 without it
  */
 public record RaftLog(
@@ -37,9 +38,10 @@ public record RaftLog(
     int firstMetadataVersion,
     int highestMetadataVersion,
     Map<String, Integer> features,
+    Map<Integer, Map<String, Integer>> registeredFeatures,
     int storedEpoch) {
   public static final RaftLog EMPTY =
-      new RaftLog(0, 0, 0, 0, -1, null, -1, Map.of(), Map.of(), 0, 0, 0, Map.of(), 0);
+      new RaftLog(0, 0, 0, 0, -1, null, -1, Map.of(), Map.of(), 0, 0, 0, Map.of(), Map.of(), 0);
 
   /** The order by which votes are granted. */
   static final Comparator<RaftLog> LATEST_LAST =
@@ -52,6 +54,7 @@ public record RaftLog(
     epochStarts = new TreeMap<>(epochStarts);
     voters = new TreeMap<>(voters);
     features = new TreeMap<>(features == null ? Map.of() : features); // null in older slim copies
+    registeredFeatures = new TreeMap<>(registeredFeatures == null ? Map.of() : registeredFeatures);
   }
 
   /** With the voters of {@code controller.quorum.voters}, unless its own files name some. */
@@ -72,6 +75,7 @@ public record RaftLog(
             firstMetadataVersion,
             highestMetadataVersion,
             features,
+            registeredFeatures,
             storedEpoch);
   }
 

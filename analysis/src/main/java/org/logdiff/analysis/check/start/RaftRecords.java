@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.check.start.BrokerBatches.Batch;
 import org.logdiff.format.Bytes;
@@ -38,6 +39,7 @@ final class RaftRecords {
   private int firstMetadataVersion;
   private int highestMetadataVersion;
   private final Map<String, Integer> features = new TreeMap<>();
+  private final Map<Integer, Map<String, Integer>> registeredFeatures = new TreeMap<>();
   private long lastChangeOffset = -1;
   private long lastContainedTimestampMs = -1;
   private ControlRecord.Type firstType;
@@ -64,6 +66,18 @@ final class RaftRecords {
   /** The last level of each feature but metadata.version. */
   Map<String, Integer> features() {
     return features;
+  }
+
+  /** By node id, the highest level of each feature in the broker's last registration. */
+  Map<Integer, Map<String, Integer>> registeredFeatures() {
+    return registeredFeatures;
+  }
+
+  /** Confluent Server, for example, has confluent.metadata.version in place of metadata.version. */
+  private boolean isOfOtherDistribution() {
+    return Stream.concat(Stream.of(features), registeredFeatures.values().stream())
+        .flatMap(levels -> levels.keySet().stream())
+        .anyMatch(name -> name.endsWith(".metadata.version"));
   }
 
   long lastChangeOffset() {
@@ -134,7 +148,7 @@ final class RaftRecords {
           file,
           "it names voters, as only a snapshot of the metadata log does");
     }
-    if (records.metadataVersion == 0) {
+    if (records.metadataVersion == 0 && !records.isOfOtherDistribution()) {
       throw new LoadFailure(cause, file, "it has no record of metadata.version");
     }
   }
@@ -169,7 +183,8 @@ final class RaftRecords {
       lastType = null;
       Optional<MessageReading> reading = batch.header().isControl() ? control() : data();
       firstType = i == 0 ? lastType : firstType;
-      if (reading.isEmpty()) {
+      if (reading.isEmpty()
+          || (reading.get() instanceof MessageReading.UnknownType && isOfOtherDistribution())) {
         continue;
       }
       if (reading.get() instanceof MessageReading.Unreadable unreadable) {
@@ -218,6 +233,10 @@ final class RaftRecords {
       highestMetadataVersion = Math.max(highestMetadataVersion, metadataVersion);
     } else if (body instanceof MetadataBody.FeatureLevel level) {
       features.put(level.name(), (int) level.featureLevel());
+    } else if (body instanceof MetadataBody.RegisterBroker broker) {
+      Map<String, Integer> highest = new TreeMap<>();
+      broker.features().forEach(each -> highest.put(each.name(), (int) each.maxSupportedVersion()));
+      registeredFeatures.put(broker.brokerId(), highest);
     }
     return body != null && !(body instanceof MetadataBody.Undecoded)
         ? Optional.empty()

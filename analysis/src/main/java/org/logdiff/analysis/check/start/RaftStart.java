@@ -109,6 +109,7 @@ final class RaftStart {
         records.firstMetadataVersion(),
         records.highestMetadataVersion(),
         records.features(),
+        records.registeredFeatures(),
         state.leaderEpoch());
   }
 

@@ -192,12 +192,23 @@ public final class Lineage {
     return partedAt[r][newest] != NOWHERE
         && latestEpoch(r) >= 0
         && latestEpoch(r) < latestEpoch(newest)
+        && !sharesLaterEpoch(r, newest)
         && conflicts(r, newest)
             .noneMatch(
                 conflict ->
                     conflict.offset() == partedAt[r][newest]
                         && conflict.epoch() >= 0
                         && conflict.epoch() == conflict.otherEpoch());
+  }
+
+  /** A follower truncates only to the end of the last epoch that it shares with the leader. */
+  private boolean sharesLaterEpoch(int r, int leader) {
+    Replica replica = replicas.get(r);
+    return replica.leaderEpochs().entries().stream()
+        .filter(
+            entry ->
+                entry.startOffset() > partedAt[r][leader] && replica.covers(entry.startOffset()))
+        .anyMatch(replicas.get(leader).leaderEpochs().entries()::contains);
   }
 
   /**

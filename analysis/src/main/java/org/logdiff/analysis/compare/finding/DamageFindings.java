@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.check.account.SegmentTraces;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.TailJudge;
 import org.logdiff.analysis.compare.scan.DamagedStretches;
 import org.logdiff.analysis.compare.scan.DamagedTails;
 import org.logdiff.analysis.compare.scan.DifferenceScan;
@@ -25,9 +28,11 @@ import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.format.Damage;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
 /** Turns damaged stretches of logs into findings (docs/internals/semantics.md, 5.3 q). */
@@ -54,6 +59,7 @@ final class DamageFindings {
     boolean isTorn = tail.map(TailCase::isTorn).orElse(false);
     FindingKind kind = isTorn ? FindingKind.TORN_TAIL : FindingKind.DAMAGED_BATCH;
     Optional<SegmentOverlap> overlap = SegmentOverlap.behind(replica, span.file(), damage);
+    Optional<OffsetRange> blocking = isTorn ? Optional.empty() : blockingOffsets(span);
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
@@ -87,7 +93,11 @@ final class DamageFindings {
                         replica,
                         replica.originalLength(span.file(), damage.position(), damage.length()),
                         isTorn)))
-        .detail(Detail.NONE.with(Detail.Fact.SEGMENTS_OVERLAP, overlap.isPresent()))
+        .among(null, blocking.stream().toList())
+        .detail(
+            Detail.NONE
+                .with(Detail.Fact.SEGMENTS_OVERLAP, overlap.isPresent())
+                .with(Detail.Fact.BLOCKS_FOLLOWER, blocking.isPresent()))
         .reasoning(steps)
         .effects(
             List.of(
@@ -110,6 +120,48 @@ final class DamageFindings {
                 .map(t -> bothReadings())
                 .orElseGet(() -> isTorn ? List.of() : ifCutShort(replica.view(), span)))
         .build();
+  }
+
+  /**
+   * The damaged offsets, if another replica has yet to fetch them. A follower rejects a response
+   * with a corrupt batch, and asks for the same offset again ({@code
+   * AbstractFetcherThread.processFetchRequest}, Kafka 4.4.0).
+   */
+  private Optional<OffsetRange> blockingOffsets(DifferenceScan.DamagedSpan span) {
+    Replica damaged = context.replicas().get(span.replica());
+    long first = span.expectedOffset();
+    long last =
+        context.ranges().get(span.replica()).unknown().stream()
+            .filter(range -> range.contains(first))
+            .mapToLong(OffsetRange::last)
+            .max()
+            .orElse(first);
+    return context.replicas().stream()
+        .filter(other -> other != damaged)
+        .flatMap(
+            other -> {
+              long lastNeeded = Math.min(last, endToFetch(damaged, other) - 1);
+              return Stream.of(lastNeeded)
+                  .filter(offset -> offset >= Math.max(first, other.logEndOffset()));
+            })
+        .max(Long::compare)
+        .map(offset -> new OffsetRange(first, offset));
+  }
+
+  /** A replica that can lead, or has followed a later leader, needs only the committed records. */
+  private long endToFetch(Replica damaged, Replica other) {
+    Placement placement =
+        context.cluster().placement(TopicPartition.parse(context.partition()).orElseThrow());
+    boolean canDoWithout =
+        placement.isKnown()
+            ? other
+                .nodeId()
+                .filter(node -> placement.isr().contains(node) || placement.elr().contains(node))
+                .isPresent()
+            : other.leaderEpochs().latest().orElse(-1)
+                > damaged.leaderEpochs().latest().orElse(Integer.MAX_VALUE);
+    long committed = TailJudge.committedBelow(damaged);
+    return canDoWithout ? committed : Math.max(committed, damaged.logEndOffset());
   }
 
   private static List<Reading> ifCutShort(EvidenceView view, DifferenceScan.DamagedSpan span) {

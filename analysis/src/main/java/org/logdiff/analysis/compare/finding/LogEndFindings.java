@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.check.account.UnreachableLogEnd;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.replica.AtStart;
@@ -32,6 +33,10 @@ public final class LogEndFindings {
         continue; // that is why, and told already
       }
       Replica replica = context.replicas().get(r);
+      if (context.ranges().get(r).unknown().isEmpty()) {
+        UnreachableLogEnd.of(context.partition(), context.topicId(), replica)
+            .ifPresent(findings::add);
+      }
       List<Step> steps = new ArrayList<>();
       Exhibits exhibits = new Exhibits();
       long end = replica.logEndOffset();

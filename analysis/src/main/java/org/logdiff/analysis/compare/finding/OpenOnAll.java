@@ -199,6 +199,10 @@ public record OpenOnAll(
               NEVER + ": its coordinator has finished it",
               "the coordinator's log has no transaction of the producer left to end in this partition"
                   + (Boolean.TRUE.equals(outlook.isCommitted()) ? ", and says COMMIT" : ""));
+      case EPOCH_EXHAUSTED ->
+          new Prospect(
+              NEVER + ": its producer epoch is exhausted (KAFKA-20090)",
+              "the coordinator cannot raise epoch 32767 to end it; only a release with the fix, such as Kafka 4.4, aborts it");
       case NO_COORDINATOR ->
           new Prospect(
               NEVER + ": no coordinator finds it",

@@ -93,6 +93,7 @@ public final class PartingFindings {
             FindingKind.CONFLICTING_RECORD,
             parting,
             "the logs of " + both + " diverge at offset " + parting.offset())
+        .detail(Detail.of(Detail.Fact.SURVIVES_TRUNCATION))
         .reasoning(
             List.of(
                 seen(parting),

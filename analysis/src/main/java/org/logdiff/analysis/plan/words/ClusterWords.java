@@ -29,6 +29,7 @@ import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Nodes;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -364,19 +365,33 @@ record ClusterWords(Subject subject) {
   }
 
   private Advice chooseReplica() {
-    return new AdviceBuilder(
-            "Choose which replica of "
-                + subject.partitions()
-                + " to keep; this loses data, so read --plan first")
-        .say(
-            "No replica is known to be correct, and writing keys again does not repair this. "
-                + subject.checks(COPIES_SAVED)
-                + " Then list what each replica has that the others lack.",
-            subject.targets().stream()
-                .map(target -> export(target).and("--not-on OTHER_DIR..."))
-                .toList())
-        .say(
-            "With the owners of the data, choose the replica whose faults cost least. Make it the leader, and rebuild the others as logdiff explain unexplained-loss shows.")
+    boolean isDiverged = subject.has(Provision.REBUILD_DIVERGED_REPLICA);
+    AdviceBuilder advice =
+        new AdviceBuilder(
+                "Choose which replica of "
+                    + subject.partitions()
+                    + " to keep"
+                    + (isDiverged
+                        ? ", export the records that it lacks, and rebuild the replicas that differ"
+                        : "")
+                    + "; this loses data, so read --plan first")
+            .sayIf(
+                isDiverged,
+                "No restart repairs "
+                    + subject.partitions(Provision.REBUILD_DIVERGED_REPLICA)
+                    + ": a follower truncates only the records after the last leader epoch that it shares with the leader. Once the copies are saved, a stopped broker may rejoin as a follower for the rebuild, although logdiff start still reports this finding.")
+            .say(
+                "No replica is known to be correct, and writing keys again does not repair this. "
+                    + subject.checks(COPIES_SAVED)
+                    + " Then list what each replica has that the others lack.",
+                subject.targets().stream()
+                    .map(target -> export(target).and("--not-on OTHER_DIR..."))
+                    .toList())
+            .on(Nodes.REPLICAS)
+            .say(
+                "With the owners of the data, choose the replica whose faults cost least. Make it the leader, and rebuild the others as logdiff explain unexplained-loss shows.");
+    return new RebuildWords(subject)
+        .ofOutdated(advice)
         .say(subject.writingAgain("Write again what is still wanted of the others' records."))
         .risk("What only the other replicas have is gone from the cluster afterwards.");
   }

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.invariant.MisplacedGroups;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 
@@ -106,7 +107,9 @@ record ContradictionWords(Subject subject) {
     return new AdviceBuilder(
             offsets.isEmpty()
                 ? "Set the groups' offsets again"
-                : "Set the offsets of %s %s again"
+                : (subject.has(Provision.STOP_CONSUMERS_BEFORE_START)
+                        ? "Stop the consumers of %s %s before the start, and set their offsets again after it"
+                        : "Set the offsets of %s %s again")
                     .formatted(
                         offsets.size() == 1 ? "group" : "the groups",
                         Words.some(List.copyOf(offsets.keySet()), GROUPS_NAMED)))

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.plan.FileAction;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.report.Words;
 
 /** The words for what is done to the files of a stopped broker. */
@@ -137,10 +138,22 @@ record FileWords(Subject subject) {
       case SALVAGE ->
           subject
               .stopped(
-                  "If no other replica has the records, salvage "
-                      + subject.partitions()
-                      + " on "
-                      + broker)
+                  subject.targets(Provision.SALVAGE_FOR_FOLLOWERS).size()
+                          == subject.targets().size()
+                      ? "Salvage "
+                          + subject.partitions()
+                          + " on "
+                          + broker
+                          + " (logdiff salvage). Do not rebuild: no other replica can take over"
+                      : "If no other replica has the records, salvage "
+                          + subject.partitions()
+                          + " on "
+                          + broker)
+              .sayIf(
+                  subject.has(Provision.SALVAGE_FOR_FOLLOWERS),
+                  "The other given replicas of "
+                      + subject.partitions(Provision.SALVAGE_FOR_FOLLOWERS)
+                      + " have to catch up from this one, and no follower can fetch past a corrupt batch. Give the log dirs of all other brokers after --beside.")
               .sayIf(
                   subject.targets().stream()
                       .anyMatch(target -> target.assessment().lacking().size() > 1),

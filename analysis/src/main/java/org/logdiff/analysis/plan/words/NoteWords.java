@@ -90,6 +90,25 @@ record NoteWords(Subject subject) {
           note(
               "Wait for the transactions that may still be running in " + partitions + " to end",
               "The producer ends a running transaction, or the coordinator aborts it after transaction.timeout.ms. If one is still open then, run logdiff txns again: on new copies that include __transaction_state, or with --bootstrap-server and --open.");
+      case FIND_OTHER_REPLICAS ->
+          new AdviceBuilder(
+                  "If "
+                      + partitions
+                      + subject.one(" has", " have")
+                      + " more replicas than these, compare again with all of them")
+              .say(
+                  "Every given replica lacks the marker. Another replica may have ended the transaction, and the repair is then a rebuild from that replica. This lists the replicas.",
+                  KafkaTools.WITH_VARIABLES.describe(subject.topicNames()))
+              .say(
+                  "Give that output to the comparison with --config. If there is no other replica, go on here.")
+              .build();
+      case APPEND_RECORD ->
+          note(
+              "Have the application write a record to " + partitions,
+              "Consumers and followers move on with the next batch. Write it while "
+                  + broker
+                  + " is the leader, if that broker leads now: a replica that ends earlier would use offsets a second time.",
+              "The present value of any key will do. Never produce to Kafka's internal topics; there, wait for the coordinator's next record.");
       case ASK_COORDINATOR -> new TransactionWords(subject).askCoordinator();
       case STOP_PRODUCER -> new TransactionWords(subject).stopProducer();
       case CHECK_LATER_MARKER -> new TransactionWords(subject).checkLaterMarker();

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.logdiff.analysis.assess.Broker;
@@ -67,29 +68,50 @@ record RebuildWords(Subject subject) {
                     ? " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there")
                     : " away from the wrong replica of each partition"
                         + (isKnown ? "" : ", if it is there"));
-    return new AdviceBuilder(title)
-        .say(present())
-        .sayIf(
-            !started.isEmpty(),
-            "Start "
-                + Subject.together(started)
-                + ", after any separate controllers or ZooKeeper. Before a broker starts, copy its replicas unless you have a whole copy, and check it with logdiff start. If that reports a fault that this plan does not repair, follow its plan first. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
-        .asking(START_WHEN_SAFE)
-        .sayIf(
-            !left.isEmpty(),
-            "Leave "
-                + Subject.together(left)
-                + " stopped until the repair below. If the controllers then have no majority, a broker that no step forbids to start may start last, and is then rebuilt by reassignment.")
-        .sayIf(
-            subject.has(Provision.WRONG_REPLICA_LEADS_FIRST),
-            "Only a wrong replica of "
-                + subject.partitions(Provision.WRONG_REPLICA_LEADS_FIRST)
-                + " is in the ISR or the ELR, so that replica has to lead until a correct one has joined the ISR. Keep the consumers stopped until then.")
-        .sayIf(
-            subject.has(Provision.MOVE_AFTER_REPAIR),
-            "Leave "
-                + subject.partitions(Provision.MOVE_AFTER_REPAIR)
-                + " out of this step and of the rebuilds, because the move needs a broker that must stay stopped for now. Compare again when that broker runs.")
+    List<Target> elected = subject.targets(Provision.ELECTED_BY_START);
+    List<Target> moved =
+        subject.targets().stream().filter(each -> !elected.contains(each)).toList();
+    if (moved.isEmpty()) {
+      title =
+          "Start "
+              + Subject.together(started)
+              + ", so that a correct replica leads "
+              + subject.partitionsByName();
+    }
+    AdviceBuilder advice =
+        new AdviceBuilder(title)
+            .say(present())
+            .sayIf(
+                !started.isEmpty(),
+                "Start "
+                    + Subject.together(started)
+                    + ", after any separate controllers or ZooKeeper. Before a broker starts, copy its replicas unless you have a whole copy, and check it with logdiff start. If that reports a fault that this plan does not repair, follow its plan first. If a correct replica has had records to fetch from a wrong leader, compare again before you rebuild.")
+            .asking(START_WHEN_SAFE)
+            .sayIf(
+                !left.isEmpty(),
+                "Leave "
+                    + Subject.together(left)
+                    + " stopped until the repair below. If the controllers then have no majority, a broker that no step forbids to start may start last, and is then rebuilt by reassignment.")
+            .sayIf(
+                subject.has(Provision.WRONG_REPLICA_LEADS_FIRST),
+                "Only a wrong replica of "
+                    + subject.partitions(Provision.WRONG_REPLICA_LEADS_FIRST)
+                    + " is in the ISR or the ELR, so that replica has to lead until a correct one has joined the ISR. Keep the consumers stopped until then.")
+            .sayIf(
+                subject.has(Provision.MOVE_AFTER_REPAIR),
+                "Leave "
+                    + subject.partitions(Provision.MOVE_AFTER_REPAIR)
+                    + " out of this step and of the rebuilds, because the move needs a broker that must stay stopped for now. Compare again when that broker runs.")
+            .sayIf(
+                !elected.isEmpty(),
+                "The start elects the leader of "
+                    + subject.partitions(Provision.ELECTED_BY_START)
+                    + ". If a wrong replica leads, because its broker was started after all, compare again for a new plan. This shows the leader.",
+                describe());
+    if (moved.isEmpty()) {
+      return advice.build();
+    }
+    return advice
         .say(
             subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
                 + " If the replicas are others, correct the lists in all steps.",
@@ -97,7 +119,12 @@ record RebuildWords(Subject subject) {
         .say(
             "Make that broker the preferred leader, and elect it. No data is copied. Do it before any other replica catches up, which would copy the leader's faults."
                 + byHand("it first"),
-            reassign(file, target -> target.leaders().order(), TOOLS.electPreferred(file)))
+            reassign(moved, file, target -> target.leaders().order(), TOOLS.electPreferred(file)))
+        .sayIf(
+            subject.has(Provision.LIST_MAY_HAVE_STOPPED_BROKER),
+            "The tool answers \"Unknown broker id\" if a list has a stopped broker, as that of "
+                + subject.partitions(Provision.LIST_MAY_HAVE_STOPPED_BROKER)
+                + " may. Leave such a partition out. If a wrong replica leads it, a clean restart of that broker hands the leadership to another member of the ISR.")
         .say(
             "Keep the earlier assignment that kafka-reassign-partitions.sh prints. If the repair takes a second plan, that plan may not know it: then execute the earlier assignment yourself at the end, and elect the preferred leaders.")
         .risk(
@@ -249,6 +276,51 @@ record RebuildWords(Subject subject) {
                 + ifStatementIsFalse());
   }
 
+  /** Adds the commands for the choice that Kafka's own truncation would have made. */
+  AdviceBuilder ofOutdated(AdviceBuilder advice) {
+    Map<TopicPartition, List<Integer>> kept = new LinkedHashMap<>();
+    Map<TopicPartition, List<Integer>> all = new LinkedHashMap<>();
+    Map<Integer, List<TopicPartition>> dropped = new TreeMap<>();
+    for (Target target : subject.targets()) {
+      for (Broker broker : target.outdated()) {
+        TopicPartition partition = target.assessment().topicPartition().orElseThrow();
+        all.put(partition, target.leaders().assigned());
+        kept.computeIfAbsent(partition, any -> new ArrayList<>(all.get(partition)))
+            .remove(broker.nodeId());
+        dropped.computeIfAbsent(broker.nodeId(), any -> new ArrayList<>()).add(partition);
+      }
+    }
+    if (all.isEmpty()) {
+      return advice;
+    }
+    return advice
+        .say(
+            "The following commands are only for the choice to keep the records of the later leader epoch, as Kafka's truncation would. They rebuild "
+                + subject.ofEach(
+                    target ->
+                        target.outdated().isEmpty()
+                            ? "nothing"
+                            : Subject.together(target.outdated()))
+                + ". Check that the lists have all replicas, that all are running and in the ISR, and that the remaining ones satisfy min.insync.replicas.",
+            describe())
+        .say(
+            "Take the outdated replicas out.",
+            TOOLS.writeAssignment("kept.json", kept),
+            TOOLS.reassign("kept.json"))
+        .say(
+            "Wait until this prints nothing, because a broker that still has the directory keeps its old log.",
+            dropped.entrySet().stream()
+                .map(each -> TOOLS.listDirectories(each.getKey(), each.getValue()))
+                .toList())
+        .asking(WAIT_UNTIL_DIRECTORY_DROPPED)
+        .say(
+            "Add the replicas again.",
+            TOOLS.writeAssignment("all.json", all),
+            TOOLS.reassign("all.json"))
+        .say("Wait until they are back in the ISR.")
+        .asking(WAIT_UNTIL_IN_ISR);
+  }
+
   private String ifStatementIsFalse() {
     return subject.has(Provision.RESTS_ON_STATEMENT)
         ? " The files do not prove that this replica of "
@@ -321,8 +393,16 @@ record RebuildWords(Subject subject) {
 
   private List<Command> reassign(
       String file, Function<Target, List<Integer>> replicas, Command... then) {
+    return reassign(subject.targets(), file, replicas, then);
+  }
+
+  private static List<Command> reassign(
+      List<Target> targets,
+      String file,
+      Function<Target, List<Integer>> replicas,
+      Command... then) {
     Map<TopicPartition, List<Integer>> assignment = new LinkedHashMap<>();
-    for (Target target : subject.targets()) {
+    for (Target target : targets) {
       Subject.topicPartition(target).forEach(each -> assignment.put(each, replicas.apply(target)));
     }
     List<Command> commands = new ArrayList<>();

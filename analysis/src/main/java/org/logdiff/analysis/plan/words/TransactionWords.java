@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 
@@ -42,6 +43,9 @@ record TransactionWords(Subject subject) {
               + ", the producer can no longer reach a coordinator. Only the metadata log shows that, so logdiff txns --bootstrap-server does not confirm it. The command aborts nothing unless the transaction is still open from that offset.",
           aborts(orphaned));
     }
+    advice.sayIf(
+        subject.has(Provision.REPLACE_TRANSACTIONAL_ID),
+        "The coordinator keeps a transaction with producer epoch 32767 as Ongoing, even after this abort. Stop the producer, because its next record would block the partition again, and give it a new transactional.id. Run logdiff txns on all topics, to find the transaction's other partitions. An upgrade to Kafka 4.4 frees the old id.");
     return advice.risk(
         "Its records stay hidden from read_committed consumers for good. To keep them, use logdiff export --isolation read_uncommitted first. Without the abort, the producer's next COMMIT in this partition would expose them.");
   }
@@ -127,6 +131,23 @@ record TransactionWords(Subject subject) {
   }
 
   Advice releaseConsumers() {
+    if (subject.has(Provision.RELEASE_BY_OUTCOME)) {
+      return new AdviceBuilder(
+              "Release the consumers of "
+                  + subject.partitions()
+                  + ": commit the transaction if it was committed, and abort it if it was aborted")
+          .say(
+              "Do this only when you know the outcome, and all replicas have the transaction open. No rebuild helps then. Its first offset is "
+                  + subject.ofEach(
+                      target ->
+                          Words.and(target.startOffsets().stream().map(Object::toString).toList()))
+                  + ".")
+          .say(
+              "Stop the producer first, because the marker would also end a transaction that it is running. This page has both commands.",
+              Command.of("logdiff explain open-on-all-replicas"))
+          .risk(
+              "Neither marker can be undone. A wrong ABORT hides committed records, and a wrong COMMIT exposes aborted ones.");
+    }
     return new AdviceBuilder(
             "Run logdiff txns on "
                 + subject.partitions()

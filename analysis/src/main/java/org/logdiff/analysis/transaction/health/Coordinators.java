@@ -73,7 +73,8 @@ public final class Coordinators {
         why = Why.UNREADABLE;
       } else if (isOver
           || isNewer(number, coverage, partition, data, age)
-          || endsInOrphan(log, producerId)) {
+          || endsInOrphan(log, producerId)
+          || log.presentEntryOf(producerId).filter(Coordinators::isEpochExhausted).isPresent()) {
         continue;
       } else {
         why = isOffline(number) ? Why.OFFLINE : Why.OLDER;
@@ -83,6 +84,18 @@ public final class Coordinators {
     return missing.entrySet().stream()
         .map(each -> new MissingState(each.getKey(), List.copyOf(each.getValue())))
         .toList();
+  }
+
+  /**
+   * Whether the producer id can never commit again, whatever a later copy would show. With
+   * transaction.version=2 every end raises the epoch, which overflows here (KAFKA-20090). Kafka
+   * 4.2.1 can neither commit nor abort, and Kafka 4.4.0 can only abort ({@code
+   * TransactionMetadata.prepareFenceProducerEpoch} and {@code prepareAbortOrCommit}).
+   */
+  public static boolean isEpochExhausted(CoordinatorEntry entry) {
+    return entry.status() == TransactionStatus.ONGOING
+        && entry.speaksProtocol2()
+        && entry.producerEpoch() == Short.MAX_VALUE;
   }
 
   /** No coordinator can add to such an entry, so no later copy would show more. */

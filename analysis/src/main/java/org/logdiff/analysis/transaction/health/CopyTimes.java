@@ -29,7 +29,10 @@ public final class CopyTimes {
     this.logDirs = List.copyOf(logDirs);
   }
 
-  /** When a replica's broker was copied, if the replica was in the ISR then; otherwise -1. */
+  /**
+   * When a replica's broker was copied, if the replica was in the ISR then, or when it stopped as
+   * the last leader; otherwise -1.
+   */
   public long inSyncUntilMs(
       Replica replica, TopicPartition partition, ClusterMetadataLog metadata) {
     Optional<PartitionHistory> history = metadata.partition(partition);
@@ -41,14 +44,22 @@ public final class CopyTimes {
     }
     int nodeId = replica.nodeId().get();
     long copiedMs = byNode.computeIfAbsent(nodeId, this::metadataEndMs);
-    return history.get().events().stream()
-            .filter(event -> event.timestampMs() <= copiedMs)
-            .reduce((earlier, later) -> later)
-            .map(PartitionEvent::isr)
-            .filter(isr -> isr.contains(nodeId))
-            .isPresent()
-        ? copiedMs
-        : -1;
+    long untilMs = -1;
+    boolean isLeader = false;
+    for (PartitionEvent event : history.get().events()) {
+      if (event.timestampMs() > copiedMs) {
+        continue;
+      }
+      if (event.isr().contains(nodeId)) {
+        untilMs = copiedMs;
+      } else if (event.leader() < 0 && isLeader) {
+        untilMs = event.timestampMs(); // with ELRs, the last leader leaves the ISR when it stops
+      } else if (event.leader() >= 0 || untilMs == copiedMs) {
+        untilMs = -1;
+      }
+      isLeader = event.leader() == nodeId;
+    }
+    return untilMs;
   }
 
   private long metadataEndMs(int nodeId) {

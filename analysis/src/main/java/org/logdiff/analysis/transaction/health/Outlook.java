@@ -52,6 +52,7 @@ public record Outlook(
     MARKER_LOST_EARLIER(Waiting.DOES_NOT_HELP),
     NO_TIMEOUT(Waiting.DOES_NOT_HELP),
     NO_COORDINATOR(Waiting.DOES_NOT_HELP),
+    EPOCH_EXHAUSTED(Waiting.DOES_NOT_HELP),
     COORDINATOR_LATE(Waiting.OVERDUE),
     TOO_OLD(Waiting.OVERDUE),
     COORDINATOR_OFFLINE(Waiting.UNKNOWN),
@@ -143,11 +144,12 @@ public record Outlook(
             .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS);
     Detail stuck = known.with(Fact.ABANDONED, isAbandoned);
     return switch (reason) {
-      case LATE_DATA, NOT_RUNNING, FORGOTTEN, NO_COORDINATOR ->
+      case LATE_DATA, NOT_RUNNING, FORGOTTEN, NO_COORDINATOR, EPOCH_EXHAUSTED ->
           stuck
               .with(Fact.OPEN_ON_ALL_REPLICAS, isOnAllReplicas)
               .with(Fact.JOINS_LATER_TRANSACTION, abortsAtMs != null)
               .with(Fact.HAS_NO_COORDINATOR, reason == Reason.NO_COORDINATOR)
+              .with(Fact.EPOCH_IS_EXHAUSTED, reason == Reason.EPOCH_EXHAUSTED)
               .with(Fact.DATA_CAME_LATE, reason == Reason.LATE_DATA)
               .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
       case MARKER_MISSED, CLEANER_PASSED, FINISHED ->

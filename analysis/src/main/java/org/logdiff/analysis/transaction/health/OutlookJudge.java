@@ -31,6 +31,10 @@ public final class OutlookJudge {
 
   static final long CLOCKS_APART_MS = Invariant.CLOCKS_APART_MS;
 
+  /** The coordinator has the transaction as Ongoing, and can never commit it. */
+  private static final Set<Reason> STRANDED =
+      EnumSet.of(Reason.NO_COORDINATOR, Reason.EPOCH_EXHAUSTED);
+
   /** The transaction had a marker, so its outcome matters. */
   private static final Set<Reason> ENDED =
       EnumSet.of(Reason.MARKER_MISSED, Reason.CLEANER_PASSED, Reason.FINISHED);
@@ -143,6 +147,9 @@ public final class OutlookJudge {
     Coordinators.Ownership ownership = ownership();
     if (ownership == Coordinators.Ownership.ORPHANED && hasOnlyRunningTransaction()) { // t
       return Reason.NO_COORDINATOR;
+    }
+    if (isRunning() && Coordinators.isEpochExhausted(entry) && hasOnlyRunningTransaction()) { // w
+      return Reason.EPOCH_EXHAUSTED;
     }
     if (isRunning() && entry.timeoutAtMs() == Long.MAX_VALUE) { // i
       return Reason.NO_TIMEOUT;
@@ -307,7 +314,7 @@ public final class OutlookJudge {
   /** The rule for every abort: no coordinator will ever end the transaction. */
   private boolean isAbandoned(Reason reason) {
     return missing.isEmpty()
-        && (!listsPartition() || reason == Reason.NO_COORDINATOR)
+        && (!listsPartition() || STRANDED.contains(reason))
         && !data.has(Sign.DAMAGE)
         && reason.waiting() == Outlook.Waiting.DOES_NOT_HELP;
   }
@@ -339,6 +346,7 @@ public final class OutlookJudge {
                     Reason.COORDINATOR_LATE,
                     Reason.COORDINATOR_OFFLINE,
                     Reason.COORDINATOR_CHANGED,
+                    Reason.EPOCH_EXHAUSTED,
                     Reason.NO_COORDINATOR,
                     Reason.NO_TIMEOUT)
                 .contains(reason);
@@ -347,7 +355,7 @@ public final class OutlookJudge {
             && entry.status() == TransactionStatus.ONGOING
             && entry.timeoutAtMs() != Long.MAX_VALUE
             && evidence.recheck() != Recheck.ENDED
-            && reason != Reason.NO_COORDINATOR
+            && !STRANDED.contains(reason)
             && (isRunning() || entry.producerEpoch() > data.epoch());
     List<CoordinatorEntry> entries = log.of(data.producerId());
     long lastEntryMs = entries.isEmpty() ? -1 : entries.get(entries.size() - 1).lastUpdateMs();

@@ -201,6 +201,7 @@ public final class Outlooks {
             .presentEntryOf(producerId)
             .filter(entry -> entry.isOngoingIn(partition) && entry.producerEpoch() == epoch)
             .filter(entry -> !coordinators.isOrphaned(coordinator, entry))
+            .filter(entry -> !Coordinators.isEpochExhausted(entry))
             .isEmpty();
   }
 

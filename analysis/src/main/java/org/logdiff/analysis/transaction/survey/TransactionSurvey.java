@@ -221,15 +221,7 @@ public final class TransactionSurvey {
     FetchManifest.Partition fetched = resolver.given().fetched().partitions().get(partition);
     return fetched == null
         ? Placement.of(partition, metadata, GivenConfig.NONE)
-        : new Placement(
-            fetched.replicas(),
-            fetched.isr(),
-            Objects.requireNonNullElse(fetched.elr(), List.of()),
-            fetched.leader(),
-            null,
-            fetched.describedAtMs(),
-            Set.copyOf(fetched.isr()),
-            Map.of());
+        : Placement.of(fetched);
   }
 
   /** The figures are those of the longest log, so that nothing counts twice. */

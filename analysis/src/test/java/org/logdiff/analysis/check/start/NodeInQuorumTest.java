@@ -73,6 +73,7 @@ class NodeInQuorumTest {
         firstLevel,
         highestLevel,
         Map.of(),
+        Map.of(),
         1);
   }
 

@@ -133,6 +133,23 @@ class TransactionSurveyTest {
     return begun(0).decided(isCommit, 0, 12).marker(PRODUCER, 0, 12.1, isCommit);
   }
 
+  /** Row w. The older protocol commits without raising the epoch. */
+  @Test
+  void onlyAnEpochThatCannotBeRaisedAllowsTheAbortOfAnOngoingTransaction() throws IOException {
+    for (int protocol : List.of(0, 2)) {
+      for (int epoch : List.of(32766, 32767)) {
+        boolean isExhausted = protocol == 2 && epoch == 32767;
+        WrittenBroker broker =
+            new WrittenBroker().protocol(protocol).entry(ONGOING, epoch, 10).data(epoch, 11);
+        assertOutlook(
+            isExhausted ? Reason.EPOCH_EXHAUSTED : Reason.RUNNING,
+            isExhausted ? COMPARE_AND_ABORT : WAIT,
+            broker);
+        assertEquals(isExhausted, hangsByCheck(broker));
+      }
+    }
+  }
+
   /** Row t needs every piece of its proof. */
   @Test
   void noCoordinatorFindsAnEntryAfterPartitionsWereAddedAndTheBrokersRestarted()

@@ -85,6 +85,10 @@ final class FindingsOfKind implements Cause {
               "Starting "
                   + who
                   + " as a follower would destroy records that may have been committed.";
+          case RECORDS_DIFFER -> "The replicas hold different records at the same offsets.";
+          case GROUPS_LOSE_OFFSETS ->
+              "Consumer groups lose their offsets once the brokers have restarted.";
+          case LOG_END_IS_UNREACHABLE -> "Consumers may never reach the log end.";
           case START_LOSES_RECORDS -> "The next start of " + who + " would lose records.";
           case START_FAILS -> "The next start of " + who + " would fail.";
           case LOG_DIR_GOES_OFFLINE -> "A log dir would go offline at the next start.";

@@ -116,6 +116,8 @@ lead_from() {
   with_present "$1"
   while read -r topic partition leader replicas isr _ is_moving _ candidates wrong _; do
     if has "$candidates" "$leader" && has "$candidates" "${replicas%%,*}"; then continue; fi
+    # A stopped broker cannot take over, and Kafka's tool refuses a list that has one.
+    if has "$candidates" "$leader" && ! has "$isr" "${replicas%%,*}"; then continue; fi
     ! "$is_moving" || stop "$topic-$partition is being reassigned. Run this again afterwards."
     first='' rest='' last=''
     for broker in ${replicas//,/ }; do

@@ -93,6 +93,13 @@ final class Application implements AutoCloseable {
     write(partition, BATCH_RECORDS, Duration.ZERO, Fate.HIDDEN);
   }
 
+  /** Aborts the open transaction, and leaves the next one open. */
+  void abortAndBeginAgain(TopicPartition partition) throws Exception {
+    producer.abortTransaction();
+    producer.beginTransaction();
+    write(partition, BATCH_RECORDS, Duration.ZERO, Fate.HIDDEN);
+  }
+
   /** Writes a tombstone for the key of a record. */
   void delete(Ledger.Entry entry) throws Exception {
     Future<RecordMetadata> sent = send(entry.topicPartition(), Duration.ZERO, entry.key(), null);

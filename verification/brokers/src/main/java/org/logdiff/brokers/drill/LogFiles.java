@@ -1,14 +1,17 @@
 package org.logdiff.brokers.drill;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.capture.DataFiles;
 import org.logdiff.brokers.server.Server;
@@ -20,6 +23,8 @@ final class LogFiles {
 
   // Positions in the header of a batch with magic 2.
   private static final int LENGTH = 8;
+  static final int LEADER_EPOCH = 12;
+  private static final int CRC = 17;
   private static final int ATTRIBUTES = 21;
   private static final int LAST_OFFSET_DELTA = 23;
   private static final int MAX_TIMESTAMP = 35;
@@ -120,6 +125,35 @@ final class LogFiles {
       batches.addAll(batches(segment));
     }
     return batches;
+  }
+
+  static Batch lastBatch(Server broker, TopicPartition partition) throws IOException {
+    List<Path> segments = segments(broker, partition);
+    List<Batch> batches = batches(segments.get(segments.size() - 1));
+    return batches.get(batches.size() - 1);
+  }
+
+  /**
+   * Changes a batch of a stopped broker, which may get shorter, and corrects its length and
+   * checksum.
+   */
+  static void rewrite(Batch batch, Consumer<ByteBuffer> change) throws IOException {
+    byte[] log = Files.readAllBytes(batch.file());
+    ByteBuffer bytes = ByteBuffer.wrap(log).slice(batch.position(), batch.bytes());
+    change.accept(bytes);
+    CRC32C crc = new CRC32C();
+    crc.update(bytes.slice(ATTRIBUTES, bytes.limit() - ATTRIBUTES));
+    bytes.putInt(LENGTH, bytes.limit() - LEADER_EPOCH).putInt(CRC, (int) crc.getValue());
+    try (OutputStream out = Files.newOutputStream(batch.file())) {
+      int end = batch.position() + batch.bytes();
+      out.write(log, 0, batch.position() + bytes.limit());
+      out.write(log, end, log.length - end);
+    }
+  }
+
+  /** Leaves only the header of a batch, as a cleaner does with a producer's last batch. */
+  static void removeRecords(Batch batch) throws IOException {
+    rewrite(batch, bytes -> bytes.putInt(RECORDS, 0).limit(RECORDS + Integer.BYTES));
   }
 
   /** Leaves the log dirs of a stopped broker as a crash before its first checkpoint does. */

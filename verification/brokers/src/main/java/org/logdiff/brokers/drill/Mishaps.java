@@ -37,6 +37,12 @@ enum Mishaps {
   EXPORT_ABOVE_HIGH_WATERMARK(ExportAboveHighWatermark::new, Need.PEER, Need.ALONE),
   MISSED_TOMBSTONES(MissedTombstones::new, Need.PEER),
   STOPPED_WITH_WRONG_REPLICA(StoppedWithWrongReplica::new, Need.PEER, Need.ALONE),
+  FOLLOWER_STUCK_AT_DAMAGE(FollowerStuckAtDamage::new, Need.PEER, Need.ALONE),
+  DIVERGED_IN_THE_MIDDLE(DivergedInTheMiddle::new, Need.PEER, Need.ALONE),
+  MARKER_LOST_ON_ALL_REPLICAS(
+      MarkerLostOnAllReplicas::new, Need.PEER, Need.FROM_3_9, Need.RUNNING, Need.ALONE),
+  PRODUCER_EPOCH_EXHAUSTED(
+      ProducerEpochExhausted::new, Need.KRAFT, Need.UPGRADABLE, Need.RUNNING, Need.ALONE),
   MARKER_DESTROYED(MarkerDestroyed::new),
   CORRUPT_BATCH(CorruptBatch::new),
   DISK_FILLS_DURING_SWAP(DiskFillsDuringSwap::new, Need.ALL_DISKS),
@@ -70,6 +76,9 @@ enum Mishaps {
     TIERED(Setup::tiered),
     FROM_3_9(setup -> !setup.release().equals("3.3")),
     FROM_4_0(setup -> !setup.release().startsWith("3.")),
+    /** The broker can be upgraded to Kafka 4.2, and needs no plugin there. */
+    UPGRADABLE(setup -> setup.release().equals("3.9") && !setup.tiered()),
+
     /** Broker 1 is not stopped before the operator comes. */
     RUNNING(setup -> true),
     /** The replicated topic, for itself. */

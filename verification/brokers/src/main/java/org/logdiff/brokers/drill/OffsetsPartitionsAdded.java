@@ -40,6 +40,12 @@ final class OffsetsPartitionsAdded implements Mishap {
         .get();
     cluster.awaitInSync();
     cluster.stopAll();
+    Answer beforeStart = new Operator(scene).askStart(cluster.broker);
+    scene.expect(
+        beforeStart.status() != 0
+            && beforeStart.steps().stream()
+                .anyMatch(step -> step.type().equals("commit-offsets-again")),
+        "start does not warn that the groups lose their offsets");
     cluster.startAll();
     for (String group : GROUPS) {
       scene.expect(offsetsOf(cluster, group).isEmpty(), group + " has not lost its offsets");

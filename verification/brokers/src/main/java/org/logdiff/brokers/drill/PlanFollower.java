@@ -351,7 +351,14 @@ final class PlanFollower {
           "the command that copies the directory ends with 0 on a full disk");
     }
     boolean wantsOthers = command.startsWith("logdiff salvage");
-    runOnce(command + (wantsOthers ? operator.beside(broker) : ""), variables);
+    runOnce(
+        command.replace(
+                " --not-on OTHER_DIR...",
+                command.contains(" --not-on ")
+                    ? operator.beside(broker).replace("--beside", "--not-on")
+                    : "")
+            + (wantsOthers ? operator.beside(broker) : ""),
+        variables);
   }
 
   private void runOnce(String printed, Map<String, String> variables) throws Exception {
@@ -372,10 +379,18 @@ final class PlanFollower {
     }
     for (Answer answer : result.answers()) {
       scene.warnings.read(answer);
+      if (command.startsWith("logdiff txns --bootstrap-server")) {
+        scene.expect(
+            answer.steps().stream().anyMatch(step -> step.type().equals("abort-transaction")),
+            "the running cluster does not confirm the abort");
+      }
       if (answer.isOf("salvage")
           || answer.isOf("export")
           || answer.isOf("topic-export")
-          || command.contains(" --plan")) {
+          // An abort asks the running cluster only to confirm itself.
+          || (command.contains(" --plan")
+              && !answer.isOf("survey")
+              && !answer.isOf("transactions"))) {
         operator.follow(answer);
       }
     }

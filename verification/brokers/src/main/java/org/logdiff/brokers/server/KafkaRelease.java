@@ -19,7 +19,7 @@ public record KafkaRelease(String version, String classPath, boolean needsZooKee
         AppInfoParser.getVersion(), System.getProperty("java.class.path"), false);
   }
 
-  /** One before 4.0, whose brokers run with ZooKeeper. */
+  /** An earlier one. Before 4.0, its brokers run with ZooKeeper. */
   public static KafkaRelease old(String version) {
     String property = "logdiff.kafka-" + version;
     String classPath = System.getProperty(property);
@@ -27,7 +27,7 @@ public record KafkaRelease(String version, String classPath, boolean needsZooKee
       throw new IllegalStateException(
           "no -D" + property + "; run bin/capture-samples or bin/drill");
     }
-    return new KafkaRelease(version, classPath, true);
+    return new KafkaRelease(version, classPath, version.compareTo("4") < 0);
   }
 
   /** The class path without this project, whose directories would prevent a class archive. */
