@@ -164,7 +164,10 @@ class BrokerLogsOracleTest {
             .witness();
     Set<String> real = kinds(files(release).values().stream().flatMap(String::lines));
     Set<String> written = kinds(new WrittenLogs(life, 0).messages().stream());
-    written.removeIf(kind -> kind.startsWith("BROKER_RETENTION")); // the samples lack the settings
+    real.addAll(
+        kinds(
+            Stream.of(
+                Files.readString(sample(release).resolveSibling("settings-" + release + ".log")))));
     assertTrue(real.containsAll(written), () -> written + " are not all among " + real);
     assertTrue(written.size() >= 6, written::toString);
   }

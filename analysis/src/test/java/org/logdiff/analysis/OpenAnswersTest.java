@@ -57,6 +57,18 @@ class OpenAnswersTest {
         """);
   }
 
+  /** Only the second outage outlasts Kafka's default, and the metadata log has no other value. */
+  @Test
+  void aLostTombstoneOrAnAbortThatWasMissedUnderAHiddenRetention() {
+    assertOpen(
+        Knowledge.METADATA,
+        """
+        replicas 3 | brokers 4 | properties | leader 2 | k=1 | p1: begin {f=1 / k=-}
+        kill 1 | kill 3 | p1: abort | f=2 | clean | back 1 3 | p1: begin f=3 commit
+        kill 2 | {k=- / f=4} | f=5 | clean | wait 172800000 | back 2 | f=6 | clean
+        """);
+  }
+
   @Test
   void aTombstoneThatIsGoneBeforeAReplicaCatchesUpOrATailThatTheOthersCutOff() {
     assertOpen(

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.inspect.Explained.Outcome;
 import org.logdiff.format.Bytes;
 
@@ -36,7 +37,23 @@ final class DeletionJudge {
       int store = topic.isChangelog() ? each.partition().partition() : -1;
       groups.computeIfAbsent(List.of(meaning, store), any -> new ArrayList<>()).add(each);
     }
-    return groups.values().stream().flatMap(group -> answer(topic, group).stream()).toList();
+    return groups.values().stream()
+        .flatMap(group -> byRecordType(group).stream())
+        .flatMap(group -> answer(topic, group).stream())
+        .toList();
+  }
+
+  /**
+   * A customer and an order can have equal fields. A key without a type fits a single type only.
+   */
+  private static Collection<List<StoredKey>> byRecordType(List<StoredKey> alike) {
+    return alike.stream().flatMap(each -> each.key().recordType().stream()).distinct().count() < 2
+        ? List.of(alike)
+        : alike.stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> each.key().recordType(), LinkedHashMap::new, Collectors.toList()))
+            .values();
   }
 
   /** Empty if the key has only a tombstone that never counted. */
@@ -63,10 +80,15 @@ final class DeletionJudge {
     StoredKey newest = Collections.max(withValue, DeletionJudge::order);
     Optional<Write> undone = newest.uncommitted().filter(Write::isTombstone);
     // A key that has been written since, wherever, is not a deleted key.
-    Optional<StoredKey> misdirected =
+    List<StoredKey> deletedLater =
         all.stream()
             .filter(each -> each.value().isEmpty() && each.tombstone().isPresent())
             .filter(each -> withValue.stream().allMatch(value -> order(value, each) <= 0))
+            .toList();
+    // An application that moves a key writes the new one, and then deletes the old one.
+    Optional<StoredKey> misdirected =
+        deletedLater.stream()
+            .filter(each -> !each.hasDeletedOwnValue())
             .max(DeletionJudge::order)
             .filter(
                 each ->
@@ -88,9 +110,11 @@ final class DeletionJudge {
             case EMPTY_VALUE -> KeyCause.EMPTY_VALUE;
             case SPELLED_NULL -> KeyCause.NULL_AS_VALUE;
             case VALUE, TOMBSTONE ->
-                all.stream().anyMatch(each -> each.tombstone().isPresent())
-                    ? KeyCause.WRITTEN_AGAIN
-                    : KeyCause.NO_TOMBSTONE;
+                !deletedLater.isEmpty()
+                    ? KeyCause.OTHER_VALUE_DELETED
+                    : all.stream().anyMatch(each -> each.tombstone().isPresent())
+                        ? KeyCause.WRITTEN_AGAIN
+                        : KeyCause.NO_TOMBSTONE;
           };
     }
     return new KeyAnswer(topic, cause, newest, misdirected, all);

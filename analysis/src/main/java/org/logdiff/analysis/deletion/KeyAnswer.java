@@ -3,6 +3,7 @@ package org.logdiff.analysis.deletion;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.inspect.Explained.Outcome;
+import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.message.InternalTopic;
 
@@ -10,7 +11,7 @@ import org.logdiff.format.message.InternalTopic;
  * What consumers get for one key of the application, and why.
  *
  * @param subject the stored key that the cause is about
- * @param misdirected the stored key whose tombstone was meant for the subject
+ * @param misdirected the stored key whose tombstone may have been meant for the subject
  * @param all the key in each partition and with each of its serializations
  */
 public record KeyAnswer(
@@ -38,7 +39,7 @@ public record KeyAnswer(
     return all.stream().filter(each -> each.value().isPresent()).toList();
   }
 
-  /** The stored keys whose values the misdirected tombstone was meant to delete. */
+  /** The candidates: only their owner knows whether the tombstone was meant to delete them. */
   public List<StoredKey> leftBehind() {
     return misdirected.isPresent() ? withValue() : List.of();
   }
@@ -117,12 +118,17 @@ public record KeyAnswer(
   }
 
   private boolean isPlacedByHash(StoredKey stored) {
-    return !topic
-        .counts()
-        .choices(
-            stored.key().bytes(),
-            stored.partition().partition(),
-            stored.value().or(stored::tombstone).orElseThrow().timestampMs())
+    Bytes key = stored.key().bytes();
+    int partition = stored.partition().partition();
+    return !stored
+        .value()
+        .map(value -> topic.counts().choicesOfValue(key, partition, value.timestampMs()))
+        .orElseGet(
+            () ->
+                topic
+                    .counts()
+                    .choicesOfTombstone(
+                        key, partition, stored.tombstone().orElseThrow().timestampMs()))
         .isEmpty();
   }
 }

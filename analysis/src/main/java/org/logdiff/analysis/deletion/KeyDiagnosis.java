@@ -14,13 +14,15 @@ import org.logdiff.analysis.witness.group.CommittedOffsets;
  *     may have been removed, first those in which groups are behind
  * @param groups empty if no copy of {@code __consumer_offsets} was given
  * @param transactionalIds by producer id, for the records of the answers
+ * @param movedKeys how many keys have a value beside a tombstone that deleted another value
  */
 public record KeyDiagnosis(
     List<KeyAnswer> answers,
     List<TopicFacts> topics,
     List<TopicFacts.Searched> mayHaveLostTombstones,
     Optional<CommittedOffsets> groups,
-    Map<Long, String> transactionalIds) {
+    Map<Long, String> transactionalIds,
+    long movedKeys) {
 
   /** The groups that have not read the record at an offset. */
   public List<CommittedOffsets.Commit> groupsNotPast(TopicFacts.Searched searched, long offset) {

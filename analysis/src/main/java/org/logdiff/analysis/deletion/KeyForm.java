@@ -10,6 +10,7 @@ import org.logdiff.format.batch.RecordHeader;
  * A key's bytes, and what they mean to the application. Kafka knows only the bytes.
  *
  * @param meaning the same for all serializations of one key, as far as they can be read
+ * @param recordType the name of its Avro record, Protobuf message or Kafka Connect schema
  * @param schema the id in the key's prefix, as in {@code schema id 3}
  * @param prefixBytes the length of that prefix; 0 without one
  * @param headers of a record with this key, which may name its schema
@@ -18,6 +19,7 @@ public record KeyForm(
     Bytes bytes,
     Bytes meaning,
     Kind kind,
+    Optional<String> recordType,
     Optional<String> schema,
     int prefixBytes,
     List<RecordHeader> headers) {

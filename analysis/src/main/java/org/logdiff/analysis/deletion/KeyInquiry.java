@@ -122,13 +122,15 @@ public final class KeyInquiry {
   public KeyDiagnosis diagnosis() {
     List<TopicFacts> topics = new ArrayList<>();
     List<KeyAnswer> answers = new ArrayList<>();
+    long movedKeys = 0;
     for (TopicSearch search : searches.values()) {
       TopicFacts facts = search.facts();
       if (!facts.partitions().isEmpty() || !facts.unread().isEmpty()) {
         topics.add(facts);
-        DeletionJudge.answers(facts, search.stored()).stream()
-            .filter(this::isAskedFor)
-            .forEach(answers::add);
+        List<KeyAnswer> all = DeletionJudge.answers(facts, search.stored());
+        movedKeys +=
+            all.stream().filter(each -> each.cause() == KeyCause.OTHER_VALUE_DELETED).count();
+        all.stream().filter(this::isAskedFor).forEach(answers::add);
       }
     }
     answers.sort(Comparator.comparing(KeyAnswer::cause));
@@ -136,7 +138,8 @@ public final class KeyInquiry {
         answers.isEmpty() || meanings == null ? withExpiredGaps(topics) : List.of();
     Optional<CommittedOffsets> groups =
         meanings == null ? Optional.empty() : groups(answers, withGaps);
-    KeyDiagnosis unordered = new KeyDiagnosis(answers, topics, withGaps, groups, Map.of());
+    KeyDiagnosis unordered =
+        new KeyDiagnosis(answers, topics, withGaps, groups, Map.of(), movedKeys);
     return new KeyDiagnosis(
         answers,
         topics,
@@ -146,7 +149,8 @@ public final class KeyInquiry {
                     each -> unordered.groupsNotPast(each, each.lastExpiredGap()).isEmpty()))
             .toList(),
         groups,
-        transactionalIds(answers));
+        transactionalIds(answers),
+        movedKeys);
   }
 
   private boolean isAskedFor(KeyAnswer answer) {

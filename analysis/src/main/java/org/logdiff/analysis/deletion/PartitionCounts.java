@@ -16,7 +16,12 @@ public final class PartitionCounts {
   private static final long METADATA_AGE_MS = Duration.ofMinutes(5).toMillis();
 
   /** A partitioner, and the number of partitions that it went by. */
-  public record Choice(Partitioner partitioner, int partitions) {}
+  public record Choice(Partitioner partitioner, int partitions) {
+    boolean placesLike(Choice other) {
+      return partitions == other.partitions
+          && (partitions == 1 || partitioner == other.partitioner);
+    }
+  }
 
   /**
    * How a value and its tombstone can have come into different partitions.
@@ -30,14 +35,22 @@ public final class PartitionCounts {
   }
 
   private final int now;
+  private final PlacementSample.Fitted ofValues;
+  private final PlacementSample.Fitted ofTombstones;
   private final Optional<TopicHistory> history;
 
   /**
    * @param seen one more than the highest partition that was given or described
    */
-  PartitionCounts(Optional<TopicHistory> history, int seen) {
+  PartitionCounts(
+      Optional<TopicHistory> history,
+      int seen,
+      PlacementSample values,
+      PlacementSample tombstones) {
     this.history = history.filter(topic -> topic.partitions().size() >= seen);
     now = this.history.map(topic -> topic.partitions().size()).orElse(seen);
+    ofValues = values.fit(now);
+    ofTombstones = tombstones.fit(now);
   }
 
   /** The least that it can be, unless {@link #isKnown}. */
@@ -58,8 +71,8 @@ public final class PartitionCounts {
 
   /** All that fit: first added partitions with one partitioner, then two partitioners. */
   List<Fit> fits(Bytes key, int valueIn, long valueMs, int tombstoneIn, long tombstoneMs) {
-    List<Choice> ofValue = choices(key, valueIn, valueMs);
-    List<Choice> ofTombstone = choices(key, tombstoneIn, tombstoneMs);
+    List<Choice> ofValue = choicesOfValue(key, valueIn, valueMs);
+    List<Choice> ofTombstone = choicesOfTombstone(key, tombstoneIn, tombstoneMs);
     List<Fit> timely = fits(existingAt(ofValue, valueMs), existingAt(ofTombstone, tombstoneMs));
     return timely.isEmpty() ? fits(ofValue, ofTombstone) : timely;
   }
@@ -69,7 +82,7 @@ public final class PartitionCounts {
    * partitions were added. Empty unless the metadata log shows that they were.
    */
   Optional<Fit> missAfterAdding(Bytes key, int valueIn, long valueMs) {
-    for (Choice earlier : existingAt(choices(key, valueIn, valueMs), valueMs)) {
+    for (Choice earlier : existingAt(choicesOfValue(key, valueIn, valueMs), valueMs)) {
       OptionalLong addedAtMs = raisedAtMs(earlier.partitions());
       for (int count = earlier.partitions() + 1; addedAtMs.isPresent() && count <= now; count++) {
         if (mayHaveHad(count, valueMs)
@@ -110,9 +123,20 @@ public final class PartitionCounts {
   }
 
   /**
+   * The ways in which a value can have come into its partition, going by all the topic's values.
+   */
+  public List<Choice> choicesOfValue(Bytes key, int partition, long timestampMs) {
+    return ofValues.among(choices(key, partition, timestampMs));
+  }
+
+  List<Choice> choicesOfTombstone(Bytes key, int partition, long timestampMs) {
+    return ofTombstones.among(choices(key, partition, timestampMs));
+  }
+
+  /**
    * The ways in which a record of this time can have come into its partition; recent ones first.
    */
-  List<Choice> choices(Bytes key, int partition, long timestampMs) {
+  private List<Choice> choices(Bytes key, int partition, long timestampMs) {
     List<Choice> choices = new ArrayList<>();
     for (int count = now; count > partition; count--) {
       for (Partitioner partitioner : Partitioner.values()) {

@@ -8,20 +8,37 @@ public enum Partitioner {
   /** {@code BuiltInPartitioner.partitionForKey} and {@code Utils.murmur2} of kafka-clients. */
   JAVA,
   /** {@code rd_kafka_msg_partitioner_consistent_random}, for a key that is not empty. */
-  LIBRDKAFKA;
+  LIBRDKAFKA,
+  /** Sarama's {@code hashPartitioner}: FNV-1a as a signed number, without its sign. */
+  SARAMA;
 
   private static final int SEED = 0x9747b28c;
   private static final int MULTIPLIER = 0x5bd1e995;
   private static final int SHIFT = 24;
+  private static final int FNV_OFFSET_BASIS = 0x811c9dc5;
+  private static final int FNV_PRIME = 0x01000193;
 
   /** Not negative. */
   public long hash(Bytes key) {
-    if (this == JAVA) {
-      return murmur2(key.toArray()) & 0x7fffffff;
-    }
+    return switch (this) {
+      case JAVA -> murmur2(key.toArray()) & 0x7fffffff;
+      case LIBRDKAFKA -> crc32(key.toArray());
+      case SARAMA -> Math.abs((long) fnv1a(key.toArray()));
+    };
+  }
+
+  private static long crc32(byte[] data) {
     CRC32 crc = new CRC32();
-    crc.update(key.toArray());
+    crc.update(data);
     return crc.getValue();
+  }
+
+  private static int fnv1a(byte[] data) {
+    int hash = FNV_OFFSET_BASIS;
+    for (byte each : data) {
+      hash = (hash ^ (each & 0xff)) * FNV_PRIME;
+    }
+    return hash;
   }
 
   public int partitionOf(Bytes key, int partitions) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import org.logdiff.analysis.inspect.Explained.Outcome;
 import org.logdiff.analysis.replica.Replica;
@@ -44,6 +45,7 @@ final class ReplicaScan implements BatchWalk.Visitor {
   private final KeyForm.Reader reader;
   private final Set<Bytes> aliases;
   private final LongPredicate mayHaveExpired;
+  private final BiConsumer<Bytes, Boolean> everyKey;
   private final MarkerReader markers = new MarkerReader();
   private final Map<Long, Transaction> open = new HashMap<>();
   private long nextOffset;
@@ -51,13 +53,16 @@ final class ReplicaScan implements BatchWalk.Visitor {
 
   /**
    * @param mayHaveExpired whether a tombstone with this timestamp can be gone by now
+   * @param everyKey is given the key of each record, and whether the record has a value
    */
   ReplicaScan(
       Replica replica,
       String topic,
       KeyForm.Reader reader,
       Set<Bytes> aliases,
-      LongPredicate mayHaveExpired) {
+      LongPredicate mayHaveExpired,
+      BiConsumer<Bytes, Boolean> everyKey) {
+    this.everyKey = everyKey;
     this.replica = replica;
     this.topic = topic;
     this.reader = reader;
@@ -94,6 +99,7 @@ final class ReplicaScan implements BatchWalk.Visitor {
       return;
     }
     KeyForm key = keyOf(reader, topic, record);
+    everyKey.accept(key.bytes(), record.hasValue());
     if (key.kind() == KeyForm.Kind.DECODED && key.schema().isPresent()) {
       newestWithSchema = key;
     }

@@ -84,6 +84,11 @@ public record StoredKey(
     return last;
   }
 
+  /** Whether a replica still shows the value that the tombstone has deleted. */
+  public boolean hasDeletedOwnValue() {
+    return !deletedValueOn.isEmpty();
+  }
+
   /** A tombstone is as good as no record. */
   boolean replicasDiffer() {
     return servedBy.values().stream().map(each -> each.map(Write::valueHash)).distinct().count()

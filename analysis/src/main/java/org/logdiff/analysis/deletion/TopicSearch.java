@@ -46,6 +46,8 @@ final class TopicSearch {
   private final Set<String> unread = new LinkedHashSet<>();
   private final Set<String> clusterIds = new LinkedHashSet<>();
   private final Set<String> topicIds = new LinkedHashSet<>();
+  private final PlacementSample values = new PlacementSample();
+  private final PlacementSample tombstones = new PlacementSample();
   private int partitionsSeen;
 
   TopicSearch(
@@ -91,7 +93,15 @@ final class TopicSearch {
     for (ReplicaSource source : sources) {
       try (Replica replica = open(source).orElse(null)) {
         if (replica != null) {
-          ReplicaScan scan = new ReplicaScan(replica, topic, reader, aliases, expiry(replica));
+          ReplicaScan scan =
+              new ReplicaScan(
+                  replica,
+                  topic,
+                  reader,
+                  aliases,
+                  expiry(replica),
+                  (key, hasValue) ->
+                      (hasValue ? values : tombstones).add(key, partition.partition()));
           walk(source, replica, scan);
           scan.finish();
           scans.put(source, scan);
@@ -135,7 +145,9 @@ final class TopicSearch {
         configuration.last(Optional.empty()),
         new PartitionCounts(
             history.filter(known -> Set.of(known.topicId().toString()).containsAll(topicIds)),
-            partitionsSeen),
+            partitionsSeen,
+            values,
+            tombstones),
         searched.stream().sorted(Comparator.comparing(TopicFacts.Searched::partition)).toList(),
         reasons);
   }

@@ -110,7 +110,7 @@ public final class KeyCommand extends ConsoleCommand {
       names = "--remedy-script",
       paramLabel = "FILE",
       description =
-          "Write a script that checks the cluster, and then deletes the values that misdirected tombstones have left behind. It holds the keys.")
+          "Write a script that deletes the values that misdirected tombstones have left behind, once their owner has confirmed each in a list. It holds the keys.")
   private String remedyScript;
 
   @Mixin private ConfigOption config;

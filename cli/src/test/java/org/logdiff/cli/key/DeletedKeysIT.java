@@ -64,6 +64,9 @@ class DeletedKeysIT {
   private static final String STOCK = "stock";
   private static final String JSON_KEY = "{\"region\":\"eu\",\"id\":7}";
   private static final String REORDERED = "{\"id\":7,\"region\":\"eu\"}";
+  private static final String OLD_FORM = "{\"moved\": 1}";
+  private static final String NEW_FORM = "{\"moved\":1}";
+  private static final String UNCONFIRMED = "{\"wanted\":1}";
   private static final Header SCHEMA =
       new RecordHeader("__Key_TypeId__", "shop.Key".getBytes(UTF_8));
 
@@ -125,7 +128,13 @@ class DeletedKeysIT {
     create(USERS, Map.of());
     List<String> deleted = new ArrayList<>(List.of("user-1", "user-2", "a\\x41", ""));
     IntStream.range(0, 256).forEach(each -> deleted.add("k" + (char) each));
-    send(USERS, "v", Stream.concat(deleted.stream(), Stream.of("kept", JSON_KEY)).toList());
+    send(
+        USERS,
+        "v",
+        Stream.concat(
+                deleted.stream(), Stream.of("kept", JSON_KEY, OLD_FORM, NEW_FORM, UNCONFIRMED))
+            .toList());
+    send(USERS, null, List.of(OLD_FORM, UNCONFIRMED.replace(":", ": ")));
     admin.createPartitions(Map.of(USERS, NewPartitions.increaseTo(3))).all().get();
     while (!Files.exists(folder.resolve("kafka1/users-2"))
         || !Files.exists(folder.resolve("kafka2/users-2"))) {
@@ -142,6 +151,15 @@ class DeletedKeysIT {
     String script = folder.resolve("remedy.sh").toString();
     assertSays("behind in", 0, "key", "--misdirected", "-t", USERS, "--remedy-script", script);
     Path tools = tools();
+    assertTrue(runScript(tools, script, "yes", 1).contains("no value is confirmed yet"));
+    assertTrue(runScript(tools, script, "yes", 1).contains("begins with delete"));
+    Path list = Path.of(script + ".candidates");
+    assertTrue(Files.readString(list).contains(UNCONFIRMED));
+    Files.writeString(
+        list,
+        Files.readString(list)
+            .replaceAll("(?m)^keep (?!.*wanted)", "delete ")
+            .replace("\n", "\r\n"));
     send(USERS, "again", List.of("user-1", REORDERED));
     int records = read(USERS).size();
     String stopped = runScript(tools, script, "yes", 1);
@@ -153,6 +171,10 @@ class DeletedKeysIT {
 
     send(USERS, null, List.of(REORDERED));
     assertSays("behind in", 0, "key", "--misdirected", "-t", USERS, "--remedy-script", script);
+    assertTrue(runScript(tools, script, "yes", 1).contains("is not a candidate of this script"));
+    Files.writeString(
+        list, Files.readString(list).replaceAll("delete (?=.*(user-1|region))", "keep "));
+    assertTrue(runScript(tools, script, "yes", 1, "false").contains("backup is not complete"));
     assertTrue(runScript(tools, script, "no", 1).contains("not confirmed"));
     assertEquals(records + 1, read(USERS).size());
     assertTrue(runScript(tools, script, "yes", 0).contains("written to users-0 and read back"));
@@ -168,6 +190,12 @@ class DeletedKeysIT {
         Map.of(
             "0 kept",
             "v",
+            "0 " + NEW_FORM,
+            "v",
+            "0 " + UNCONFIRMED,
+            "v",
+            "0 " + JSON_KEY,
+            "v",
             "0 user-1",
             "v",
             "0 user-2",
@@ -177,7 +205,7 @@ class DeletedKeysIT {
             "2 user-2",
             "again"),
         state);
-    assertSays("No tombstone that is still in", 0, "key", "--misdirected", "-t", USERS);
+    assertSays("may have left 1 value behind", 0, "key", "--misdirected", "-t", USERS);
   }
 
   @Test
@@ -288,11 +316,16 @@ class DeletedKeysIT {
   }
 
   private String runScript(Path tools, String script, String typed, int status) throws Exception {
+    return runScript(tools, script, typed, status, "none");
+  }
+
+  private String runScript(Path tools, String script, String typed, int status, String logdiff)
+      throws Exception {
     ProcessBuilder shell = new ProcessBuilder("sh", script, address).redirectErrorStream(true);
     shell
         .environment()
         .merge("PATH", tools.toString(), (old, own) -> own + File.pathSeparator + old);
-    shell.environment().putAll(Map.of("LOGDIFF", "none", "READ_TIMEOUT_MS", "60000"));
+    shell.environment().putAll(Map.of("LOGDIFF", logdiff, "READ_TIMEOUT_MS", "60000"));
     shell.redirectInput(Files.writeString(folder.resolve("typed"), typed + "\n").toFile());
     Process process = shell.start();
     String said = new String(process.getInputStream().readAllBytes(), UTF_8);

@@ -47,6 +47,8 @@ final class DeletionLife implements AutoCloseable {
     DELETES_AND_WRITES_AGAIN_AFTER_PARTITIONS_WERE_ADDED,
     DELETES_AND_ABORTS_A_NEW_VALUE,
     KEEPS_IT_IN_TWO_PARTITIONS_AND_DELETES_ONE,
+    MOVES_IT_TO_OTHER_BYTES,
+    DELETES_A_KEY_OF_ANOTHER_TYPE,
     WRITES_EMPTY_VALUE,
     WRITES_TEXT_NULL
   }
@@ -147,7 +149,9 @@ final class DeletionLife implements AutoCloseable {
     return switch (deed) {
       case DELETES_WITH_OTHER_SCHEMA_ID, DELETES_WITHOUT_SCHEMA_ID ->
           new Key(deed, name, avro(1, name));
-      case DELETES_WITH_FIELDS_IN_OTHER_ORDER -> {
+      case DELETES_A_KEY_OF_ANOTHER_TYPE ->
+          new Key(deed, "{\"id\":\"" + name + "\"}", avro(3, name));
+      case DELETES_WITH_FIELDS_IN_OTHER_ORDER, MOVES_IT_TO_OTHER_BYTES -> {
         String json = "{\"region\":\"eu\",\"id\":\"" + name + "\"}";
         yield new Key(deed, json, json.getBytes(UTF_8));
       }
@@ -174,8 +178,15 @@ final class DeletionLife implements AutoCloseable {
               random.nextBoolean()
                   ? key.typed.getBytes(UTF_8)
                   : Arrays.copyOfRange(key.bytes, 5, key.bytes.length));
-      case DELETES_WITH_FIELDS_IN_OTHER_ORDER ->
-          delete(key, key.typed.replaceAll("\\{(.*),(.*)}", "{$2, $1}").getBytes(UTF_8));
+      case DELETES_WITH_FIELDS_IN_OTHER_ORDER -> delete(key, reordered(key));
+      case MOVES_IT_TO_OTHER_BYTES -> {
+        byte[] old = reordered(key);
+        key.later = send(murmur2(old, partitions.size()), old, VALUE);
+        key.value = send(partition, key.bytes, VALUE);
+        delete(key, old);
+      }
+      case DELETES_A_KEY_OF_ANOTHER_TYPE ->
+          delete(key, ByteBuffer.wrap(key.bytes.clone()).putInt(1, 4).array());
       case DELETES_AND_ABORTS ->
           key.tombstone = transact(partition, key.bytes, null, ControlRecordType.ABORT);
       case DELETES_AND_STAYS_OPEN -> key.tombstone = transact(partition, key.bytes, null, null);
@@ -197,6 +208,10 @@ final class DeletionLife implements AutoCloseable {
       case WRITES_EMPTY_VALUE -> key.later = send(partition, key.bytes, new byte[0]);
       case WRITES_TEXT_NULL -> key.later = send(partition, key.bytes, "null".getBytes(UTF_8));
     }
+  }
+
+  private static byte[] reordered(Key key) {
+    return key.typed.replaceAll("\\{(.*),(.*)}", "{$2, $1}").getBytes(UTF_8);
   }
 
   private void delete(Key key, byte[] bytes) throws IOException {
@@ -254,14 +269,21 @@ final class DeletionLife implements AutoCloseable {
   }
 
   /**
-   * Two versions of the key's schema that encode a key alike, as Confluent's registry stores them.
+   * Two versions of the key's schema that encode a key alike, and two record types with equal
+   * fields, as Confluent's registry stores them.
    */
   private void registerSchemas() throws IOException {
     try (KafkaReplica schemas =
         new KafkaReplica(logDirs.get(0), new TopicPartition("_schemas", 0), 0, scheduler)) {
-      for (int id = 1; id <= 2; id++) {
+      for (int id = 1; id <= 4; id++) {
         String subject = "\"subject\":\"" + TOPIC + "-key\",\"version\":" + id;
-        String schema = "{\\\"type\\\":\\\"string\\\",\\\"connect.version\\\":" + id + "}";
+        String schema =
+            (id <= 2
+                    ? "{'type':'string','connect.version':" + id + "}"
+                    : "{'type':'record','name':'Key"
+                        + id
+                        + "','fields':[{'name':'id','type':'string'}]}")
+                .replace("'", "\\\"");
         schemas.append(
             MemoryRecords.withRecords(
                 schemas.endOffset(),

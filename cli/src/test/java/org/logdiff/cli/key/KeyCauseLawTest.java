@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +48,7 @@ class KeyCauseLawTest {
   private static final long SEED = Long.getLong("logdiff.seed", 0);
   private static final String OTHER_PARTITION = "tombstone-in-other-partition";
   private static final String OTHER_BYTES = "tombstone-with-other-bytes";
+  private static final String OTHER_VALUE = "other-value-deleted";
   private static final String MAY_BE_GONE = "tombstone-may-be-gone";
 
   @TempDir Path folder;
@@ -75,6 +75,14 @@ class KeyCauseLawTest {
   private void check(DeletionLife life, Key key, String name) throws IOException {
     JsonNode document = run(life, key.typed);
     String context = name + document.get("answers");
+    if (key.deed == Deed.DELETES_A_KEY_OF_ANOTHER_TYPE) { // the typed JSON finds both keys
+      List<String> causes = document.get("answers").findValuesAsText("cause");
+      assertEquals(
+          life.has(key.tombstone) ? List.of("no-tombstone", "deleted") : List.of("no-tombstone"),
+          causes,
+          context);
+      return;
+    }
     assertEquals(1, document.get("answers").size(), context);
     JsonNode answer = document.get("answers").get(0);
     String cause = expected(life, key);
@@ -88,7 +96,7 @@ class KeyCauseLawTest {
                   switch (key.deed) {
                     case DELETES_WITH_OTHER_PARTITIONER -> "different partitioners";
                     case DELETES_AFTER_PARTITIONS_WERE_ADDED -> "Partitions may have been added";
-                    default -> life.has(key.later) ? "on purpose" : "partition";
+                    default -> "partition";
                   }),
               context);
       case "not-compacted-yet" -> {
@@ -138,7 +146,11 @@ class KeyCauseLawTest {
           DELETES_WITHOUT_SCHEMA_ID,
           DELETES_WITH_FIELDS_IN_OTHER_ORDER ->
           isThere ? OTHER_BYTES : withoutTrace;
-      case KEEPS_IT_IN_TWO_PARTITIONS_AND_DELETES_ONE -> isThere ? OTHER_PARTITION : withoutTrace;
+      case KEEPS_IT_IN_TWO_PARTITIONS_AND_DELETES_ONE ->
+          life.has(key.later) ? OTHER_VALUE : isThere ? OTHER_PARTITION : withoutTrace;
+      case MOVES_IT_TO_OTHER_BYTES ->
+          life.has(key.later) ? OTHER_VALUE : isThere ? OTHER_BYTES : withoutTrace;
+      case DELETES_A_KEY_OF_ANOTHER_TYPE -> withoutTrace;
       case DELETES_AND_ABORTS -> isThere ? "tombstone-aborted" : withoutTrace;
       case DELETES_AND_STAYS_OPEN -> "tombstone-in-open-transaction";
       case DELETES_AND_WRITES_AGAIN, DELETES_AND_WRITES_AGAIN_AFTER_PARTITIONS_WERE_ADDED ->
@@ -159,21 +171,19 @@ class KeyCauseLawTest {
     return life.has(key.tombstone) ? "deleted" : MAY_BE_GONE;
   }
 
-  /** The script deletes the values that were left behind, and no key that is in use. */
+  /**
+   * The script lists the values that were left behind, and no key that the files show was moved.
+   */
   private void checkWholeTopic(DeletionLife life, String context) throws Exception {
     Set<String> listed = new HashSet<>();
     Set<String> needed = new HashSet<>();
-    Set<String> inUse = new HashSet<>();
+
     for (Key key : life.keys) {
       if (Set.of(OTHER_PARTITION, OTHER_BYTES).contains(expected(life, key))) {
         String row = key.value.partition() + " " + Bytes.wrap(key.bytes);
         listed.add(row);
-        if (key.deed == Deed.KEEPS_IT_IN_TWO_PARTITIONS_AND_DELETES_ONE) {
-          // Once the other partition's value is gone, only the script's question protects this one.
-          if (life.has(key.later)) {
-            inUse.add(row);
-          }
-        } else if (key.deed != Deed.DELETES_WITHOUT_SCHEMA_ID) {
+        if (key.deed != Deed.KEEPS_IT_IN_TWO_PARTITIONS_AND_DELETES_ONE
+            && key.deed != Deed.DELETES_WITHOUT_SCHEMA_ID) {
           needed.add(row); // no schema proves which key a tombstone with bare Avro means
         }
       }
@@ -189,7 +199,7 @@ class KeyCauseLawTest {
             .map(row -> row[1] + " " + row[4])
             .collect(Collectors.toSet());
     assertTrue(listed.containsAll(rows) && rows.containsAll(needed), context);
-    assertTrue(Collections.disjoint(rows, inUse), context);
+
     assertEquals(listed.equals(rows), !Files.readString(script).contains("# Left out"), context);
     assertEquals(answersWithRoomFor(life, 1 << 20), answersWithRoomFor(life, 1), context);
   }

@@ -77,7 +77,7 @@ record TransactionWords(Subject subject) {
                 + subject.checks(SAME_TOPIC_ID))
         .say(
             subject.checks(ALL_REPLICAS_IN_ISR, OPEN_ON_ALL_REPLICAS, LISTED_AS_HANGING)
-                + " The program below does that by itself, and writes nothing otherwise. It sees a running transaction only if you may describe its transactional id.")
+                + " The program below does that by itself, and writes nothing otherwise. To see every running transaction, it needs Describe on all transactional ids, on __transaction_state and on the cluster.")
         .say(
             "Kafka's tools can only abort, so logdiff prints a short program that commits. Run it with a JDK, as a user who may abort transactions.",
             commit)

@@ -17,6 +17,7 @@ import org.logdiff.analysis.deletion.KeyAnswer;
 import org.logdiff.analysis.deletion.KeyForm;
 import org.logdiff.analysis.deletion.StoredKey;
 import org.logdiff.analysis.deletion.TopicFacts;
+import org.logdiff.analysis.plan.NeededFact;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.Bytes;
@@ -52,11 +53,13 @@ public final class MisdirectedScript {
         (why, count) -> omissions.add(Phrases.count(count, "value", "values") + " of " + why));
     ScriptText script = new ScriptText(out);
     script.comment(
-        "Deletes the values that misdirected tombstones have left behind. Made by %s %s."
+        "Deletes values that misdirected tombstones may have left behind, if their owner confirms them. Made by %s %s."
             .formatted(tool.name(), tool.version()));
     script.comment(List.of("", "    sh FILE HOST:PORT [CLIENT.PROPERTIES]", ""));
     script.comment(
-        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later and run on a JDK, the cluster and the topics are those that were searched, all replicas are in the ISR, no listed key was written since to any partition, and you confirm that equal keys stand for the same thing. Then it reads back, and reports any write that came between. If logdiff is on the PATH, the script backs up the replicas first. It can be run again. Its status is 0 only if it has left out nothing.");
+        "The first run only writes the list FILE.candidates. The owner of the application changes keep to delete there, for each value that should be gone. The next run deletes only those values.");
+    script.comment(
+        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later and run on a JDK, the cluster and the topics are those that were searched, all replicas are in the ISR, no listed key was written since to any partition, and the replicas are backed up. Then it reads back, and reports any write that came between. If logdiff is on the PATH, the script makes that backup itself. It can be run again. Its status is 0 only if it has left out nothing.");
     for (String omission : omissions) {
       script.comment("Left out: " + omission);
     }
@@ -84,9 +87,11 @@ public final class MisdirectedScript {
         topicIds,
         List.of());
     script.table("rights", rights);
+    script.table(
+        "needed_facts", NeededFact.TO_DELETE_CANDIDATES.stream().map(NeededFact::name).toList());
     script.table("searched_partitions", searched);
     script.comment(
-        "The keys to delete, each with its topic, its partition, the offset of the value, and the headers that name its schema; the last column has the key again, as in a properties file. Take out the line of a key that is to stay.");
+        "The candidates, each with its topic, its partition, the offset of the value, and the headers that name its schema; the last column has the key again, as in a properties file.");
     script.table("keys", rows);
     script.comment("The same keys as their misdirected tombstones have them. These are only read.");
     script.table("other_serializations", otherSerializations);

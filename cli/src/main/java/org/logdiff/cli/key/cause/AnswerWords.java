@@ -60,6 +60,7 @@ public final class AnswerWords {
           case EMPTY_VALUE -> notATombstone("an empty value");
           case NULL_AS_VALUE -> notATombstone("a value that spells out null");
           case WRITTEN_AGAIN -> writtenAgain();
+          case OTHER_VALUE_DELETED -> otherValueDeleted();
           case UNCOMMITTED_VALUE -> uncommittedValue();
           case TOMBSTONE_BEYOND_LAST_STABLE_OFFSET -> beyondStable();
           case NOT_COMPACTED_YET -> notCompactedYet();
@@ -178,6 +179,23 @@ public final class AnswerWords {
             "If the key should have stayed deleted, find out why that producer wrote it, as after a retry, a replay or a restore. Then delete the key again.");
     return "Consumers get %s, because the key was written again after its tombstone at %s."
         .formatted(theValue(), at(deleted, tombstone));
+  }
+
+  private String otherValueDeleted() {
+    StoredKey other =
+        facts.all().stream().filter(StoredKey::hasDeletedOwnValue).findFirst().orElseThrow();
+    answer
+        .detail(
+            "An application that moves a key writes the new one and then deletes the old one, so this value may be the wanted one.")
+        .advise(
+            "Ask the application's owner whether this value should exist. The files cannot show that, and logdiff writes no script to delete it.");
+    return "Consumers get %s, because the tombstone at %s has deleted a value of its own, %s."
+        .formatted(
+            theValue(),
+            at(other, other.tombstone().orElseThrow()),
+            other.key().bytes().equals(subject.key().bytes())
+                ? "in that partition"
+                : "which had other key bytes");
   }
 
   private String uncommittedValue() {

@@ -41,7 +41,7 @@ public final class KeyForms implements KeyForm.Reader {
   @Override
   public KeyForm key(String topic, Bytes key, List<RecordHeader> headers) {
     if (InternalTopic.of(topic).isPresent()) {
-      return new KeyForm(key, key, Kind.PLAIN, Optional.empty(), 0, headers);
+      return new KeyForm(key, key, Kind.PLAIN, Optional.empty(), Optional.empty(), 0, headers);
     }
     Decoded decoded = decoder.translate(Part.KEY, topic, key, headers);
     Optional<SchemaPrefix> prefix = SchemaPrefix.ofKey(key, headers);
@@ -53,15 +53,17 @@ public final class KeyForms implements KeyForm.Reader {
           key,
           meaning.get(),
           kind,
+          decoded.recordType(),
           prefix.map(SchemaPrefix::schema),
           prefix.map(SchemaPrefix::lengthBytes).orElse(0),
           headers);
     }
-    Optional<Bytes> json = json(key).map(KeyForms::meaning);
+    Optional<JsonNode> json = json(key);
     return new KeyForm(
         key,
-        json.orElse(key),
+        json.map(KeyForms::meaning).orElse(key),
         json.isPresent() ? Kind.JSON : Kind.PLAIN,
+        json.map(node -> node.path("schema").path("name").textValue()),
         Optional.empty(),
         0,
         headers);

@@ -56,7 +56,7 @@ public final class MisdirectionWords {
     List<Fit> fits = facts.fits(facts.subject());
     answer.detail(
         fits.isEmpty()
-            ? "Neither murmur2 (Java clients) nor CRC32 (librdkafka) explains both partitions. A producer has chosen the partition itself, or uses another partitioner. If the application keeps the key in both partitions on purpose, nothing is wrong."
+            ? "No default partitioner (Java, librdkafka, Sarama) explains both partitions and fits the topic's other keys. A producer has chosen the partition itself, or uses another partitioner. If the application keeps the key in both partitions on purpose, nothing is wrong."
             : fits.stream()
                 .map(fit -> fit(fit, value.bytes()))
                 .collect(Collectors.joining(" The partitions also fit another cause. ")));
@@ -107,6 +107,7 @@ public final class MisdirectionWords {
     return switch (partitioner) {
       case JAVA -> "murmur2 (Java clients)";
       case LIBRDKAFKA -> "CRC32 (librdkafka)";
+      case SARAMA -> "FNV-1a (Sarama)";
     };
   }
 
@@ -119,7 +120,7 @@ public final class MisdirectionWords {
                 doubt ->
                     "logdiff writes no script to delete this value, because " + of(doubt) + ".")
             .orElse(
-                "Write a tombstone with the value's own key bytes to %s. Add --remedy-script FILE for a script that checks the cluster and does that."
+                "Ask the application's owner whether this value should be gone: a key that was moved on purpose can leave the same records. Only if so, delete it with its own key bytes in %s. Add --remedy-script FILE for a script that checks the cluster and does that."
                     .formatted(subject.partition())));
     answer.advise(
         "List the topic's other values of this kind: logdiff key --misdirected DIR... -t "
@@ -188,9 +189,18 @@ public final class MisdirectionWords {
     return Optional.of(
         "%sA Java producer's tombstone goes to partition %d of %d%s, and misses this value."
             .formatted(
-                Partitioner.LIBRDKAFKA.partitionOf(key, counts.now()) == partition
-                    ? "This value lies where CRC32 (librdkafka) puts the key. "
-                    : "",
+                counts
+                    .choicesOfValue(
+                        key, partition, facts.subject().value().orElseThrow().timestampMs())
+                    .stream()
+                    .filter(choice -> choice.partitions() == counts.now())
+                    .findFirst()
+                    .map(
+                        choice ->
+                            "This value lies where "
+                                + name(choice.partitioner())
+                                + " puts the key. ")
+                    .orElse(""),
                 byJava,
                 counts.now(),
                 counts.isKnown() ? "" : " (if the topic has no more)"));

@@ -32,11 +32,20 @@ public final class TopicWords {
             ? "No partition could be searched."
             : values == 0
                 ? "No tombstone that is still in " + searched + " has missed a value of its key."
-                : "Misdirected tombstones have left %s behind in %s."
+                : "Misdirected tombstones may have left %s behind in %s."
                     .formatted(Phrases.count(values, "value", "values"), searched));
     kind(
         answer, count(answers, KeyCause.TOMBSTONE_IN_OTHER_PARTITION), "went to another partition");
     kind(answer, count(answers, KeyCause.TOMBSTONE_WITH_OTHER_BYTES), "has other key bytes");
+    if (values > 0) {
+      answer.detail(
+          "These values are only candidates. A key that was moved on purpose leaves the same records once its old value is compacted away.");
+    }
+    if (diagnosis.movedKeys() > 0) {
+      answer.detail(
+          "The list leaves out %s whose tombstone has deleted a value of its own, as when a key is moved to other bytes or another partition."
+              .formatted(Phrases.count(diagnosis.movedKeys(), "key", "keys")));
+    }
     Map<KeyAnswer.Doubt, Long> doubts =
         answers.stream()
             .flatMap(each -> each.leftBehind().stream().flatMap(left -> each.doubt(left).stream()))
@@ -64,7 +73,7 @@ public final class TopicWords {
     ReaderWords.limits(diagnosis.topics(), answer);
     if (!writesScript && values > doubts.values().stream().mapToLong(Long::longValue).sum()) {
       answer.advise(
-          "Add --remedy-script FILE for a script that checks the cluster, and then writes a tombstone with each value's own key bytes to its own partition. Do that before the misdirected tombstones are compacted away.");
+          "Add --remedy-script FILE for a script that lists these values for the application's owner, makes a backup, and deletes only those that the owner has confirmed. Do that before the misdirected tombstones are compacted away.");
     }
     return answer;
   }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -137,5 +138,12 @@ final class AvroSchemas {
         || (dot > 0
             && words.contains(fullName.substring(0, dot))
             && words.contains(fullName.substring(dot + 1)));
+  }
+
+  /** Empty if the schema is not that of a record. */
+  Optional<String> recordName(StoredSchema stored) throws UndecodableException {
+    return Optional.of(of(stored))
+        .filter(schema -> schema.getType() == Schema.Type.RECORD)
+        .map(Schema::getFullName);
   }
 }

@@ -9,11 +9,16 @@ import java.util.Optional;
  * @param source the format and the schema, as in {@code Avro, schema id 3}; empty for plain JSON
  *     and for bytes that were not decoded
  * @param note why the bytes were not decoded, or what the decoding had to assume
+ * @param recordType the full name of the Avro record or the Protobuf message
  */
-public record Decoded(Optional<String> json, Optional<String> source, Optional<String> note) {
+public record Decoded(
+    Optional<String> json,
+    Optional<String> source,
+    Optional<String> note,
+    Optional<String> recordType) {
   /** The bytes are in no format that needs decoding. */
   public static final Decoded NOTHING =
-      new Decoded(Optional.empty(), Optional.empty(), Optional.empty());
+      new Decoded(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
   /** How the source of a format begins. */
   static final String AVRO = "Avro";
@@ -22,11 +27,11 @@ public record Decoded(Optional<String> json, Optional<String> source, Optional<S
   static final String REFUSED = "not decoded: ";
 
   static Decoded plain(String json) {
-    return new Decoded(Optional.of(json), Optional.empty(), Optional.empty());
+    return new Decoded(Optional.of(json), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   static Decoded of(String json, String source) {
-    return new Decoded(Optional.of(json), Optional.of(source), Optional.empty());
+    return new Decoded(Optional.of(json), Optional.of(source), Optional.empty(), Optional.empty());
   }
 
   static Decoded refused(String reason) {
@@ -34,7 +39,11 @@ public record Decoded(Optional<String> json, Optional<String> source, Optional<S
   }
 
   Decoded noting(String text) {
-    return new Decoded(json, source, Optional.of(text));
+    return new Decoded(json, source, Optional.of(text), recordType);
+  }
+
+  Decoded ofType(Optional<String> name) {
+    return new Decoded(json, source, note, name);
   }
 
   /** The JSON, unless the stored bytes are that JSON already. */

@@ -102,8 +102,9 @@ final class ProtobufDecoder {
   private static Decoded decoded(
       ProtobufJson.Result result, Optional<Descriptor> type, String afterName) {
     return Decoded.of(
-        result.json(),
-        Decoded.PROTOBUF + type.map(it -> " " + it.getFullName()).orElse("") + afterName);
+            result.json(),
+            Decoded.PROTOBUF + type.map(it -> " " + it.getFullName()).orElse("") + afterName)
+        .ofType(type.map(Descriptor::getFullName));
   }
 
   /** The message as each given type that it may have, and that knows all of its fields. */

@@ -159,8 +159,9 @@ final class SchemaDecoder {
     }
     try {
       return Decoded.of(
-          AvroJson.of(avro().of(schema), envelope.payload(), envelope.isApicurios()),
-          Decoded.AVRO + ", " + envelope.id());
+              AvroJson.of(avro().of(schema), envelope.payload(), envelope.isApicurios()),
+              Decoded.AVRO + ", " + envelope.id())
+          .ofType(avro().recordName(schema));
     } catch (UndecodableException e) {
       return objectOrArray(envelope).orElseThrow(() -> e);
     }

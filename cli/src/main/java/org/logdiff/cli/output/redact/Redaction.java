@@ -222,7 +222,8 @@ public final class Redaction {
         diagnosis.topics(),
         diagnosis.mayHaveLostTombstones(),
         diagnosis.groups().map(groups -> groups.renamed(names::group)),
-        ids);
+        ids,
+        diagnosis.movedKeys());
   }
 
   /** Hides the paths and the hosts in a sentence. */

@@ -11,6 +11,44 @@ again='Run logdiff key again'
 
 partitions_of_keys() { searched_partitions; }
 
+write_candidates() {
+  say '# A tombstone for each of these values is in another partition, or has other key bytes. It may'
+  say '# have been meant for the value. But if the application has moved the key on purpose, the value'
+  say '# is the live one. Change keep to delete only for the values that should be gone.'
+  say '# To see a value: logdiff key KEY DIR... -t TOPIC --show-keys --show-values'
+  say '# DECISION TOPIC PARTITION OFFSET "KEY"'
+  keys | LC_ALL=C awk -F '\t' '{ print "keep", $1, $2, $3, "\"" $5 "\"" }'
+}
+
+# Takes the rows that the owner has marked. A line names the value's offset, so the list of an
+# earlier script confirms no value that was written since.
+choose_rows() {
+  local list=${CANDIDATES:-$0.candidates}
+  if [ ! -e "$list" ]; then
+    write_candidates >"$list" || stop "$list cannot be written. Name another file in CANDIDATES."
+    stop "no value is confirmed yet, so nothing was deleted. Have the application's owner change keep to delete in $list, for each value that should be gone. Then run this again."
+  fi
+  keys >"$work/candidates"
+  LC_ALL=C awk -F '\t' '
+    FILENAME == ARGV[1] { row["delete " $1 " " $2 " " $3 " \"" $5 "\""] = $0; next }
+    { sub(/[ \t\r]+$/, "") }
+    /^(#|keep |$)/ { next }
+    !($0 in row) { print FNR; exit 1 }
+    !seen[$0]++ { print row[$0] }' "$work/candidates" - <"$list" >"$work/rows" ||
+    stop "line $(tail -n 1 "$work/rows") of $list is not a candidate of this script. Change only the first word of a line, or remove the file to get a new list."
+  [ -s "$work/rows" ] || stop "no line of $list begins with delete, so nothing was deleted."
+  established RECORDS_ARE_NOT_NEEDED
+}
+
+back_up_before_tombstones() {
+  if has_logdiff; then
+    back_up "$work/repaired" || stop 'the backup is not complete, so no tombstone was written.'
+  else
+    confirm "Without logdiff, the script cannot make a backup. Have you saved $(topic_names "$work/repaired"), for example with logdiff collect --whole?"
+  fi
+  established BACKUP_IS_COMPLETE
+}
+
 select_keys() {
   local changed
   searched_partitions >"$work/searched"
@@ -23,11 +61,14 @@ select_keys() {
     show_failure "$work/out" "$work/err"
     stop "kafka-run-class.sh cannot run a Java source file. Set JAVA_HOME to a JDK 11 or later."
   }
-  confirm "Does the application keep one value for each key of $(topic_names "$work/expected"), whatever the partition and the key's schema? If equal keys can stand for different things there, these tombstones delete good values."
   { cat "$work/rows" && other_serializations; } >"$work/keys"
 }
 
 produce() {
+  local fact
+  for fact in $(needed_facts); do
+    grep -qx "$fact" "$work/facts" || stop "the check $fact was skipped, so no tombstone was written."
+  done
   LC_ALL=C awk -F '\t' -v topic="$1" '$1 "" == topic && $2 != "-"' "$work/keys" >"$work/lines"
   if ! run_writer <"$work/lines"; then
     show_failure "$work/out" "$work/err"

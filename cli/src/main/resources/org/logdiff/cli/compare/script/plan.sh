@@ -80,7 +80,7 @@ save_values() {
   else
     while read -r topic partition; do
       if ! export_values "$1" "$topic-$partition"; then
-        say "The script could not export all values of $topic-$partition. Save them by hand:"
+        say "The script could not export all values of $topic-$partition. For the records of an open transaction, give --isolation read_uncommitted instead of --latest --skip-open. Save the values by hand:"
         by_hand_while_paused
         return
       fi
@@ -97,8 +97,8 @@ export_values() {
   backup=$(<"$work/backup")
   file=$backup/$2.broker-$1.values.jsonl
   say "Exporting the values of $2 on broker $1 to $file."
-  # With status 3 the file has all that the replica holds, but some offsets cannot be accounted for.
-  "$LOGDIFF" export "$backup/broker-$1" -p "$2" --latest --skip-open --out "$file" </dev/null || (($? == 3))
+  # Only status 0 proves that the file has every value.
+  "$LOGDIFF" export "$backup/broker-$1" -p "$2" --latest --skip-open --out "$file" </dev/null
 }
 
 check_copies_saved() {

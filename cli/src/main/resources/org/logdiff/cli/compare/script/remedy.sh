@@ -11,15 +11,14 @@ main() {
   export BOOTSTRAP_SERVER COMMAND_CONFIG
   begin
   omissions
-  keys >"$work/rows"
+  choose_rows
   if [ -s "$work/rows" ]; then
     connect
     check_topics
+    established SAME_TOPIC
     check_rights
     awk -F '\t' '!seen[$1 " " $2]++ { print $1, $2 }' "$work/rows" >"$work/repaired"
-    if has_logdiff && ! back_up "$work/repaired"; then
-      say 'The backup has failed. The tombstones do not need it, so the script goes on.' >&2
-    fi
+    back_up_before_tombstones
     if has_logdiff; then describe; fi
     write_tombstones
     if has_logdiff && ! "$watches_topics" && ((left_out == 0)) &&

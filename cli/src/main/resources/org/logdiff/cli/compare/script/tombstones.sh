@@ -16,6 +16,18 @@ watches_topics=false
 key_settings=()
 again='Compare again'
 
+# Notes that a check has shown a fact. misdirected.sh writes nothing without the facts that it needs.
+established() { say "$1" >>"$work/facts"; }
+
+choose_rows() { keys >"$work/rows"; }
+
+# The evidence proves that these keys were deleted, so their values need no backup.
+back_up_before_tombstones() {
+  if has_logdiff && ! back_up "$work/repaired"; then
+    say 'The backup has failed. The tombstones do not need it, so the script goes on.' >&2
+  fi
+}
+
 # Parts $work/rows into the keys that the console producer sends to their own partition, and the
 # others. Kafka's partitioner takes the key's murmur2 hash modulo the number of partitions.
 select_keys() {
@@ -292,7 +304,9 @@ write_tombstones() {
   [ -s "$work/keys" ] || return 0
   partitions_of_keys >"$work/since"
   check_all_in_sync "$work/since"
+  established ALL_REPLICAS_IN_ISR
   check_not_written_since
+  established NO_NEWER_VALUE
   if ! "$acts"; then
     say 'None of these keys was written since the comparison.'
     return

@@ -99,7 +99,11 @@ class SavedValuesTest {
       log.appendInTransaction(6, "open", "not yet");
     }
     log.append("changed", "new");
-    execute("").ends(0, "is carried out").never(BY_HAND);
+    if (hasOpenTransaction) {
+      execute("yes\n").ends(0, BY_HAND, "is carried out");
+    } else {
+      execute("").ends(0, "is carried out").never(BY_HAND);
+    }
     assertTrue(cluster.changes.contains(REBUILD));
     assertEquals(1, calls("collect"));
     assertEquals(
@@ -121,19 +125,13 @@ class SavedValuesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 137})
+  @ValueSource(ints = {1, 2, 3, 137})
   void theRebuildWaitsForAnExportThatIsComplete(int status) throws Exception {
     cluster.edits.put("logdiff export", written -> new Answer(status, "", ""));
     execute("").ends(1, BY_HAND);
     assertFalse(cluster.changes.contains(REBUILD));
     cluster.edits.clear();
     execute("").ends(0, "Exporting the values", "is carried out");
-  }
-
-  @Test
-  void offsetsThatTheReplicaCannotAccountForDoNotStopTheScript() throws Exception {
-    cluster.edits.put("logdiff export", written -> new Answer(3, "", ""));
-    execute("").ends(0, "is carried out").never(BY_HAND);
   }
 
   @Test

@@ -181,6 +181,7 @@ public final class AbortTrial implements AutoCloseable {
 
     second.stop();
     Waiting.until("the offline partition", Server.WAIT_MS, () -> leaderOfState() < 0);
+    commit("mirror 0 0").ends(1, "has no leader");
     JsonNode live = txns(2, "--bootstrap-server", first.address, "-t", "mirror");
     expect(live, "unknown", false);
     Waiting.until(
@@ -249,9 +250,41 @@ public final class AbortTrial implements AutoCloseable {
     expect(allowed, "helps", false);
     String pending = allowed.findValues("pendingOffsets").toString();
     require(pending.contains("{\"group\":\"copier\",\"partitions\":[\"pay-0\"]}"), pending);
+    commitsNothingThatIsHidden();
     tools.logIn(first.address, Files.writeString(work.resolve("admin.properties"), ""));
     say(
         "find-hanging listed the healthy transaction to a client that may not describe its id; logdiff advised no abort");
+  }
+
+  /** The user may write markers, and at first may describe no transactional id. */
+  private void commitsNothingThatIsHidden() throws Exception {
+    tools.run("logdiff explain --commit-program >CommitTransaction.java");
+    grant(acl(ResourceType.CLUSTER, "kafka-cluster", AclOperation.ALL, AclPermissionType.ALLOW));
+    commit("mirror 0 0").ends(1, "may not describe all transactional ids");
+    grant(acl(ResourceType.TRANSACTIONAL_ID, "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW));
+    commit("mirror 0 0").ends(1, "is running a transaction in mirror-0");
+    grant(
+        acl(
+            ResourceType.TRANSACTIONAL_ID,
+            idIn(1, "mirror"),
+            AclOperation.DESCRIBE,
+            AclPermissionType.DENY));
+    commit("mirror 0 0").ends(1, "may not describe all transactional ids");
+    say("the commit program refused the running transaction, also while ACLs hid it");
+  }
+
+  private void grant(AclBinding acl) throws Exception {
+    admin.createAcls(List.of(acl)).all().get();
+    Waiting.until(
+        "the ACL",
+        Server.WAIT_MS,
+        () -> !admin.describeAcls(acl.toFilter()).values().get().isEmpty());
+  }
+
+  private Running commit(String arguments) throws Exception {
+    return tools.start(
+        "kafka-run-class.sh CommitTransaction.java \"$BOOTSTRAP_SERVER\" \"$COMMAND_CONFIG\" "
+            + arguments);
   }
 
   private static AclBinding acl(
