@@ -38,13 +38,15 @@ final class BrokersCopy implements AutoCloseable {
   }
 
   /** Appends a record with a new key and rolls, so that a pass has something to do. */
-  void writeAndRoll() throws IOException {
+  void writeAndRoll(long nowMs) throws IOException {
     long end;
     try (Replica replica = ComparedPasses.open(logDir.path(), partition)) {
       end = replica.logEndOffset();
     }
     trimLast(".index", OffsetIndex.ENTRY_SIZE_BYTES);
     trimLast(".timeindex", TimeIndex.ENTRY_SIZE_BYTES);
+    // Like a roll, closing the log writes a producer snapshot.
+    open(nowMs).close();
     byte[] key = ("unrelated key " + end).getBytes(StandardCharsets.UTF_8);
     ByteBuffer batch =
         MemoryRecords.withRecords(end, Compression.NONE, new SimpleRecord(1, key, key)).buffer();
@@ -60,6 +62,7 @@ final class BrokersCopy implements AutoCloseable {
     Files.write(directory.resolve(name + ".timeindex"), new byte[0]);
   }
 
+  /** Kafka would read the zeros of a preallocated index as entries. */
   private void trimLast(String ending, int entryBytes) throws IOException {
     Path index = ComparedPasses.files(directory, ending).lastEntry().getValue();
     byte[] bytes = Files.readAllBytes(index);
@@ -70,21 +73,24 @@ final class BrokersCopy implements AutoCloseable {
     Files.write(index, Arrays.copyOf(bytes, (used + entryBytes - 1) / entryBytes * entryBytes));
   }
 
-  /** Lets the cleaner make a pass if it wants to, and returns the offsets that are left. */
-  Set<Long> pass(long nowMs) throws IOException {
+  private BrokerVersion.Cleaner open(long nowMs) throws IOException {
     try (Replica replica = ComparedPasses.open(logDir.path(), partition)) {
       LogState log = LogStateReader.read(replica, config, nowMs);
-      try (BrokerVersion.Cleaner cleaner =
-          version.open(
-              logDir.path(),
-              partition.topic(),
-              partition.partition(),
-              log,
-              ComparedPasses.opensAtSnapshot(replica, log, config),
-              config,
-              nowMs)) {
-        assertTrue(cleaner.pass(nowMs).isPresent());
-      }
+      return version.open(
+          logDir.path(),
+          partition.topic(),
+          partition.partition(),
+          log,
+          ComparedPasses.opensAtSnapshot(replica, log, config),
+          config,
+          nowMs);
+    }
+  }
+
+  /** Lets the cleaner make a pass if it wants to, and returns the offsets that are left. */
+  Set<Long> pass(long nowMs) throws IOException {
+    try (BrokerVersion.Cleaner cleaner = open(nowMs)) {
+      assertTrue(cleaner.pass(nowMs).isPresent());
     }
     return offsets();
   }

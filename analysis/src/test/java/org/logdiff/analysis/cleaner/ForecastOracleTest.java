@@ -127,7 +127,7 @@ class ForecastOracleTest {
       boolean isStable = stored.lastStableOffset() == stored.logEndOffset();
       SortedSet<Long> times = times(forecasts, nowMs);
       for (long atMs : times) {
-        rolled.writeAndRoll();
+        rolled.writeAndRoll(atMs);
         Set<Long> left = rolled.pass(atMs);
         checkNothingGoesEarly(name, forecasts, left, atMs, atMs == nowMs);
         if (config.minCompactionLagMs() == 0
