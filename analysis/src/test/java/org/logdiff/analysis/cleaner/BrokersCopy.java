@@ -43,10 +43,10 @@ final class BrokersCopy implements AutoCloseable {
     try (Replica replica = ComparedPasses.open(logDir.path(), partition)) {
       end = replica.logEndOffset();
     }
-    trimLast(".index", OffsetIndex.ENTRY_SIZE_BYTES);
-    trimLast(".timeindex", TimeIndex.ENTRY_SIZE_BYTES);
+    trimIndexes();
     // Like a roll, closing the log writes a producer snapshot.
     open(nowMs).close();
+    trimIndexes(); // Kafka 4.4.0 has preallocated them again
     byte[] key = ("unrelated key " + end).getBytes(StandardCharsets.UTF_8);
     ByteBuffer batch =
         MemoryRecords.withRecords(end, Compression.NONE, new SimpleRecord(1, key, key)).buffer();
@@ -63,6 +63,11 @@ final class BrokersCopy implements AutoCloseable {
   }
 
   /** Kafka would read the zeros of a preallocated index as entries. */
+  private void trimIndexes() throws IOException {
+    trimLast(".index", OffsetIndex.ENTRY_SIZE_BYTES);
+    trimLast(".timeindex", TimeIndex.ENTRY_SIZE_BYTES);
+  }
+
   private void trimLast(String ending, int entryBytes) throws IOException {
     Path index = ComparedPasses.files(directory, ending).lastEntry().getValue();
     byte[] bytes = Files.readAllBytes(index);
