@@ -22,6 +22,17 @@ public interface CoordinatorWord {
       long producerId, short dataEpoch, long firstTimestamp, long lastTimestamp);
 
   /**
+   * As {@link #decision}, for data that follows a COMMIT of its own producer epoch in the
+   * partition.
+   *
+   * @param markerMs the timestamp of that marker; -1 if there is none
+   */
+  default Optional<Decision> decisionAfter(
+      long markerMs, long producerId, short dataEpoch, long firstTimestamp, long lastTimestamp) {
+    return decision(producerId, dataEpoch, firstTimestamp, lastTimestamp);
+  }
+
+  /**
    * That a transaction has ended, in whichever way; empty if it may be running.
    *
    * @param lastTimestamp of its data, milliseconds

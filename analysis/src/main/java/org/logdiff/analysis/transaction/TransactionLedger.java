@@ -666,6 +666,20 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       return result;
     }
 
+    /**
+     * The time of the producer's batch before some data, if that is a COMMIT of its epoch; or -1.
+     * An ABORT may have fenced the epoch before.
+     */
+    private long markerBeforeMs(short epoch, DataRange data) {
+      int before = ProducerEvents.firstAbove(events, data.firstOffset() - 1) - 1;
+      ProducerEvent marker = before < 0 ? null : events.get(before);
+      return marker != null
+              && marker.kind() == ProducerEvent.Kind.COMMIT
+              && marker.producerEpoch() == epoch
+          ? marker.lastTimestamp()
+          : -1;
+    }
+
     private TransactionPart part(
         short epoch,
         List<DataRange> data,
@@ -676,9 +690,11 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       long first = data.get(0).lastTimestamp();
       long last = data.get(data.size() - 1).lastTimestamp();
       Optional<CoordinatorWord.Decision> decision =
-          (isSettled(lastOffset, end) ? CoordinatorWord.SILENT : coordinator)
-              .decision(producerId, epoch, first, last)
-              .filter(said -> !isOverruled(said, lastOffset, end));
+          isSettled(lastOffset, end)
+              ? Optional.empty()
+              : coordinator
+                  .decisionAfter(markerBeforeMs(epoch, data.get(0)), producerId, epoch, first, last)
+                  .filter(said -> !isOverruled(said, lastOffset, end));
       if (decision.isPresent() && decision.get().confidence() != Confidence.INFERRED) {
         return new TransactionPart(
             producerId,

@@ -95,6 +95,7 @@ final class OutcomeJudge {
           + " above every checkpointed high watermark";
 
   private final ProducerHistory history;
+  private final long markerBeforeMs;
   private final short dataEpoch;
   private final long firstTimestampMs;
   private final long lastTimestampMs;
@@ -102,10 +103,12 @@ final class OutcomeJudge {
   private final BooleanSupplier batchesShowProtocol2;
 
   /**
+   * @param markerBeforeMs the time of a COMMIT of the data's epoch below the data; -1 for none
    * @param batchesShowProtocol2 whether the producer's batches show protocol 2 at the data's epoch
    */
   OutcomeJudge(
       ProducerHistory history,
+      long markerBeforeMs,
       short dataEpoch,
       long firstTimestampMs,
       long lastTimestampMs,
@@ -113,6 +116,7 @@ final class OutcomeJudge {
       BooleanSupplier batchesShowProtocol2) {
     this.batchesShowProtocol2 = batchesShowProtocol2;
     this.history = history;
+    this.markerBeforeMs = markerBeforeMs;
     this.dataEpoch = dataEpoch;
     this.firstTimestampMs = firstTimestampMs;
     this.lastTimestampMs = lastTimestampMs;
@@ -145,7 +149,47 @@ final class OutcomeJudge {
               OptionalLong.empty(),
               List.of(ONE_PROTOCOL)));
     }
-    return isTimed ? byTimes(candidates) : Optional.empty();
+    return isTimed
+        ? byTimes(candidates).or(() -> mayHide ? Optional.empty() : afterMarker(candidates))
+        : Optional.empty();
+  }
+
+  /**
+   * A busy producer sends the next record within milliseconds of a commit, which is too close for
+   * the clocks. But the marker below the data has ended that transaction, and all earlier ones.
+   */
+  private Optional<CoordinatorOutcome> afterMarker(List<Candidate> candidates) {
+    // Under protocol 2, the marker of the data's epoch has ended the epoch before.
+    if (markerBeforeMs < 0 || candidates.stream().anyMatch(each -> isOfProtocol2(each.txn()))) {
+      return Optional.empty();
+    }
+    long toleranceMs = LEAST_CLOCK_TOLERANCE_MS;
+    List<Candidate> later =
+        fitting(
+            candidates.stream()
+                .dropWhile(
+                    each ->
+                        each.txn()
+                            .markerTime()
+                            .filter(
+                                time ->
+                                    time.decidedMs() - toleranceMs <= markerBeforeMs
+                                        && markerBeforeMs - toleranceMs
+                                            <= time.completedMs().orElse(Long.MAX_VALUE))
+                            .isEmpty())
+                .skip(1)
+                .toList(),
+            toleranceMs);
+    String clocks =
+        "the clocks of producer, leader and coordinator agree within " + toleranceMs + " ms";
+    return endAlike(later)
+        ? Optional.of(
+            outcome(
+                later,
+                CoordinatorOutcome.Basis.TIMES,
+                OptionalLong.of(toleranceMs),
+                List.of(clocks, SENDING_TIMES)))
+        : Optional.empty();
   }
 
   private List<Candidate> candidates(int most) {

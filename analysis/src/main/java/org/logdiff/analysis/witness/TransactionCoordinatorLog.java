@@ -244,11 +244,36 @@ public final class TransactionCoordinatorLog {
       long lastDataTimestampMs,
       TopicPartition partition,
       BooleanSupplier batchesShowProtocol2) {
+    return outcomeAfter(
+        -1,
+        producerId,
+        dataEpoch,
+        firstDataTimestampMs,
+        lastDataTimestampMs,
+        partition,
+        batchesShowProtocol2);
+  }
+
+  /**
+   * The same for data that follows a COMMIT of its own producer epoch in the partition.
+   *
+   * @param markerMs the timestamp of that marker; -1 if there is none
+   */
+  @Internal
+  public Optional<CoordinatorOutcome> outcomeAfter(
+      long markerMs,
+      long producerId,
+      short dataEpoch,
+      long firstDataTimestampMs,
+      long lastDataTimestampMs,
+      TopicPartition partition,
+      BooleanSupplier batchesShowProtocol2) {
     ProducerHistory history = history(producerId);
     return history == null
         ? Optional.empty()
         : new OutcomeJudge(
                 history,
+                markerMs,
                 dataEpoch,
                 firstDataTimestampMs,
                 lastDataTimestampMs,

@@ -45,7 +45,11 @@ class CapturedTransactionsTest {
       if (txn.get("outcome").asText().equals("OPEN")) {
         assertEquals(Optional.empty(), said);
       } else if (isProtocol2 && !isCompacted(sample)) {
-        assertEquals(Basis.ONLY_TRANSACTION, said.orElseThrow().basis(), txn::toString);
+        // An older client keeps its epoch, whatever the brokers offer.
+        boolean sharesEpoch = txn.get("markerEpoch").equals(txn.get("producerEpoch"));
+        if (!sharesEpoch) {
+          assertEquals(Basis.ONLY_TRANSACTION, said.orElseThrow().basis(), txn::toString);
+        }
       }
       said.ifPresent(
           outcome ->

@@ -207,6 +207,6 @@ class OutcomeJudgePropertyTest {
 
   private static Optional<CoordinatorOutcome> ask(
       ProducerHistory history, short epoch, long firstMs, long lastMs, TopicPartition partition) {
-    return new OutcomeJudge(history, epoch, firstMs, lastMs, partition, () -> false).judge();
+    return new OutcomeJudge(history, -1, epoch, firstMs, lastMs, partition, () -> false).judge();
   }
 }

@@ -23,6 +23,7 @@ class OutcomeJudgeTest {
       ProducerHistory history, int dataEpoch, long firstMs, long lastMs) {
     return new OutcomeJudge(
             history,
+            -1,
             (short) dataEpoch,
             firstMs < 0 ? -1 : T0 + firstMs,
             lastMs < 0 ? -1 : T0 + lastMs,
@@ -172,7 +173,7 @@ class OutcomeJudgeTest {
     assertOutcome(
         false,
         Basis.EPOCH_BUMP,
-        new OutcomeJudge(last(coordinator), (short) 0, -1, -1, FOO, () -> true).judge());
+        new OutcomeJudge(last(coordinator), -1, (short) 0, -1, -1, FOO, () -> true).judge());
     coordinator.after(5).begin("foo-0");
     assertOutcome(false, Basis.EPOCH_BUMP, ask(without(coordinator, List.of(0, 1, 2), true), 0));
   }
@@ -351,5 +352,37 @@ class OutcomeJudgeTest {
     mixed.add(b.written().get(3));
     ReadableOffsets readable = ReadableOffsets.of(List.of(new OffsetRange(0, 3)));
     assertEquals(Optional.empty(), ask(Coordinator.history(ID, mixed, readable, true), 0));
+  }
+
+  @Test
+  void theCommitBelowTheDataRulesOutItsOwnTransaction() {
+    Coordinator coordinator =
+        older()
+            .begin("foo-0")
+            .after(1_000)
+            .commit()
+            .begin("foo-0")
+            .after(9_000)
+            .abort()
+            .begin("foo-0")
+            .after(1_000)
+            .commit();
+    ProducerHistory history = whole(coordinator);
+    long markerMs = history.transactions().get(0).markerTime().orElseThrow().decidedMs() + 1;
+    assertEquals(Optional.empty(), askAfter(history, -1, markerMs + 5));
+    assertOutcome(false, Basis.TIMES, askAfter(history, markerMs, markerMs + 5));
+    assertEquals(
+        Optional.empty(),
+        askAfter(history, markerMs - 500, markerMs + 5),
+        "the marker is of no known transaction");
+    assertEquals(
+        Optional.empty(),
+        askAfter(without(coordinator, List.of(0, 1), true), markerMs, markerMs + 5),
+        "its own entries may be gone");
+  }
+
+  private static Optional<CoordinatorOutcome> askAfter(
+      ProducerHistory history, long markerMs, long dataMs) {
+    return new OutcomeJudge(history, markerMs, (short) 0, dataMs, dataMs, FOO, () -> false).judge();
   }
 }

@@ -277,8 +277,15 @@ public final class Witnesses {
     @Override
     public Optional<Decision> decision(
         long producerId, short dataEpoch, long firstMs, long lastMs) {
+      return decisionAfter(-1, producerId, dataEpoch, firstMs, lastMs);
+    }
+
+    @Override
+    public Optional<Decision> decisionAfter(
+        long markerMs, long producerId, short dataEpoch, long firstMs, long lastMs) {
       return log.get()
-          .outcomeOf(
+          .outcomeAfter(
+              markerMs,
               producerId,
               dataEpoch,
               firstMs,

@@ -260,7 +260,7 @@ public final class EvidenceScan implements AutoCloseable {
 
   private TransactionLedger ledger(DeletedBatches deleted) {
     return new TransactionLedger(
-        survey.byProducer, ranges, survey.nobody, deleted, word::known, request.memory());
+        survey.byProducer, ranges, survey.nobody, deleted, word, request.memory());
   }
 
   private PartitionTransactions transactions() throws IOException {

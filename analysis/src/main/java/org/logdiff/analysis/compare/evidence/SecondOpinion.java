@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.Outcomes;
@@ -13,7 +14,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * The coordinator's word, and that of a transaction's other partitions where the first proves
  * nothing.
  */
-public final class SecondOpinion {
+public final class SecondOpinion implements CoordinatorWord {
   /** Of one partition: each reads segments of the others. */
   private static final int MOST_QUESTIONS = 100;
 
@@ -45,25 +46,31 @@ public final class SecondOpinion {
     return answers.size() > known;
   }
 
-  /** As {@link #known}, after asking the siblings if that is needed. */
+  /** As {@link #decision}, after asking the siblings if that is needed. */
   Optional<CoordinatorWord.Decision> ask(long producerId, short epoch, long firstMs, long lastMs) {
-    Optional<CoordinatorWord.Decision> first = known(producerId, epoch, firstMs, lastMs);
+    Optional<CoordinatorWord.Decision> first = decision(producerId, epoch, firstMs, lastMs);
     if (first.filter(SecondOpinion::isProof).isEmpty() && questions++ < MOST_QUESTIONS) {
       siblings
           .decision(producerId, epoch, firstMs, lastMs)
           .filter(second -> first.isEmpty() || isProof(second))
           .ifPresent(second -> answers.put(List.of(producerId, (long) epoch, lastMs), second));
     }
-    return known(producerId, epoch, firstMs, lastMs);
+    return decision(producerId, epoch, firstMs, lastMs);
   }
 
-  /** A {@link CoordinatorWord} that reads nothing. */
-  Optional<CoordinatorWord.Decision> known(
-      long producerId, short epoch, long firstMs, long lastMs) {
+  /** Reads no sibling. */
+  @Override
+  public Optional<Decision> decision(long producerId, short epoch, long firstMs, long lastMs) {
+    return decisionAfter(-1, producerId, epoch, firstMs, lastMs);
+  }
+
+  @Override
+  public Optional<Decision> decisionAfter(
+      long markerMs, long producerId, short epoch, long firstMs, long lastMs) {
     CoordinatorWord.Decision second =
         answers.isEmpty() ? null : answers.get(List.of(producerId, (long) epoch, lastMs));
     return second == null
-        ? coordinator.decision(producerId, epoch, firstMs, lastMs)
+        ? coordinator.decisionAfter(markerMs, producerId, epoch, firstMs, lastMs)
         : Optional.of(second);
   }
 
