@@ -96,7 +96,12 @@ class FeasiblePlanTest {
           end <= damaged,
           Collections.disjoint(
               steps,
-              List.of("rebuild-by-reassignment", "rebuild-on-disk", "move-leadership", "catch-up")),
+              List.of(
+                  "rebuild-by-reassignment",
+                  "rebuild-on-disk",
+                  "move-leadership",
+                  "catch-up",
+                  "start-in-order")),
           end + " " + steps);
 
       // A broker that stays stopped cannot serve even the records after the damage.

@@ -30,7 +30,11 @@ public final class StartOrder {
   static List<Action> addedTo(List<Action> actions, List<Assessment> all) {
     List<Assessment> partitions = all.stream().filter(each -> !each.isMetadataLog()).toList();
     if (partitions.stream().anyMatch(each -> each.placement().leader() >= 0)
-        || actions.stream().anyMatch(action -> action.type() == ClusterAction.KEEP_STOPPED)
+        || actions.stream()
+            .anyMatch(
+                action ->
+                    action.type() == ClusterAction.KEEP_STOPPED
+                        || action.type() == FileAction.SALVAGE)
         || partitions.stream().noneMatch(StartOrder::dependsOnOrder)) {
       return actions;
     }

@@ -153,7 +153,7 @@ record FileWords(Subject subject) {
                   subject.has(Provision.SALVAGE_FOR_FOLLOWERS),
                   "The other given replicas of "
                       + subject.partitions(Provision.SALVAGE_FOR_FOLLOWERS)
-                      + " have to catch up from this one, and no follower can fetch past a corrupt batch. Give the log dirs of all other brokers after --beside.")
+                      + " cannot be elected cleanly until they have followed this one, and a follower cannot fetch damaged data. Give the log dirs of all other brokers after --beside.")
               .sayIf(
                   subject.targets().stream()
                       .anyMatch(target -> target.assessment().lacking().size() > 1),

@@ -383,6 +383,34 @@ class PlanScriptTest {
     execute().ends(0, "is carried out").never(QUESTION);
   }
 
+  private void writeForStoppedCluster() throws Exception {
+    PartitionReport report = lostTombstone("foo");
+    Placement offline =
+        new Placement(foo.replicas, List.of(), List.of(1), -1, null, null, Set.of(), Map.of());
+    write(
+        "script",
+        Comparison.resultOf(
+                Reports.of(report.withBackground(report.background().withPlacement(offline))))
+            .plan());
+  }
+
+  @Test
+  void aBrokerThatWasStartedSinceTheEvidenceIsReassigned() throws Exception {
+    writeForStoppedCluster();
+    execute().ends(0, "is carried out").never(QUESTION);
+    assertEquals(ALL_CHANGES, cluster.changes);
+  }
+
+  @Test
+  void aBrokerThatIsStillStoppedIsInNoReassignment() throws Exception {
+    writeForStoppedCluster();
+    foo.leader = 1;
+    foo.isr.remove(2);
+    cluster.refusals.put(LOG_DIRS, TIMEOUT);
+    answering("yes\n".repeat(4)).ends(1, "move these directories", "Start broker 2 now");
+    assertEquals(List.of("configure foo"), cluster.changes);
+  }
+
   @Test
   void itNeverAsksAboutDoingNothing() throws Exception {
     PartitionReport report = lostTombstone("foo");
