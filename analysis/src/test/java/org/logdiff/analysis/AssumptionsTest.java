@@ -27,13 +27,17 @@ class AssumptionsTest {
    * Broker 2 misses a tombstone. The others are then away for a while, and the retention is 1 s.
    */
   private static RealLife withLaterOutages(long lengthMs) {
+    return withLaterOutages(lengthMs, "wait 5000");
+  }
+
+  private static RealLife withLaterOutages(long lengthMs, String end) {
     return life(
         """
         brokers 4 | properties | p1: begin k=1 a=1 commit | kill 2 | p1: begin k=- a=2 commit
         p1: begin a=3 commit | clean 1 3 | wait 172800000 | back 2 | z=1
-        away 1 | z=2 | wait %1$d | back 1 | away 3 | z=3 | wait %1$d | back 3 | z=4 | z=5 | clean
+        away 1 | z=2 | wait %1$d | back 1 | away 3 | z=3 | wait %1$d | back 3 | z=4 | z=5 | clean | %2$s
         """
-            .formatted(lengthMs));
+            .formatted(lengthMs, end));
   }
 
   @Test
@@ -47,6 +51,16 @@ class AssumptionsTest {
   void theLoggedRetentionMakesARestartHarmless() {
     assertEquals(CORRECT, correct(withLaterOutages(100).compare(Knowledge.BROKER_LOGS)));
     assertEquals(List.of(), correct(withLaterOutages(5000).compare(Knowledge.BROKER_LOGS)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 0, true", "5000, 0, false", "100, 950, false"})
+  void aDeleteHorizonThatIsStillAheadClearsShorterRestarts(
+      long lengthMs, long copiedAfterMs, boolean isDecided) {
+    RealLife life =
+        withLaterOutages(lengthMs, "z=- | y=1 | roll | fullpass | wait " + copiedAfterMs);
+
+    assertEquals(isDecided ? CORRECT : List.of(), correct(life.compare(Knowledge.METADATA)));
   }
 
   @Test
@@ -83,6 +97,19 @@ class AssumptionsTest {
     assertEquals(
         isDecided ? CORRECT : List.of(),
         correct(withLaterOutages(lengthMs).compare(Knowledge.METADATA, file)));
+  }
+
+  @Test
+  void anUnknownRetentionEndsWhenTheTopicSetsItsOwn() {
+    RealLife life =
+        life(
+            """
+            brokers 4 | properties | p1: begin k=1 a=1 commit | kill 2 | p1: begin k=- a=2 commit
+            p1: begin a=3 commit | clean 1 3 | back 2 | retention 1000 | wait 500 | z=1
+            away 1 | z=2 | back 1 | away 3 | z=3 | back 3 | z=4 | z=5 | clean
+            """);
+
+    assertEquals(CORRECT, correct(life.compare(Knowledge.METADATA)));
   }
 
   @Test

@@ -108,14 +108,20 @@ final class RetentionSources {
       for (int i = 0; i < values.size(); i++) {
         ConfigValue value = values.get(i).value();
         long fromMs = i == 0 ? EVER : values.get(i).fromMs();
-        long untilMs =
-            i + 1 == values.size()
-                ? FOR_EVER
-                : values.get(i + 1).fromMs() + LoggedRetention.MOST_DELAY_MS;
-        periods.addAll(
+        long untilMs = i + 1 == values.size() ? FOR_EVER : values.get(i + 1).fromMs();
+        List<Period> inForce =
             value.setting().isPresent()
-                ? List.of(new Period(fromMs, untilMs, value.asLong(), Source.EVIDENCE)) // a
-                : within(ofBroker(node), fromMs, untilMs));
+                ? List.of(new Period(EVER, FOR_EVER, value.asLong(), Source.EVIDENCE)) // a
+                : ofBroker(node);
+        for (Period each : inForce) {
+          // Brokers apply a setting before any later ISR change of the same metadata log. So only a
+          // value that is known gets the margin for a slow broker.
+          long delayMs =
+              untilMs == FOR_EVER || each.source() == Source.ASSUMPTION
+                  ? 0
+                  : LoggedRetention.MOST_DELAY_MS;
+          periods.addAll(within(List.of(each), fromMs, untilMs + delayMs));
+        }
       }
     }
     return periods;

@@ -34,20 +34,32 @@ public final class DeleteRetention {
       return NeededFact.OUTAGE_WAS_HARMLESS.accepts(source);
     }
 
-    long harmlessMs() {
+    long harmlessMs(long byHorizonsMs) {
       if (isCertain()) {
         return valueMs;
       }
-      return NeededFact.RESTART_WAS_HARMLESS.accepts(source)
-          ? Math.min(valueMs, LONGEST_RESTART_MS)
-          : 0;
+      return Math.min(
+          NeededFact.RESTART_WAS_HARMLESS.accepts(source) ? valueMs : byHorizonsMs,
+          LONGEST_RESTART_MS);
     }
   }
 
   private final List<Period> periods;
 
+  /** The least that the present value can be, by {@link DeleteHorizons}. */
+  private final long byHorizonsMs;
+
   public DeleteRetention(List<Period> periods) {
-    this.periods = periods.stream().distinct().toList();
+    this(periods.stream().distinct().toList(), 0);
+  }
+
+  private DeleteRetention(List<Period> periods, long byHorizonsMs) {
+    this.periods = periods;
+    this.byHorizonsMs = byHorizonsMs;
+  }
+
+  DeleteRetention withHorizons(long leastMs) {
+    return new DeleteRetention(periods, leastMs);
   }
 
   /** Between two times by the controller's clock, both included. */
@@ -57,7 +69,7 @@ public final class DeleteRetention {
     return new Shortest(
         inForce.stream().mapToLong(Period::valueMs).min().orElse(0),
         !inForce.isEmpty() && inForce.stream().allMatch(Period::isCertain),
-        inForce.stream().mapToLong(Period::harmlessMs).min().orElse(0));
+        inForce.stream().mapToLong(each -> each.harmlessMs(byHorizonsMs)).min().orElse(0));
   }
 
   Shortest during(ClusterWord.Absence absence) {

@@ -125,6 +125,11 @@ public final class Leadership {
     return events;
   }
 
+  /** The time of the metadata log's last record. There must be such a log. */
+  long lastRecordMs() {
+    return metadata.lastRecordMs();
+  }
+
   /** Whether no damage hides later changes. */
   public boolean isWhole() {
     return logged != null || metadata.isReadToTheEnd();

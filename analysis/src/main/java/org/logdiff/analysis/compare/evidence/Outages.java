@@ -104,7 +104,11 @@ public final class Outages {
                         noted,
                         OptionalLong.of(0)))
             .orElse(cleanable);
-    lowestRetention = context.cluster().lowestDeleteRetention();
+    lowestRetention =
+        context
+            .cluster()
+            .lowestDeleteRetention()
+            .withHorizons(DeleteHorizons.leastRetentionMs(context, survey.latestHorizonsMs));
     traces =
         IntStream.range(0, context.replicas().size())
             .mapToObj(r -> new RestartTraces(context, r, ledger, gaps))
@@ -248,6 +252,11 @@ public final class Outages {
                     hasOffsetsToMiss(
                         Math.max(fromOffset, range.first()),
                         Math.min(endOffset, range.last() + 1)));
+  }
+
+  /** The values by which outages are ruled out. */
+  public DeleteRetention lowestRetention() {
+    return lowestRetention;
   }
 
   /** About whatever followed the record at an offset. */

@@ -98,7 +98,8 @@ public final class PartitionFindings {
           new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
       AbsencesOfLoss absences = new AbsencesOfLoss(context, evidence.outages(), losses);
       LoggedSteps lines = new LoggedSteps(evidence);
-      RetentionAssumptions retention = new RetentionAssumptions(context);
+      RetentionAssumptions retention =
+          new RetentionAssumptions(context, evidence.outages().lowestRetention());
       losses.replaceAll(retention::addedTo);
       for (Finding loss : losses) {
         findings.add(

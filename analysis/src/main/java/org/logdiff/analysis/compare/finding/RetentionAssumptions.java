@@ -15,18 +15,20 @@ import org.logdiff.analysis.report.Finding;
 final class RetentionAssumptions {
   private final List<String> assumptions = new ArrayList<>();
 
-  RetentionAssumptions(PartitionContext context) {
-    if (rulesOutBy(Source.OPERATOR, context)) {
+  RetentionAssumptions(PartitionContext context, DeleteRetention retention) {
+    if (rulesOutBy(Source.OPERATOR, context, retention)) {
       assumptions.add("delete.retention.ms was never lower than --config says");
     }
-    if (rulesOutBy(Source.PRESENT_SETTING, context)) {
+    // Where the value is only assumed, it is the delete horizons that rule a restart out.
+    if (rulesOutBy(Source.PRESENT_SETTING, context, retention)
+        || rulesOutBy(Source.ASSUMPTION, context, retention)) {
       assumptions.add(
           "delete.retention.ms was longer than the brokers' restarts, as it was afterwards");
     }
   }
 
-  private static boolean rulesOutBy(Source source, PartitionContext context) {
-    DeleteRetention retention = context.cluster().lowestDeleteRetention();
+  private static boolean rulesOutBy(
+      Source source, PartitionContext context, DeleteRetention retention) {
     return context.replicas().stream()
         .flatMap(replica -> replica.nodeId().stream())
         .flatMap(node -> context.cluster().absences(node).stream())

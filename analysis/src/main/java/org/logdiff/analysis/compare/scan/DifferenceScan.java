@@ -72,6 +72,9 @@ public final class DifferenceScan implements AlignmentListener {
   /** Replicas on which a batch shows that a cleaner, here or elsewhere, has rewritten it. */
   int cleanedMask;
 
+  /** By replica; 0 without one. */
+  final long[] latestHorizonsMs = new long[Integer.SIZE];
+
   /** The lowest offset where p's batch has a lower leader epoch than q's lineage gives it. */
   final long[][] partedAt;
 
@@ -152,6 +155,11 @@ public final class DifferenceScan implements AlignmentListener {
     }
     if (batch.hasDeleteHorizon()) {
       cleanedMask |= mask;
+      long horizonMs = batch.header().deleteHorizonMs().orElse(0);
+      for (int left = mask; left != 0; left &= left - 1) {
+        int r = Integer.numberOfTrailingZeros(left);
+        latestHorizonsMs[r] = Math.max(latestHorizonsMs[r], horizonMs);
+      }
     }
     for (int r = 0; r < replicaCount; r++) {
       agreeingBatchOf[r] = -1;

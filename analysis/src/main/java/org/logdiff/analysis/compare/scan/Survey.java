@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.scan;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,9 @@ public final class Survey implements AutoCloseable {
   public final OffsetRanges nobody = OffsetRanges.coveringAll(GAPS_KEPT);
   public final long[][] partedAt;
   public int cleanedMask;
+
+  /** The latest delete horizon of each replica; 0 without one. */
+  public final long[] latestHorizonsMs = new long[Integer.SIZE];
 
   /** By number of chunk: which the keys' notes leave records of to a further pass. */
   public final BitSet leavingRecords = new BitSet();
@@ -231,6 +235,7 @@ public final class Survey implements AutoCloseable {
     conflicts.append(scan.conflicts);
     lonely.append(scan.lonely);
     cleanedMask |= scan.cleanedMask;
+    Arrays.setAll(latestHorizonsMs, r -> Math.max(latestHorizonsMs[r], scan.latestHorizonsMs[r]));
     for (int r = 0; r < replicas.size(); r++) {
       epochOrder[r].append(scan.epochOrder[r]);
       damagedBytes[r] += scan.damagedBytes[r];
