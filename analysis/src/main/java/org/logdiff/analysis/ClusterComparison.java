@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.brokerlog.CollectedLines;
@@ -246,6 +247,26 @@ public final class ClusterComparison {
 
   /** Compares some of the {@link #partitions}, several at once. */
   public Outcomes compare(List<TopicPartition> partitions, Progress progress) {
+    Outcomes all = compareByLoss(partitions, progress);
+    return new Outcomes(
+        all.partitions().stream()
+            .map(
+                each ->
+                    new Outcome(
+                        each.partition(),
+                        each.report()
+                            .map(report -> ListedFindings.in(report, request.listedFindings())),
+                        each.failures(),
+                        each.notes(),
+                        each.result()))
+            .toList(),
+        all.failures(),
+        all.notes());
+  }
+
+  /** As {@link #compare(List, Progress)}, but the reports list only the examples of each loss. */
+  @Internal
+  public Outcomes compareByLoss(List<TopicPartition> partitions, Progress progress) {
     return compare(partitions, progress, ParallelWalk.CHUNK_BYTES, Sequel.NONE);
   }
 
@@ -295,15 +316,13 @@ public final class ClusterComparison {
     int atOnce =
         sequel == Sequel.NONE ? Math.max(1, Math.min(request.threads(), partitions.size())) : 1;
     Capacity capacity = new Capacity(request.threads(), memory, atOnce);
-    earlier.partitions().stream()
-        .flatMap(each -> each.draft().stream())
-        .forEach(
-            kept -> capacity.keep(kept.findings().size(), kept.differingKeys().listed().size()));
+
     PartitionJob.Work work =
         new PartitionJob.Work(
             new JobRequest(
                 request.partitions(),
                 request.listedFindings(),
+                request.losses(),
                 request.exhibitBytes(),
                 request.manifest(),
                 request.itemized(),

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.compare.job.ComparisonInParts;
 import org.logdiff.analysis.compare.job.Sequel;
@@ -43,10 +44,13 @@ public final class Comparison {
    */
   public static ComparisonReport run(
       EvidenceView view, ComparisonRequest request, Progress progress) {
-    return result(view, request, progress).report();
+    return run(view, request, progress, ParallelWalk.CHUNK_BYTES);
   }
 
-  /** The report of {@link #run}, with the assessments and the plan. */
+  /**
+   * The report of {@link #run}, with only the examples of each loss, and with the assessments and
+   * the plan.
+   */
   @Internal
   @SuppressWarnings("exports")
   public static Result<ComparisonReport> result(ComparisonRequest request, Progress progress) {
@@ -146,7 +150,15 @@ public final class Comparison {
   /** As {@link #run(ComparisonRequest, Progress)}, cut into chunks of another size. */
   static ComparisonReport run(
       EvidenceView view, ComparisonRequest request, Progress progress, long chunkBytes) {
-    return result(view, request, progress, chunkBytes, Sequel.NONE).report();
+    ComparisonReport report = result(view, request, progress, chunkBytes, Sequel.NONE).report();
+    return new ComparisonReport(
+        report.verdict(),
+        report.partitions().stream()
+            .map(each -> ListedFindings.in(each, request.listedFindings()))
+            .toList(),
+        report.failures(),
+        report.notExamined(),
+        report.otherReplicasNotCompared());
   }
 
   /** As above, with something to follow for each partition. */

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -18,7 +19,8 @@ import org.logdiff.format.Internal;
  * @param topicGlobs patterns with {@code *} and {@code ?}; empty for no such restriction
  * @param threads at least 1
  * @param memoryBytes budget for tables off the heap
- * @param listedFindings how many findings per partition are worked out in full
+ * @param listedFindings for how many keys per partition the report lists findings. Every key is
+ *     judged and counted
  * @param exhibitBytes whether exhibits are to have the bytes that lie there
  * @param manifest whether to take the SHA-256 of all files, for which they are read once more
  * @param outline whether to read what can be drawn of the logs, in one more pass
@@ -30,6 +32,7 @@ import org.logdiff.format.Internal;
  *     were examined. No finding depends on these lists, which are most of the report of a healthy
  *     cluster. The files are always listed for a manifest.
  * @param brokerNames internal: how the command line names brokers
+ * @param losses internal: where the keys of a large loss are kept
  */
 @SuppressWarnings("exports")
 public record ComparisonRequest(
@@ -47,11 +50,48 @@ public record ComparisonRequest(
     boolean ignoresIds,
     OperatorStatement statement,
     boolean itemized,
-    BrokerNames brokerNames) {
+    BrokerNames brokerNames,
+    LossOptions losses) {
   public ComparisonRequest {
     directories = directories.stream().map(List::copyOf).toList();
     partitions = List.copyOf(partitions);
     topicGlobs = List.copyOf(topicGlobs);
+  }
+
+  /** With the keys of large losses in direct memory. */
+  public ComparisonRequest(
+      List<List<Path>> directories,
+      List<String> partitions,
+      List<String> topicGlobs,
+      int threads,
+      long memoryBytes,
+      int listedFindings,
+      boolean exhibitBytes,
+      boolean manifest,
+      boolean outline,
+      boolean namesNodes,
+      GivenConfig config,
+      boolean ignoresIds,
+      OperatorStatement statement,
+      boolean itemized,
+      BrokerNames brokerNames) {
+    this(
+        directories,
+        partitions,
+        topicGlobs,
+        threads,
+        memoryBytes,
+        listedFindings,
+        exhibitBytes,
+        manifest,
+        outline,
+        namesNodes,
+        config,
+        ignoresIds,
+        statement,
+        itemized,
+        brokerNames,
+        LossOptions.DEFAULT);
   }
 
   /** With brokers that have their stored names. */
@@ -203,6 +243,12 @@ public record ComparisonRequest(
     return changed(copy -> copy.brokerNames = names);
   }
 
+  /** The same, with other options for large losses. */
+  @Internal
+  public ComparisonRequest withLosses(LossOptions options) {
+    return changed(copy -> copy.losses = options);
+  }
+
   private ComparisonRequest changed(Consumer<Builder> change) {
     Builder copy = new Builder(this);
     change.accept(copy);
@@ -230,7 +276,7 @@ public record ComparisonRequest(
         false);
   }
 
-  /** Suspicious keys of a partition that are worked out unless more are asked for. */
+  /** For so many keys of a partition findings are listed, unless more are asked for. */
   public static final int DEFAULT_LISTED_FINDINGS = 50_000;
 
   /**
@@ -258,6 +304,7 @@ public record ComparisonRequest(
     private OperatorStatement statement = OperatorStatement.NONE;
     private boolean itemized = true;
     private BrokerNames brokerNames = BrokerNames.STORED;
+    private LossOptions losses = LossOptions.DEFAULT;
 
     private Builder() {}
 
@@ -277,6 +324,7 @@ public record ComparisonRequest(
       statement = original.statement;
       itemized = original.itemized;
       brokerNames = original.brokerNames;
+      losses = original.losses;
     }
 
     /** Adds a broker: its log dirs, or one partition directory. */
@@ -367,7 +415,8 @@ public record ComparisonRequest(
           ignoresIds,
           statement,
           itemized,
-          brokerNames);
+          brokerNames,
+          losses);
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.ExaminedPartition;
@@ -114,7 +115,15 @@ public final class RiskAssessment {
   /** As {@link #run(RiskRequest, Progress)}, cut into chunks of another size. */
   static RiskReport run(
       EvidenceView view, RiskRequest request, Progress progress, long chunkBytes) {
-    return result(view, request, progress, chunkBytes).report();
+    RiskReport report = result(view, request, progress, chunkBytes).report();
+    return new RiskReport(
+        report.atMs(),
+        report.answer(),
+        report.partitions().stream()
+            .map(each -> ListedFindings.in(each, request.comparison().listedFindings()))
+            .toList(),
+        report.failures(),
+        report.notExamined());
   }
 
   /**

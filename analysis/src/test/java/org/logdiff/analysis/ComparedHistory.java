@@ -72,17 +72,20 @@ public final class ComparedHistory {
 
   static ComparisonReport compare(
       List<Path> logDirs, OperatorStatement statement, GivenConfig config) {
-    return Comparison.run(
-        new ComparisonRequest(
-                logDirs.stream().map(List::of).toList(),
-                List.of(ReplicaWriter.PARTITION.toString()),
-                List.of(),
-                1,
-                MEMORY_BYTES,
-                LISTED_FINDINGS)
-            .with(config, false)
-            .withStatement(statement),
-        Progress.NONE);
+    return Comparison.run(request(logDirs, statement, config), Progress.NONE);
+  }
+
+  static ComparisonRequest request(
+      List<Path> logDirs, OperatorStatement statement, GivenConfig config) {
+    return new ComparisonRequest(
+            logDirs.stream().map(List::of).toList(),
+            List.of(ReplicaWriter.PARTITION.toString()),
+            List.of(),
+            1,
+            MEMORY_BYTES,
+            LISTED_FINDINGS)
+        .with(config, false)
+        .withStatement(statement);
   }
 
   private static PartitionReport partition(ComparisonReport report) {

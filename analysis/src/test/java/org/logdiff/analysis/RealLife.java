@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.OperatorStatement.Outage;
@@ -162,6 +163,21 @@ final class RealLife {
       Knowledge knowledge, OperatorStatement statement, GivenConfig config) {
     try (MemoryDirectory directory = new MemoryDirectory(files(knowledge), aftermath().nowMs())) {
       return ComparedHistory.compare(logDirs(directory.path()), statement, config);
+    }
+  }
+
+  /** Compares the same files, under the same paths, with each of several options. */
+  List<ComparisonReport> compare(Knowledge knowledge, List<LossOptions> ways) {
+    GivenConfig config =
+        textLogs(knowledge).isEmpty()
+            ? GivenConfig.NONE
+            : GivenConfig.NONE.withBrokerLogs(WrittenLogs.read(textLogs(knowledge)));
+    try (MemoryDirectory directory = new MemoryDirectory(files(knowledge), aftermath().nowMs())) {
+      ComparisonRequest request =
+          ComparedHistory.request(logDirs(directory.path()), statement(knowledge), config);
+      return ways.stream()
+          .map(way -> Comparison.run(request.withLosses(way), Progress.NONE))
+          .toList();
     }
   }
 

@@ -23,6 +23,7 @@ class PackageOrderTest {
 
   private static final List<String> ORDER =
       List.of(
+          "bulk",
           "report",
           "fetched",
           "replica",

@@ -1,14 +1,15 @@
 package org.logdiff.live;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.assess.KeyLists;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
@@ -28,7 +29,7 @@ public final class Confirmation {
   private static final int MOST_READS = 3;
 
   private final ClusterFetch fetch;
-  private final Map<TopicPartition, Set<String>> seen = new HashMap<>();
+  private final Map<TopicPartition, List<Finding>> seen = new HashMap<>();
 
   private Confirmation(ClusterFetch fetch) {
     this.fetch = fetch;
@@ -48,9 +49,14 @@ public final class Confirmation {
       throws IOException {
     run(
         fetch,
-        Comparison.run(view, fetch.addedTo(request), fetch.progress()),
+        Comparison.result(
+                view,
+                fetch.addedTo(request).withLosses(request.losses().storingFindings(false)),
+                fetch.progress())
+            .report(),
         partitions ->
-            Comparison.run(view, fetch.addedTo(narrowed(request, partitions)), fetch.progress()));
+            Comparison.result(view, fetch.addedTo(narrowed(request, partitions)), fetch.progress())
+                .report());
   }
 
   /**
@@ -90,12 +96,12 @@ public final class Confirmation {
     Map<TopicPartition, List<Finding>> news = new TreeMap<>();
     for (PartitionReport each : report.partitions()) {
       TopicPartition partition = new TopicPartition(each.topic(), each.number());
-      Set<String> earlier = seen.computeIfAbsent(partition, p -> new HashSet<>());
+      List<Finding> earlier = seen.computeIfAbsent(partition, p -> new ArrayList<>());
       List<Finding> findings =
-          each.findings().stream()
-              .filter(f -> f.severity() != Severity.INFO && !earlier.contains(f.fingerprint()))
-              .toList();
-      findings.forEach(finding -> earlier.add(finding.fingerprint()));
+          KeyLists.withNews(
+              each.findings().stream().filter(f -> f.severity() != Severity.INFO).toList(),
+              earlier);
+      earlier.addAll(findings);
       if (!findings.isEmpty() && !fetch.replicasOf(partition).isEmpty()) {
         news.put(partition, findings);
       }
@@ -115,6 +121,7 @@ public final class Confirmation {
         .with(request.config(), request.ignoresIds())
         .withStatement(request.statement())
         .withItemized(request.itemized())
-        .withBrokerNames(request.brokerNames());
+        .withBrokerNames(request.brokerNames())
+        .withLosses(request.losses().storingFindings(false));
   }
 }

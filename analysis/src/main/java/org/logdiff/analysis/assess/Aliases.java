@@ -1,14 +1,13 @@
 package org.logdiff.analysis.assess;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 
@@ -19,24 +18,14 @@ public final class Aliases {
 
   private Aliases() {}
 
-  /** The fingerprint of a group whose members have these fingerprints. */
-  public static String ofGroup(List<String> members) {
-    if (members.size() == 1) {
-      return members.get(0);
-    }
-    String text = members.stream().sorted().collect(Collectors.joining());
-    return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
-        .toString()
-        .replace("-", "")
-        .substring(0, 24);
-  }
-
   /** The fingerprints that some findings get as one group, for each type of marker. */
   public static List<String> of(List<Finding> findings) {
     int count = findings.stream().mapToInt(each -> each.detail().aliases().size()).min().orElse(0);
     return IntStream.range(0, count)
         .mapToObj(
-            i -> ofGroup(findings.stream().map(each -> each.detail().aliases().get(i)).toList()))
+            i ->
+                Fingerprint.ofGroup(
+                    findings.stream().map(each -> each.detail().aliases().get(i)).toList()))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.assess;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -11,14 +12,17 @@ import java.util.Set;
  * @param hazard what the same file does to a start; null for nothing
  * @param aliases the fingerprints that the same fault gets from other evidence; see {@code
  *     Fingerprint.aliases}
+ * @param further the findings that this one is the example of. Only a comparison has any, so they
+ *     are not stored
  */
 public record Detail(
     Hazard hazard,
     Set<Fact> facts,
     List<Citation> citations,
     LossDetail loss,
-    List<String> aliases) {
-  public static final Detail NONE = new Detail(null, Set.of(), List.of(), null, List.of());
+    List<String> aliases,
+    @JsonIgnore FurtherKeys further) {
+  public static final Detail NONE = new Detail(null, Set.of(), List.of(), null, List.of(), null);
 
   /**
    * A line of a broker's text log.
@@ -29,6 +33,7 @@ public record Detail(
   public record Citation(String file, long line, String shows) {}
 
   public Detail {
+    further = further == null ? FurtherKeys.NONE : further;
     facts = facts == null || facts.isEmpty() ? Set.of() : EnumSet.copyOf(facts);
     loss = loss == null ? LossDetail.NONE : loss;
     aliases = aliases == null ? List.of() : aliases;
@@ -119,11 +124,11 @@ public record Detail(
   }
 
   public static Detail of(Fact... facts) {
-    return new Detail(null, Set.copyOf(List.of(facts)), List.of(), null, List.of());
+    return new Detail(null, Set.copyOf(List.of(facts)), List.of(), null, List.of(), null);
   }
 
   public static Detail of(Hazard hazard) {
-    return new Detail(hazard, Set.of(), List.of(), null, List.of());
+    return new Detail(hazard, Set.of(), List.of(), null, List.of(), null);
   }
 
   public static Detail of(LossDetail loss) {
@@ -141,7 +146,7 @@ public record Detail(
     }
     Set<Fact> all = EnumSet.of(fact);
     all.addAll(facts);
-    return new Detail(hazard, all, citations, loss, aliases);
+    return new Detail(hazard, all, citations, loss, aliases, further);
   }
 
   public Detail without(Fact fact) {
@@ -150,23 +155,28 @@ public record Detail(
         Set.copyOf(facts.stream().filter(each -> each != fact).toList()),
         citations,
         loss,
-        aliases);
+        aliases,
+        further);
   }
 
   /** The same with another hazard. */
   public Detail with(Hazard other) {
-    return new Detail(other, facts, citations, loss, aliases);
+    return new Detail(other, facts, citations, loss, aliases, further);
   }
 
   public Detail with(LossDetail other) {
-    return new Detail(hazard, facts, citations, other, aliases);
+    return new Detail(hazard, facts, citations, other, aliases, further);
   }
 
   public Detail citing(List<Citation> lines) {
-    return new Detail(hazard, facts, List.copyOf(lines), loss, aliases);
+    return new Detail(hazard, facts, List.copyOf(lines), loss, aliases, further);
   }
 
   public Detail withAliases(List<String> others) {
-    return new Detail(hazard, facts, citations, loss, List.copyOf(others));
+    return new Detail(hazard, facts, citations, loss, List.copyOf(others), further);
+  }
+
+  public Detail with(FurtherKeys others) {
+    return new Detail(hazard, facts, citations, loss, aliases, others);
   }
 }

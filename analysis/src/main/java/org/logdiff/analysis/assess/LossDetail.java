@@ -58,8 +58,9 @@ public record LossDetail(Offsets possible, Period written, String transactionalI
    *
    * @param examples the first few
    * @param isCountExact false if the count is only a lower bound
+   * @param digest the {@link KeyListDigest} of all the keys; null if it is not known
    */
-  public record Keys(List<KeyEvidence> examples, long count, boolean isCountExact) {
+  public record Keys(List<KeyEvidence> examples, long count, boolean isCountExact, String digest) {
     public static final int MOST_EXAMPLES = 3;
 
     /** Counts the distinct keys, and keeps the first few. */
@@ -68,7 +69,8 @@ public record LossDetail(Offsets possible, Period written, String transactionalI
       return new Keys(
           distinct.stream().limit(MOST_EXAMPLES).map(KeyEvidence::new).toList(),
           distinct.size(),
-          areAll);
+          areAll,
+          areAll ? KeyListDigest.of(distinct) : null);
     }
   }
 

@@ -112,7 +112,9 @@ public record PartitionFacts(
         report.verdict(),
         new OfComparison(
             background.clusterId(),
-            report.findingsNotListed() > 0,
+            // Keys that were not even judged come with a note.
+            report.findingsNotListed() > 0
+                && report.notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen),
             report.notExamined(),
             background.coverage(),
             report.evidence().stream().flatMap(each -> each.configuration().stream()).toList(),

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.evidence.EvidenceScan;
+import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
@@ -66,7 +67,8 @@ public final class PartitionComparison implements AutoCloseable {
       return draft; // a healthy partition is not read again
     }
     draft.setFindings(
-        new LostTransactions(evidence.context(), scan.coordinator()).addedTo(draft.findings()));
+        new LostTransactions(evidence.context(), scan.coordinator())
+            .addedTo(draft.findings(), request, walk));
     DifferingKeys keys =
         new KeyComparison(request, walk, evidence.context().ranges(), evidence.survey().byProducer)
             .run();
@@ -101,7 +103,7 @@ public final class PartitionComparison implements AutoCloseable {
     List<OutcomeDecisions.Decision> settledUnaided = settled;
     PartitionDraft draft = with(unaided, new Premises(List.of(), refutation, question));
     if (!statement.isEmpty()) {
-      Attempt attempt = attempt(statement, check, unaided);
+      Attempt attempt = attempt(statement, check, unaided, true);
       if (attempt.draft() == unaided) {
         settled = settledUnaided;
         draft.setPremises(new Premises(List.of(), attempt.contradictions(), question));
@@ -120,7 +122,7 @@ public final class PartitionComparison implements AutoCloseable {
             check,
             draft == unaided ? OperatorStatement.NONE : statement,
             tried -> {
-              Attempt attempt = attempt(tried, check, unaided);
+              Attempt attempt = attempt(tried, check, unaided, false);
               return attempt.contradictions().isEmpty()
                   ? Optional.of(attempt.draft())
                   : Optional.empty();
@@ -150,7 +152,8 @@ public final class PartitionComparison implements AutoCloseable {
    */
   private record Attempt(PartitionDraft draft, List<String> contradictions) {}
 
-  private Attempt attempt(OperatorStatement statement, StatementCheck check, PartitionDraft unaided)
+  private Attempt attempt(
+      OperatorStatement statement, StatementCheck check, PartitionDraft unaided, boolean isKept)
       throws IOException {
     Optional<PartitionEvidence> stated = scan.under(statement);
     if (stated.isPresent()) {
@@ -162,7 +165,7 @@ public final class PartitionComparison implements AutoCloseable {
     if (!contradictions.isEmpty() || !OpenQuestion.isOpen(unaided)) {
       return new Attempt(unaided, contradictions);
     }
-    PartitionDraft aided = diagnose();
+    PartitionDraft aided = diagnose(isKept);
     contradictions = check.withoutCause(evidence, aided);
     return new Attempt(contradictions.isEmpty() ? aided : unaided, contradictions);
   }
@@ -173,7 +176,7 @@ public final class PartitionComparison implements AutoCloseable {
 
   private PartitionDraft scanAndJudge(ScanRequest asked) throws IOException {
     scan(asked);
-    return diagnose();
+    return diagnose(true);
   }
 
   private void scan(ScanRequest asked) throws IOException {
@@ -184,14 +187,15 @@ public final class PartitionComparison implements AutoCloseable {
     evidence = scan.run();
   }
 
-  private PartitionDraft diagnose() throws IOException {
-    Optional<Diagnosis> diagnosis = Diagnosis.of(evidence);
+  private PartitionDraft diagnose(boolean isKept) throws IOException {
+    Optional<Diagnosis> diagnosis =
+        Diagnosis.of(
+            evidence, new KeyProgress(scanned, "finding the causes", evidence.suspects().size()));
     settled = diagnosis.map(found -> found.outcomes().all()).orElse(List.of());
     int ofScan = scanNotes.size();
     List<NotExamined> all = new ArrayList<>(scanNotes);
     PartitionDraft draft =
-        new PartitionFindings(evidence, scan.coordinator(), scanned.outlooks(), all)
-            .draft(diagnosis, scanned.listsTransactions());
+        new PartitionFindings(evidence, scan.coordinator(), scanned, all).draft(diagnosis, isKept);
     // Deleted segments are read only when a finding asks for them.
     draft.addNotes(scanNotes.stream().skip(ofScan).filter(note -> !all.contains(note)).toList());
     return draft;

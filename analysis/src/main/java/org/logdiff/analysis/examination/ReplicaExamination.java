@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.check.start.Examination.CheckedLog;
 import org.logdiff.analysis.config.GivenConfig;
@@ -48,13 +49,14 @@ public record ReplicaExamination(
                 MEMORY_BYTES,
                 LISTED_FINDINGS)
             .with(config, false)
-            .withBrokerNames(names),
+            .withBrokerNames(names)
+            .withLosses(LossOptions.DEFAULT.storingFindings(false)),
         Optional.empty());
   }
 
   /** Compares the replicas of all given brokers, of which there must be several. */
   public ComparisonReport compare(Progress progress) {
-    return streamed.orElseGet(() -> Comparison.run(view, request, progress));
+    return streamed.orElseGet(() -> Comparison.result(view, request, progress).report());
   }
 
   /**

@@ -9,13 +9,16 @@ import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.format.Bytes;
 
 /**
  * The part of an action that concerns one partition, or the files of a log dir itself.
@@ -135,7 +138,12 @@ public record Target(
 
   /** Of its findings, each once. */
   public List<KeyEvidence> keys() {
-    return findings.stream().map(Finding::key).filter(Objects::nonNull).distinct().toList();
+    List<KeyEvidence> examples =
+        findings.stream().map(Finding::key).filter(Objects::nonNull).distinct().toList();
+    List<Bytes> all = FurtherKeys.keys(findings);
+    return LazyList.concat(
+        List.of(
+            examples, LazyList.map(all.subList(examples.size(), all.size()), KeyEvidence::new)));
   }
 
   /** The same for another type of action. */

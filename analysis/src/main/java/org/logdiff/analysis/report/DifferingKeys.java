@@ -1,7 +1,8 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
-import java.util.Set;
+import org.logdiff.analysis.assess.KeyLists;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.format.Bytes;
 
 /**
@@ -20,7 +21,7 @@ public record DifferingKeys(List<Key> listed, long notListed, boolean hasUnreada
   public static final DifferingKeys NONE = new DifferingKeys(List.of(), 0, false);
 
   public DifferingKeys {
-    listed = List.copyOf(listed);
+    listed = LazyList.copyOf(listed);
   }
 
   /**
@@ -38,9 +39,9 @@ public record DifferingKeys(List<Key> listed, long notListed, boolean hasUnreada
   }
 
   /** The same without some keys. */
-  DifferingKeys without(Set<Bytes> keys) {
+  DifferingKeys without(List<Bytes> keys) {
     return new DifferingKeys(
-        listed.stream().filter(each -> !keys.contains(each.key().bytes())).toList(),
+        KeyLists.without(listed, each -> each.key().bytes(), keys),
         notListed,
         hasUnreadableRecords);
   }

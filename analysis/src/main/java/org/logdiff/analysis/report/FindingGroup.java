@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.assess.Aliases;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
@@ -42,7 +43,8 @@ public record FindingGroup(List<Finding> findings) {
         .toList();
   }
 
-  private static String cause(Finding finding) {
+  /** Equal for the findings of one group. */
+  public static String cause(Finding finding) {
     return finding.kind()
         + " "
         + finding.replica()
@@ -60,20 +62,25 @@ public record FindingGroup(List<Finding> findings) {
   }
 
   public boolean isMany() {
-    return findings.size() > FEW;
+    return count() > FEW;
+  }
+
+  /** With the findings that the examples stand for. */
+  public long count() {
+    return FurtherKeys.count(findings);
   }
 
   /** Stands for just these findings: with one more or one fewer it is another. */
   public String fingerprint() {
-    return Aliases.ofGroup(findings.stream().map(Finding::fingerprint).toList());
+    return FurtherKeys.groupFingerprint(findings);
   }
 
   /** In one sentence. */
   public String summary() {
-    if (findings.size() == 1) {
+    if (count() == 1) {
       return first().summary();
     }
-    String alike = findings.size() + " findings like this one: " + first().summary();
+    String alike = count() + " findings like this one: " + first().summary();
     if (MissedKinds.choice(first()).isPresent()) {
       return alike;
     }
@@ -82,7 +89,7 @@ public record FindingGroup(List<Finding> findings) {
       return alike;
     }
     String verb = kind.meaning() == KindMeaning.MISSED ? " missed " : " can no longer fetch ";
-    return first().replica() + verb + findings.size() + " tombstones" + written();
+    return first().replica() + verb + count() + " tombstones" + written();
   }
 
   private String written() {
@@ -110,11 +117,18 @@ public record FindingGroup(List<Finding> findings) {
   /** The fingerprints of the findings that are known, by themselves or as members of a group. */
   public static Set<String> knownAmong(List<Finding> findings, Set<String> known) {
     Set<String> fingerprints = new HashSet<>();
-    findings.stream().map(Finding::fingerprint).filter(known::contains).forEach(fingerprints::add);
+    if (known.isEmpty()) {
+      return fingerprints;
+    }
+    findings.stream()
+        .filter(finding -> known.containsAll(FurtherKeys.fingerprints(List.of(finding))))
+        .map(Finding::fingerprint)
+        .forEach(fingerprints::add);
     // A group was shown without the findings that were known by then.
     for (List<Finding> shown :
         List.of(
-            findings, findings.stream().filter(f -> !known.contains(f.fingerprint())).toList())) {
+            findings,
+            findings.stream().filter(f -> !fingerprints.contains(f.fingerprint())).toList())) {
       of(shown).stream()
           .filter(group -> known.contains(group.fingerprint()))
           .forEach(group -> group.findings().forEach(f -> fingerprints.add(f.fingerprint())));

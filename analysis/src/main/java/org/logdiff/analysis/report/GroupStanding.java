@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import org.logdiff.analysis.assess.CitedFindings;
 
 /**
  * Where a group stands to the records that some findings are about.
@@ -30,7 +31,7 @@ public record GroupStanding(
       "Committed offsets do not show seeks, groups that never commit, commits that were compacted away, reads from followers, the isolation level, or what the application did with the records.";
 
   public GroupStanding {
-    fingerprints = List.copyOf(fingerprints);
+    fingerprints = CitedFindings.copyOf(fingerprints);
     exhibits = List.copyOf(exhibits);
   }
 

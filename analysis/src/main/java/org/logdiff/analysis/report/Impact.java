@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import org.logdiff.analysis.assess.CitedFindings;
 
 /**
  * What a replica's losses do to a coordinator, to Kafka Streams, to Kafka Connect or to a Schema
@@ -46,7 +47,7 @@ public record Impact(
   }
 
   public Impact {
-    fingerprints = List.copyOf(fingerprints);
+    fingerprints = CitedFindings.copyOf(fingerprints);
   }
 
   /** Without knowing the earlier leaders. */

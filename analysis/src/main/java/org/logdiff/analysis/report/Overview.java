@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
@@ -110,7 +111,7 @@ public record Overview(List<PartitionReport> gravestFirst, List<Broker> brokers)
   }
 
   public static long errors(List<Finding> findings) {
-    return findings.stream().filter(finding -> finding.severity() == Severity.ERROR).count();
+    return FurtherKeys.count(findings, Severity.ERROR);
   }
 
   /** What the gravest errors do, in one sentence. */

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.Placement;
 
 /**
@@ -149,12 +150,7 @@ public record PartitionBackground(
         impacts.stream()
             .filter(impact -> !fingerprints.containsAll(impact.fingerprints()))
             .toList();
-    copy.differingKeys =
-        differingKeys.without(
-            known.stream()
-                .filter(finding -> finding.key() != null)
-                .map(finding -> finding.key().bytes())
-                .collect(Collectors.toSet()));
+    copy.differingKeys = differingKeys.without(FurtherKeys.keys(known));
     return copy.build();
   }
 

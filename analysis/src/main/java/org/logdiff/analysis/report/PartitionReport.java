@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.bulk.LazyList;
 
 /**
  * What was found out about one partition.
@@ -42,7 +44,7 @@ public record PartitionReport(
 
   public PartitionReport {
     replicas = List.copyOf(replicas);
-    findings = List.copyOf(findings);
+    findings = LazyList.copyOf(findings);
     notExamined = List.copyOf(notExamined);
     evidence = List.copyOf(evidence);
   }
@@ -195,7 +197,8 @@ public record PartitionReport(
             replicas,
             others,
             findingsNotListed,
-            findingsKnown + findings.size() - others.size(),
+            Math.toIntExact(
+                findingsKnown + FurtherKeys.count(findings) - FurtherKeys.count(others)),
             compared,
             notExamined,
             evidence,

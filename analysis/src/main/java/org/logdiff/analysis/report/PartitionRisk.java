@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import org.logdiff.analysis.bulk.LazyList;
 
 /**
  * What of a partition is about to be lost.
@@ -49,13 +50,13 @@ public record PartitionRisk(
 
   public PartitionRisk {
     unreadTombstones = List.copyOf(unreadTombstones);
-    errors = List.copyOf(errors);
+    errors = LazyList.copyOf(errors);
     absent = List.copyOf(absent);
     replicas = List.copyOf(replicas);
     settings = List.copyOf(settings);
     atRisk = List.copyOf(atRisk);
     kept = List.copyOf(kept);
-    findings = List.copyOf(findings);
+    findings = LazyList.copyOf(findings);
     remedy = List.copyOf(remedy);
     notExamined = List.copyOf(notExamined);
   }

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param decision the coordinator's: what proves the outcome, or, if the outcome is unproven, a
  *     hint that rests on clocks
  * @param nextOffset of the producer's next batch of any kind, on any replica; MAX_VALUE for none
+ * @param holders replicas that have any of its data, even emptied
  */
 public record TransactionPart(
     long producerId,
@@ -21,9 +22,29 @@ public record TransactionPart(
     Outcomes.Outcome outcome,
     String proof,
     Optional<CoordinatorWord.Decision> decision,
-    long nextOffset) {
+    long nextOffset,
+    int holders) {
   public TransactionPart {
     data = List.copyOf(data);
+  }
+
+  public TransactionPart(
+      long producerId,
+      short producerEpoch,
+      List<DataRange> data,
+      Outcomes.Outcome outcome,
+      String proof,
+      Optional<CoordinatorWord.Decision> decision,
+      long nextOffset) {
+    this(
+        producerId,
+        producerEpoch,
+        data,
+        outcome,
+        proof,
+        decision,
+        nextOffset,
+        DataRange.holders(data));
   }
 
   /** By what tells the parts of one ledger apart, which makes them anew when asked. */
@@ -67,10 +88,5 @@ public record TransactionPart(
         .mapToLong(DataRange::lastOffset)
         .max()
         .orElse(-1);
-  }
-
-  /** Replicas that have any of its data, even emptied. */
-  public int holders() {
-    return DataRange.holders(data);
   }
 }

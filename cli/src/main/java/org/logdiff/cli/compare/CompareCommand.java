@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
@@ -35,6 +36,7 @@ import org.logdiff.cli.compare.text.TextRenderer;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.BrokerLogsOption;
 import org.logdiff.cli.option.CapacityOptions;
@@ -138,7 +140,8 @@ public final class CompareCommand extends ConsoleCommand {
   @Option(
       names = "--max-keys",
       paramLabel = "N",
-      description = "Diagnose and list at most N keys per partition. Default: 50000.")
+      description =
+          "With --json or --all, list the findings of at most N keys per partition. Every key is judged and counted. Default: 50000.")
   private int maxKeys = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
 
   @Option(
@@ -146,7 +149,7 @@ public final class CompareCommand extends ConsoleCommand {
       paramLabel = "WHICH",
       split = ",",
       description =
-          "Write only these findings to the files of --json and --report: a fingerprint, or an id"
+          "Write only these findings to the files of --json, --incident and --report: a fingerprint, or an id"
               + " such as lost-abort-marker. May be repeated.")
   private List<String> chosenFindings = new ArrayList<>();
 
@@ -158,6 +161,13 @@ public final class CompareCommand extends ConsoleCommand {
   @Mixin private DetailOptions details;
 
   @Mixin private OutputOptions output;
+
+  @Option(
+      names = "--incident",
+      paramLabel = "FILE",
+      description =
+          "Write a short JSON document for an incident report, with one entry for each loss; - is standard output.")
+  private String incident;
 
   @Mixin private SchemaOptions schemas;
 
@@ -218,6 +228,7 @@ public final class CompareCommand extends ConsoleCommand {
             .keys(output.showsKeys(), privacy.salt())
             .decodedBy(schemas.decoder(console, request.directories()));
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
+    request = privacy.settingApart(chosenFindings, privacy.settingApart(fingerprints, request));
     Optional<StateFile> stateFile = state.given(spec.commandLine(), cluster, request.directories());
     StateSchedule.Limits limits = schedule.given(spec.commandLine(), stateFile.isPresent());
     Instant start = Instant.now();
@@ -364,17 +375,22 @@ public final class CompareCommand extends ConsoleCommand {
       Detail detail) {
     RunJson run = redaction.of(RunJson.since(start, console.hostName()));
     Result<ComparisonReport> chosen = Excerpt.of(shown, chosenFindings);
+    Supplier<JsonRenderer> documents =
+        () ->
+            new JsonRenderer(
+                    tool(redaction),
+                    run,
+                    recipe.json(console.view(), shown.report(), redaction),
+                    keys,
+                    console.brokerNames())
+                .listing(maxKeys);
     boolean written =
+        FormOptions.writeTo(
+            incident, console, json -> documents.get().renderIncident(chosen, remembered, json));
+    written &=
         output.write(
             console,
-            json ->
-                new JsonRenderer(
-                        tool(redaction),
-                        run,
-                        recipe.json(console.view(), shown.report(), redaction),
-                        keys,
-                        console.brokerNames())
-                    .render(chosen, remembered, json),
+            json -> documents.get().render(chosen, remembered, json),
             text ->
                 new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
                     .render(shown, remembered, text));
@@ -426,8 +442,12 @@ public final class CompareCommand extends ConsoleCommand {
     if (maxKeys < 1) {
       throw problem("--max-keys must be at least 1, not " + maxKeys);
     }
-    if (!chosenFindings.isEmpty() && !output.wantsJson() && !pages.wantsReport()) {
-      throw problem("--finding chooses what --json FILE or --report FILE writes; give one of them");
+    if (!chosenFindings.isEmpty()
+        && incident == null
+        && !output.wantsJson()
+        && !pages.wantsReport()) {
+      throw problem(
+          "--finding chooses what --json FILE, --incident FILE or --report FILE writes; give one of them");
     }
     int threads = capacity.threads(spec.commandLine());
 
@@ -451,7 +471,8 @@ public final class CompareCommand extends ConsoleCommand {
         ignoresIds,
         statement.given(spec.commandLine()),
         output.wantsJson() || pages.wantsReport(),
-        console.brokerNames());
+        console.brokerNames(),
+        ScratchFile.forLosses(output.wantsJson() || showsAll));
   }
 
   /** A mistyped command would else be reported as a missing directory. */

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.KeyLists;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -15,7 +17,6 @@ import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionReport;
@@ -24,7 +25,6 @@ import org.logdiff.analysis.report.TouchedTransaction;
 import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.format.Bytes;
 
 /**
  * The evidence of chosen findings, small enough for a ticket. Only the lists get shorter. A
@@ -48,8 +48,9 @@ public final class Excerpt {
                   .filter(
                       finding ->
                           isGroup
-                              || finding.fingerprint().equals(word)
-                              || finding.kind().id().equals(word));
+                              || finding.kind().id().equals(word)
+                              || (word.length() == finding.fingerprint().length()
+                                  && FurtherKeys.fingerprints(List.of(finding)).contains(word)));
             })
         .map(Finding::fingerprint)
         .toList();
@@ -90,7 +91,8 @@ public final class Excerpt {
 
   /** An excerpt must not look healthier than the whole, so the note can leave the verdict open. */
   private static NotExamined noteOn(List<PartitionReport> leftOut, Verdict whole) {
-    int findings = leftOut.stream().mapToInt(partition -> partition.findings().size()).sum();
+    long findings =
+        leftOut.stream().mapToLong(partition -> FurtherKeys.count(partition.findings())).sum();
     return new NotExamined(
         null,
         Phrases.count(leftOut.size(), "other partition", "other partitions")
@@ -118,7 +120,9 @@ public final class Excerpt {
         partition.verdict(),
         partition.replicas(),
         findings,
-        partition.findingsNotListed() + partition.findings().size() - findings.size(),
+        partition.findingsNotListed()
+            + FurtherKeys.count(partition.findings())
+            - FurtherKeys.count(findings),
         partition.findingsKnown(),
         partition.compared(),
         partition.notExamined(),
@@ -154,15 +158,10 @@ public final class Excerpt {
 
   private static PartitionBackground of(
       PartitionBackground background, List<Finding> findings, Set<String> chosen) {
-    Set<Bytes> keys =
-        findings.stream()
-            .map(Finding::key)
-            .filter(Objects::nonNull)
-            .map(KeyEvidence::bytes)
-            .collect(Collectors.toSet());
+
     DifferingKeys all = background.differingKeys();
     List<DifferingKeys.Key> differing =
-        all.listed().stream().filter(each -> keys.contains(each.key().bytes())).toList();
+        KeyLists.within(all.listed(), each -> each.key().bytes(), FurtherKeys.keys(findings));
     PartitionBackground part =
         background
             .withImpacts(

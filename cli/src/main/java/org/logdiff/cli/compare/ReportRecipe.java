@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.readiness.PlannedStarts;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.compare.json.RequestJson;
 import org.logdiff.cli.option.KnownInReport;
 import org.logdiff.cli.output.redact.Redaction;
@@ -141,8 +141,11 @@ public record ReportRecipe(
         redaction == Redaction.NONE
             ? known.stream()
             : shown.partitions().stream()
-                .flatMap(partition -> partition.background().knownFindings().stream())
-                .map(Finding::fingerprint);
+                .flatMap(
+                    partition ->
+                        FurtherKeys.muting(
+                            partition.background().knownFindings(), partition.findings())
+                            .stream());
     boolean hasQuestion =
         shown.partitions().stream()
             .anyMatch(partition -> partition.background().premises().question() != null);

@@ -1,9 +1,12 @@
 package org.logdiff.cli.fleet;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.logdiff.analysis.ClusterComparison;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -32,6 +35,9 @@ public record FleetRow(
     int findingsKnown,
     List<String> notExamined,
     List<String> failures) {
+  /** A row lists the findings of so many keys, and counts the others. */
+  static final int LISTED_KEYS = 100;
+
   public static final String FAILED = "failed";
   public static final String NOT_COMPARED = "not-compared";
   public static final String UNDETERMINED = "undetermined";
@@ -46,8 +52,15 @@ public record FleetRow(
       Long offset,
       Long sinceMs,
       String summary,
-      String broker) {
-    static RowFinding of(Finding finding, BrokerNames names) {
+      String broker,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Loss loss) {
+
+    /** With the findings that it stands for. */
+    int count() {
+      return 1 + (loss == null ? 0 : loss.notListed);
+    }
+
+    static RowFinding of(Finding finding, ListedFindings listed, BrokerNames names) {
       return new RowFinding(
           finding.kind().id(),
           finding.fingerprint(),
@@ -59,7 +72,26 @@ public record FleetRow(
           finding.summary(),
           finding.replica() != null && names.isByNodeId(finding.replica())
               ? finding.replica()
-              : null);
+              : null,
+          Loss.of(finding, listed));
+    }
+  }
+
+  /**
+   * The loss of a finding that stands for others which are not listed.
+   *
+   * @param fingerprint of all findings of the loss
+   */
+  public record Loss(String fingerprint, int notListed) {
+    static Loss of(Finding finding, ListedFindings listed) {
+      int notListed = FurtherKeys.of(finding).size();
+      return notListed == 0
+          ? null
+          : listed.groups().stream()
+              .filter(each -> each.fingerprints().contains(finding.fingerprint()))
+              .map(each -> new Loss(each.group().fingerprint(), notListed))
+              .findFirst()
+              .orElseThrow();
     }
   }
 
@@ -70,6 +102,7 @@ public record FleetRow(
     PartitionReport report = outcome.report().get();
     PartitionResult result = outcome.result().orElseThrow();
     PartitionSummary summary = new PartitionSummary(report, result);
+    ListedFindings listed = new ListedFindings(report.findings(), LISTED_KEYS);
     Optional<Brief> brief = ReleasedRecords.brief(result);
     return new FleetRow(
         cluster,
@@ -83,8 +116,8 @@ public record FleetRow(
         brief.map(Brief::wrong).orElse(List.of()).stream().map(names::stored).toList(),
         brief.map(Brief::right).orElse(List.of()).stream().map(names::stored).toList(),
         brief.map(Brief::now).orElse(null),
-        report.findings().stream().map(finding -> RowFinding.of(finding, names)).toList(),
-        report.findingsNotListed(),
+        listed.findings().stream().map(finding -> RowFinding.of(finding, listed, names)).toList(),
+        report.findingsNotListed() + listed.notListed(),
         report.findingsKnown(),
         lines(report.notExamined()),
         outcome.failures());

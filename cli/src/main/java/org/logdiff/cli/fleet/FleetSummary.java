@@ -41,7 +41,9 @@ public final class FleetSummary {
                   row -> row.verdict().equals(FleetRow.UNDETERMINED) || !row.failures().isEmpty()),
           partitions.stream()
               .flatMap(row -> row.findings().stream())
-              .collect(Collectors.groupingBy(FleetRow.RowFinding::id, Collectors.counting())),
+              .collect(
+                  Collectors.groupingBy(
+                      FleetRow.RowFinding::id, Collectors.summingLong(FleetRow.RowFinding::count))),
           partitions.stream()
               .filter(row -> !row.errors().isEmpty())
               .map(ClusterResult::line)
@@ -54,7 +56,7 @@ public final class FleetSummary {
               row.partition(),
               row.errors().get(0).summary(),
               row.errors().stream()
-                  .map(FleetRow.RowFinding::fingerprint)
+                  .map(each -> each.loss() == null ? each.fingerprint() : each.loss().fingerprint())
                   .collect(Collectors.joining(", ")));
     }
 
@@ -97,14 +99,15 @@ public final class FleetSummary {
               : row.verdict(),
           1L,
           Long::sum);
-      row.findings().forEach(finding -> findings.merge(finding.id(), 1L, Long::sum));
+      row.findings()
+          .forEach(finding -> findings.merge(finding.id(), (long) finding.count(), Long::sum));
       List<FleetRow.RowFinding> errors = row.errors();
       if (!errors.isEmpty()) {
         urgent.add(
             new Urgent(
                 row.name(),
                 Objects.requireNonNullElse(row.gravity(), Integer.MAX_VALUE),
-                errors.size(),
+                errors.stream().mapToInt(FleetRow.RowFinding::count).sum(),
                 Objects.requireNonNullElse(row.consequence(), errors.get(0).summary() + "."),
                 row.now()));
       }
@@ -117,7 +120,7 @@ public final class FleetSummary {
                       name,
                       new Broker(
                           name,
-                          own.size(),
+                          own.stream().mapToLong(FleetRow.RowFinding::count).sum(),
                           1,
                           own.stream()
                               .map(FleetRow.RowFinding::sinceMs)

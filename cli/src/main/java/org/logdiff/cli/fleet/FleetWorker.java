@@ -14,6 +14,7 @@ import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -61,8 +62,10 @@ public final class FleetWorker {
                 .request(folder)
                 .threads(threads)
                 .memoryBytes(memoryBytes)
+                .listedFindings(FleetRow.LISTED_KEYS)
                 .build()
-                .withBrokerNames(names);
+                .withBrokerNames(names)
+                .withLosses(ScratchFile.forLosses(true).settingApart(known, same -> same));
         cluster =
             cluster == null ? new ClusterComparison(ofRun, request) : cluster.then(ofRun, request);
         for (Bundle bundle : ofCluster) {
@@ -126,7 +129,7 @@ public final class FleetWorker {
   private void compare(
       EvidenceView ofRun, String name, List<TopicPartition> partitions, BundleResult into) {
     try {
-      ClusterComparison.Outcomes outcomes = cluster.compare(partitions, Progress.NONE);
+      ClusterComparison.Outcomes outcomes = cluster.compareByLoss(partitions, Progress.NONE);
       into.rows()
           .addAll(
               outcomes.partitions().stream()

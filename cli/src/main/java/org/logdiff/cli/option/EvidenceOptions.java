@@ -1,6 +1,8 @@
 package org.logdiff.cli.option;
 
+import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.Salt;
@@ -46,7 +48,8 @@ public final class EvidenceOptions {
         reveal == null
             || report.partitions().stream()
                 .flatMap(partition -> partition.findings().stream())
-                .anyMatch(finding -> finding.key() != null && keys.reveals(finding.key().bytes()))
+                .anyMatch(
+                    finding -> FurtherKeys.keys(List.of(finding)).stream().anyMatch(keys::reveals))
             || report.partitions().stream()
                 .flatMap(partition -> partition.background().impacts().stream())
                 .flatMap(impact -> impact.statement().names().stream())

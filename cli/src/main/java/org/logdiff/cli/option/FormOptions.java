@@ -27,6 +27,7 @@ public class FormOptions {
   public static final List<String> OUTPUTS =
       List.of(
           "--json",
+          "--incident",
           "--report",
           "--remedy-script",
           "--metrics",

@@ -22,7 +22,7 @@ public final class InputOptions {
 
   /** The next run can read these reports as its known findings. */
   private static final List<String> REPORTS =
-      List.of("--json", "--report", "--markdown", "--junit");
+      List.of("--json", "--incident", "--report", "--markdown", "--junit");
 
   private InputOptions() {}
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
@@ -134,7 +135,7 @@ public final class KnownInReport {
     Set<String> muted = FindingGroup.knownAmong(findings, known);
     List<Finding> unknown =
         findings.stream().filter(finding -> !muted.contains(finding.fingerprint())).toList();
-    leftOut += findings.size() - unknown.size();
+    leftOut += FurtherKeys.count(findings) - FurtherKeys.count(unknown);
     return unknown;
   }
 }

@@ -3,10 +3,13 @@ package org.logdiff.cli.option;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.TransactionsRequest;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -81,6 +84,20 @@ public final class RedactOptions {
 
   /** What the options say, with the secret read. */
   public record Privacy(Optional<Salt> salt, boolean redactsTopics, BrokerNames brokerNames) {
+    /**
+     * The request, in which the findings with these fingerprints are apart from the others of their
+     * loss.
+     */
+    public ComparisonRequest settingApart(
+        Collection<String> fingerprints, ComparisonRequest request) {
+      return request.withLosses(
+          request
+              .losses()
+              .settingApart(
+                  Set.copyOf(fingerprints),
+                  plain -> salt.map(secret -> Redaction.fingerprint(secret, plain)).orElse(plain)));
+    }
+
     /** For a report on these directories. */
     public Redaction redaction(
         EvidenceView view, List<List<Path>> directories, PartitionSelection selection) {

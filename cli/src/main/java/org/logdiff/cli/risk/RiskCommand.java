@@ -23,6 +23,7 @@ import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.BrokerLogsOption;
 import org.logdiff.cli.option.CapacityOptions;
@@ -166,6 +167,14 @@ public final class RiskCommand extends ConsoleCommand {
       return refuse(objection);
     }
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
+    request =
+        new RiskRequest(
+            privacy.settingApart(
+                request.known(),
+                request.comparison().withLosses(ScratchFile.forLosses(output.wantsJson()))),
+            request.atMs(),
+            request.config(),
+            request.known());
     Optional<StateFile> stateFile =
         state.given(spec.commandLine(), cluster, request.comparison().directories());
     decoder = schemas.decoder(console, request.comparison().directories());

@@ -101,11 +101,11 @@ public record RiskJson(
           risk.kept().stream().map(r -> RecordJson.of(risk.partition(), r, atMs, keys)).toList(),
           risk.keptNotListed(),
           risk.held(),
-          risk.findings().stream().map(f -> FindingJson.of(f, keys)).toList(),
+          FindingJson.ofAll(risk.findings(), keys),
           risk.remedy().stream().map(PartitionRiskJson::sentence).toList(),
           risk.remedy().stream().map(Step::command).filter(Objects::nonNull).toList(),
           risk.errorsElsewhere(),
-          risk.errors().stream().map(f -> FindingJson.of(f, keys)).toList(),
+          FindingJson.ofAll(risk.errors(), keys),
           risk.absent().stream()
               .map(
                   each ->

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Exhibit;
@@ -17,6 +18,7 @@ import org.logdiff.cli.compare.Excerpt;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.format.TopicPartition;
 
@@ -104,12 +106,15 @@ final class Comparisons {
   }
 
   /** The last comparison with its recipe. It is repeated if a file needs other details of it. */
-  Map.Entry<ReportRecipe, Result<ComparisonReport>> detailed(boolean hasValues, boolean isDrawn)
-      throws NotHere {
+  Map.Entry<ReportRecipe, Result<ComparisonReport>> detailed(
+      boolean hasValues, boolean isDrawn, Set<String> chosen) throws NotHere {
     Result<ComparisonReport> last = result();
     ReportRecipe recipe = session.recipe().orElseThrow();
     ComparisonRequest old = recipe.request();
-    if (old.exhibitBytes() == hasValues && (old.outline() || !isDrawn)) {
+    if (((chosen.isEmpty() && (isDrawn || old.losses().storesFindings()))
+            || session.numbered().stream().allMatch(each -> FurtherKeys.count(each.finding()) == 1))
+        && old.exhibitBytes() == hasValues
+        && (old.outline() || !isDrawn)) {
       return Map.entry(recipe, last);
     }
     ReportRecipe other =
@@ -130,7 +135,9 @@ final class Comparisons {
                         old.config(),
                         old.ignoresIds(),
                         old.statement())
-                    .withBrokerNames(old.brokerNames()));
+                    .withBrokerNames(old.brokerNames())
+                    .withLosses(
+                        old.losses().storingFindings(!isDrawn).settingApart(chosen, same -> same)));
     return Map.entry(other, run(other));
   }
 
@@ -151,7 +158,8 @@ final class Comparisons {
                 false,
                 false,
                 false)
-            .withBrokerNames(session.holdings().names());
+            .withBrokerNames(session.holdings().names())
+            .withLosses(ScratchFile.forLosses(false));
     List<String> options = new ArrayList<>();
     partitions.forEach(partition -> options.add("--partition=" + partition));
     if (request.exhibitBytes()) {
@@ -205,6 +213,7 @@ final class Comparisons {
     return finding.offset() != null && finding.offset() == offset
         || finding.candidateOffsets().stream().anyMatch(range -> range.contains(offset))
         || finding.exhibits().stream().anyMatch(e -> e.offset() != null && e.offset() == offset)
+        || FurtherKeys.of(finding).stream().anyMatch(member -> member.valueOffset() == offset)
         || finding.picture() != null
             && finding.picture().rows().stream()
                 .anyMatch(row -> row.isSubject() && row.offsets().contains(offset));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -81,7 +82,7 @@ final class ExportCommand extends SessionCommand {
     }
     boolean hasValues = session().settings().showsValues() || session().wereValuesAskedFor();
     Map.Entry<ReportRecipe, Result<ComparisonReport>> whole =
-        comparisons.detailed(hasValues, isPage);
+        comparisons.detailed(hasValues, isPage, fingerprints);
     Result<ComparisonReport> result = Excerpt.of(whole.getValue(), List.copyOf(fingerprints));
     RunJson run = RunJson.since(session().start(), session().console().hostName());
     try {
@@ -109,6 +110,7 @@ final class ExportCommand extends SessionCommand {
                           .json(session().view(), whole.getValue().report(), Redaction.NONE),
                       KeyDisclosure.of(session().settings().showsKeys()),
                       session().comparedNames())
+                  .listing(whole.getKey().request().listedFindings())
                   .render(result, seen(notes, hasValues), out);
             }
           });
@@ -164,7 +166,8 @@ final class ExportCommand extends SessionCommand {
 
   /** Says whether the file holds the users' data, because it is meant to be passed on. */
   private void confirm(ComparisonReport report, int notes, boolean isSummary, boolean hasValues) {
-    int findings = report.partitions().stream().mapToInt(each -> each.findings().size()).sum();
+    long findings =
+        report.partitions().stream().mapToLong(each -> FurtherKeys.count(each.findings())).sum();
     String data =
         hasValues
             ? " It has keys and values."

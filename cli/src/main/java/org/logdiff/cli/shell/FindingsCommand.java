@@ -6,15 +6,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.compare.impact.Impacts;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.inspect.RecordCells;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Page;
+import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Summary;
+import org.logdiff.format.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,6 +39,9 @@ final class FindingsCommand extends ShowingCommand {
   private static final int LINES = 12;
 
   private static final int FEWEST_LINES_OF_A_CAUSE = 3;
+
+  /** Of one cause's further keys. A table is laid out on the heap. */
+  private static final int MOST_ROWS = 50_000;
 
   @Parameters(
       paramLabel = "WORD",
@@ -108,6 +116,28 @@ final class FindingsCommand extends ShowingCommand {
             new FindingRows.Row(
                 each.number(), hasSeveralPartitions ? each.partition() : "", kind, subject));
       }
+      for (FurtherKeys.Member member :
+          most == Integer.MAX_VALUE ? FurtherKeys.of(finding) : List.<FurtherKeys.Member>of()) {
+        if (rows.size() >= MOST_ROWS) {
+          break;
+        }
+        String other =
+            "offset "
+                + member.valueOffset()
+                + ", "
+                + key(
+                    finding
+                        .withKey(
+                            Impacts.decoded(
+                                TopicPartition.parse(each.partition()).orElseThrow().topic(),
+                                new KeyEvidence(member.key())))
+                        .with(List.of(), List.of()));
+        if (hasAllWords(each, other)) {
+          rows.add(
+              new FindingRows.Row(
+                  each.number(), hasSeveralPartitions ? each.partition() : "", kind, other));
+        }
+      }
     }
     if (rows.isEmpty()) {
       return 0;
@@ -121,6 +151,16 @@ final class FindingsCommand extends ShowingCommand {
           7,
           "and %d more, up to number %d: 'findings --all' or 'findings WORD'"
               .formatted(rest, findings.get(findings.size() - 1).number()));
+    }
+    long further = PlacedFinding.count(cause.findings()) - findings.size();
+    if (further > 0) {
+      page.paragraph(
+          7,
+          Phrases.count(further, "more key has", "more keys have")
+              + " the same cause, and the number of an example. "
+              + (rows.size() >= MOST_ROWS
+                  ? "'diff --keys FILE' lists all of them."
+                  : "'findings WORD' searches them too."));
     }
     return rows.size();
   }

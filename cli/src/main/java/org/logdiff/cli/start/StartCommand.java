@@ -24,6 +24,7 @@ import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.BrokerLogsOption;
 import org.logdiff.cli.option.ClusterOptions;
@@ -123,6 +124,9 @@ public final class StartCommand extends ConsoleCommand {
 
   @Mixin private ReadingOptions reading;
 
+  /** Of {@code --known}. */
+  private Set<String> fingerprints;
+
   public StartCommand(Console console) {
     super(console);
   }
@@ -156,8 +160,9 @@ public final class StartCommand extends ConsoleCommand {
       return refuse(objection);
     }
     RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
+    fingerprints = known.given(spec.commandLine(), console::complain);
     if (!cluster.isGiven(spec.commandLine())) {
-      ComparisonRequest given = comparison(all, request.config());
+      ComparisonRequest given = comparison(all, request.config(), privacy);
       return replay(request, given, Optional.empty(), privacy, detail);
     }
     if (isQuick) {
@@ -170,7 +175,7 @@ public final class StartCommand extends ConsoleCommand {
             spec.commandLine(),
             cluster,
             FetchedEvidence.planBeside(console.view(), cluster, all))) {
-      ComparisonRequest given = comparison(all, request.config());
+      ComparisonRequest given = comparison(all, request.config(), privacy);
       ClusterStream stream = fetched.stream(FetchSchedule.ALL);
       if (cluster.wantsEstimate()) {
         return fetched.print(stream.estimate());
@@ -202,7 +207,7 @@ public final class StartCommand extends ConsoleCommand {
       Optional<ComparisonReport> streamed,
       RedactOptions.Privacy privacy,
       Detail detail) {
-    Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
+
     Result<StartReport> result =
         new Starts(console.view(), request)
             .result(
@@ -243,21 +248,25 @@ public final class StartCommand extends ConsoleCommand {
     return ExitStatus.of(report).and(isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 
-  private ComparisonRequest comparison(List<List<Path>> brokers, GivenConfig given) {
-    return new ComparisonRequest(
-            brokers,
-            List.of(),
-            List.of(),
-            Runtime.getRuntime().availableProcessors(),
-            new MemoryBudget().convert(MemoryBudget.AUTO),
-            LISTED_FINDINGS,
-            false,
-            false,
-            false,
-            redact.redacts(),
-            given,
-            false)
-        .withBrokerNames(console.brokerNames())
-        .withStatement(statement.given(spec.commandLine()));
+  private ComparisonRequest comparison(
+      List<List<Path>> brokers, GivenConfig given, RedactOptions.Privacy privacy) {
+    ComparisonRequest request =
+        new ComparisonRequest(
+                brokers,
+                List.of(),
+                List.of(),
+                Runtime.getRuntime().availableProcessors(),
+                new MemoryBudget().convert(MemoryBudget.AUTO),
+                LISTED_FINDINGS,
+                false,
+                false,
+                false,
+                redact.redacts(),
+                given,
+                false)
+            .withBrokerNames(console.brokerNames())
+            .withStatement(statement.given(spec.commandLine()));
+    return privacy.settingApart(
+        fingerprints, request.withLosses(ScratchFile.forLosses(form.wantsJson())));
   }
 }

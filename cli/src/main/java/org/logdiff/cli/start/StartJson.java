@@ -2,6 +2,7 @@ package org.logdiff.cli.start;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.CitedFindings;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.start.LoadedLog;
 import org.logdiff.analysis.plan.Result;
@@ -52,7 +53,7 @@ public record StartJson(
         Stream.concat(
                 report.brokers().stream().flatMap(broker -> broker.replicaErrors().stream()),
                 report.otherErrors().stream())
-            .map(ReplicaErrorJson::of)
+            .flatMap(ReplicaErrorJson::of)
             .toList(),
         report.areRecordsRead());
   }
@@ -63,12 +64,15 @@ public record StartJson(
       @BrokerName String replica,
       String findingFingerprint,
       boolean preferredLeader) {
-    static ReplicaErrorJson of(StartReport.ReplicaError error) {
-      return new ReplicaErrorJson(
-          error.partition(),
-          error.finding().replica(),
-          error.finding().fingerprint(),
-          error.isOfPreferredLeader());
+    static Stream<ReplicaErrorJson> of(StartReport.ReplicaError error) {
+      return CitedFindings.listed(CitedFindings.of(List.of(error.finding()))).stream()
+          .map(
+              fingerprint ->
+                  new ReplicaErrorJson(
+                      error.partition(),
+                      error.finding().replica(),
+                      fingerprint,
+                      error.isOfPreferredLeader()));
     }
   }
 
@@ -77,7 +81,7 @@ public record StartJson(
   }
 
   private static List<FindingJson> findings(Stream<Finding> findings) {
-    return findings.map(finding -> FindingJson.of(finding, KeyDisclosure.of(false))).toList();
+    return FindingJson.ofAll(findings.toList(), KeyDisclosure.of(false));
   }
 
   public record MetadataCopyJson(

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Consequence;
 import org.logdiff.analysis.assess.FaultyPart;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.Conclusion;
@@ -211,7 +212,7 @@ public final class StartRenderer {
   private static String onOtherBrokers(List<PlacedFinding> errors) {
     List<String> brokers = PlacedFinding.replicas(errors);
     return "The other brokers have "
-        + Phrases.count(errors.size(), "error", "errors")
+        + Phrases.count(PlacedFinding.count(errors), "error", "errors")
         + " in "
         + Phrases.partitions(PlacedFinding.partitions(errors))
         + (brokers.isEmpty() ? "" : ", on " + Words.some(brokers, FindingGroup.FEW))
@@ -245,7 +246,9 @@ public final class StartRenderer {
               + "."
               + causes.consequence();
     } else {
-      int others = report.otherErrors().size();
+      long others =
+          FurtherKeys.count(
+              report.otherErrors().stream().map(StartReport.ReplicaError::finding).toList());
       style = isOpen || others > 0 ? Style.WARNING : Style.GOOD;
       verdict =
           (isOpen

@@ -82,16 +82,33 @@ final class Differences {
           "/partitions/findings/exhibits/header",
           "/partitions/findings/logLines/file",
           "/partitions/findings/logLines/line",
+          "/losses/partition",
+          "/losses/id",
+          "/losses/severity",
+          "/losses/fingerprint",
+          "/losses/count",
+          "/losses/replica",
+          "/losses/wrong",
+          "/losses/correct",
+          "/losses/offsets",
+          "/losses/keys",
+          "/losses/keysDigest",
           "/plan/partitions/partition",
           "/plan/partitions/states");
 
   /** By an array's path, the field that identifies each element. */
   private static final Map<String, String> IDENTIFIERS =
       Map.of(
-          "/topics", "topic",
-          "/partitions", "partition",
-          "/partitions/findings", "fingerprint",
-          "/plan/partitions", "partition");
+          "/topics",
+          "topic",
+          "/losses",
+          "fingerprint",
+          "/partitions",
+          "partition",
+          "/partitions/findings",
+          "fingerprint",
+          "/plan/partitions",
+          "partition");
 
   private static final int LONGEST_QUOTE = 60;
   private static final int QUOTED_BEFORE = 20;
@@ -130,7 +147,8 @@ final class Differences {
 
   private void compare(String path, Place then, JsonNode now) {
     JsonNode value = then.node();
-    if (!counts(path)) {
+    // The plan of an incident document is a list of actions, which builds need not agree on.
+    if (!counts(path) || (!isOfThisBuild && path.equals("/plan") && value.isArray())) {
       return;
     }
     if (value.isObject() && now.isObject()) {
@@ -237,6 +255,7 @@ final class Differences {
   /** A later build may compare more partitions, which changes nothing if they are healthy. */
   private static boolean isJudged(String path, JsonNode element) {
     return path.equals("/partitions/findings")
+        || path.equals("/losses")
         || (path.equals("/partitions")
             && (!element.path("verdict").asText().equals("consistent")
                 || !element.path("findings").isEmpty()));
@@ -261,22 +280,33 @@ final class Differences {
 
   private static Map<String, String> destructiveSteps(JsonNode document) {
     Map<String, String> steps = new LinkedHashMap<>();
+    for (Place action : Place.root(document).each("plan")) {
+      if (action.text("effect").equals("destroys")) {
+        action
+            .each("partitions")
+            .forEach(
+                partition ->
+                    steps.put(partition.pointer(), nameOf(action, partition.node().asText())));
+      }
+    }
     for (Place step : Place.root(document).member("plan").each("steps")) {
       for (Place action :
           Stream.concat(step.each("actions").stream(), step.each("alternatives").stream())
               .filter(each -> each.text("effect").equals("destroys"))
               .toList()) {
         for (Place target : action.each("targets")) {
-          steps.put(
-              target.pointer(),
-              action.text("type")
-                  + " for "
-                  + target.text("partition")
-                  + (action.text("broker").isEmpty() ? "" : " on " + action.text("broker")));
+          steps.put(target.pointer(), nameOf(action, target.text("partition")));
         }
       }
     }
     return steps;
+  }
+
+  private static String nameOf(Place action, String partition) {
+    return action.text("type")
+        + " for "
+        + partition
+        + (action.text("broker").isEmpty() ? "" : " on " + action.text("broker"));
   }
 
   /** Long texts are quoted from shortly before their first difference. */

@@ -42,13 +42,18 @@ final class DocumentCheck {
         hasError |= finding.text("severity").equals("error");
         finding(finding);
       }
-      blame(partition);
+      blame(partition, partition.each("findings"), "right");
       partition
           .each("replicas")
           .forEach(each -> owners.put(each.text("directory"), each.text("name")));
       partition.each("readers").forEach(reader -> reader.each("exhibits").forEach(this::exhibit));
     }
     Place.root(document).member("session").each("seen").forEach(each -> seen(each, owners));
+    for (Place loss : Place.root(document).each("losses")) {
+      hasError |= loss.text("severity").equals("error");
+      finding(loss);
+      blame(loss, List.of(loss), "correct");
+    }
     String verdict = document.path("verdict").asText();
     if (hasError && verdict.equals("consistent")) {
       problem(
@@ -58,15 +63,15 @@ final class DocumentCheck {
   }
 
   /** No replica is both wrong and correct, and a correct one has lost nothing. */
-  private void blame(Place partition) {
+  private void blame(Place partition, List<Place> findings, String correct) {
     Set<String> faulty = new HashSet<>();
     partition.each("wrong").forEach(name -> faulty.add(name.node().asText()));
-    for (Place finding : partition.each("findings")) {
+    for (Place finding : findings) {
       if (finding.text("id").startsWith("lost-") && finding.text("severity").equals("error")) {
         faulty.add(finding.text("replica"));
       }
     }
-    for (Place name : partition.each("right")) {
+    for (Place name : partition.each(correct)) {
       if (faulty.contains(name.node().asText())) {
         problem(name, "the report calls " + name.node().asText() + " correct, and also blames it");
       }

@@ -6,6 +6,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import java.util.List;
+import org.logdiff.cli.compare.json.IncidentJson;
 
 /** Holds documents against JSON Schemas, in doubt against that of evidence. */
 final class EvidenceSchema {
@@ -17,7 +18,16 @@ final class EvidenceSchema {
 
   /** What is wrong with a document's shape, each with its place; empty if nothing. */
   static List<Problem> problems(JsonNode document) {
-    return problems(document, EVIDENCE);
+    return problems(
+        document,
+        isIncident(document)
+            ? SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(PublishedSchema.INCIDENT.text())
+            : EVIDENCE);
+  }
+
+  static boolean isIncident(JsonNode document) {
+    return IncidentJson.SCHEMA.equals(document.path("schema").textValue());
   }
 
   /** By another schema. */

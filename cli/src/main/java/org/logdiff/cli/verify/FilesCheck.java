@@ -90,6 +90,7 @@ final class FilesCheck {
         finding.each("exhibits").forEach(exhibit -> exhibit(exhibit, nodeIds));
       }
     }
+    Place.root(document).exhibitsOfLosses().forEach(exhibit -> exhibit(exhibit, allNodeIds));
     Place.root(document)
         .member("session")
         .each("seen")

@@ -13,17 +13,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.compare.Excerpt;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.compare.json.JsonRenderer;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
+import org.logdiff.cli.file.ScratchFile;
+import org.logdiff.cli.option.RedactOptions;
 import org.logdiff.cli.output.json.JsonTree;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
@@ -59,6 +61,15 @@ final class NewComparison implements Verifier.Comparer {
     BrokerNames names = BrokerNames.byNodeId(document.path("isRedacted").booleanValue());
     Optional<Salt> secret = salt.filter(any -> document.path("isRedacted").booleanValue());
     ReportRecipe recipe = request.recipe(brokers, config, logs, names);
+    boolean isIncident = EvidenceSchema.isIncident(document);
+    RedactOptions.Privacy privacy = new RedactOptions.Privacy(secret, false, names);
+    recipe =
+        recipe.withRequest(
+            privacy.settingApart(
+                request.findings(),
+                privacy.settingApart(
+                    recipe.known(),
+                    recipe.request().withLosses(ScratchFile.forLosses(!isIncident)))));
     Redaction redaction = request.redaction(brokers, secret, names);
     Result<ComparisonReport> compared;
     try (ProgressLine progress = console.progress()) {
@@ -77,8 +88,15 @@ final class NewComparison implements Verifier.Comparer {
         recipe.redacted(console.view(), recipe.finished(console.view(), compared, at), redaction);
     StringWriter json = new StringWriter();
     try {
-      new JsonRenderer(tool, RunJson.since(at, null), request.keys(secret), names)
-          .render(Excerpt.of(shown, request.findings()), json);
+      JsonRenderer renderer =
+          new JsonRenderer(tool, RunJson.since(at, null), request.keys(secret), names)
+              .listing(recipe.request().listedFindings());
+      Result<ComparisonReport> chosen = Excerpt.of(shown, request.findings());
+      if (isIncident) {
+        renderer.renderIncident(chosen, Optional.empty(), json);
+      } else {
+        renderer.render(chosen, json);
+      }
       return JsonTree.read(json.toString().getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -94,8 +112,7 @@ final class NewComparison implements Verifier.Comparer {
       List<String> others =
           today.partitions().stream()
               .filter(each -> each.partition().equals(partition.text("partition")))
-              .flatMap(each -> each.findings().stream())
-              .map(Finding::fingerprint)
+              .flatMap(each -> FurtherKeys.fingerprints(each.findings()).stream())
               .filter(fingerprint -> !listed.contains(fingerprint))
               .toList();
       if (others.size() == partition.node().path("findingsKnown").longValue()) {

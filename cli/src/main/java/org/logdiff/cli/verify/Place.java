@@ -43,4 +43,12 @@ record Place(String pointer, JsonNode node) {
   List<Place> withExhibits() {
     return Stream.concat(each("findings").stream(), each("readers").stream()).toList();
   }
+
+  /** Of an incident document: the exhibits of all examples. */
+  List<Place> exhibitsOfLosses() {
+    return each("losses").stream()
+        .flatMap(loss -> loss.each("examples").stream())
+        .flatMap(example -> example.each("exhibits").stream())
+        .toList();
+  }
 }

@@ -13,6 +13,8 @@ import java.util.Optional;
 public enum PublishedSchema {
   /** What a comparison writes. */
   EVIDENCE("logdiff-evidence-1.schema.json"),
+  /** What {@code --incident} writes. */
+  INCIDENT("logdiff-incident-1.schema.json"),
   /** What {@code check} writes. */
   CHECK("logdiff-check-1.schema.json"),
   /** A line of what {@code inspect} writes. */

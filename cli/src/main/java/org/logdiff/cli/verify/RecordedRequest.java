@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.config.GivenConfig;
@@ -91,8 +92,11 @@ final class RecordedRequest {
     selection =
         isSelectionLost
             ? new PartitionSelection(
-                Place.root(document).each("partitions").stream()
-                    .map(partition -> reveal.apply(partition.text("partition")))
+                Stream.concat(
+                        Place.root(document).each("partitions").stream()
+                            .map(partition -> partition.text("partition")),
+                        texts("/healthyPartitions").stream())
+                    .map(reveal)
                     .toList(),
                 List.of())
             : partitions.given(parser);

@@ -233,8 +233,9 @@ final class Verifier {
   }
 
   private static List<String> fingerprints(JsonNode report) {
-    return partitions(report)
-        .flatMap(partition -> partition.each("findings").stream())
+    return Stream.concat(
+            partitions(report).flatMap(partition -> partition.each("findings").stream()),
+            Place.root(report).each("losses").stream())
         .map(finding -> finding.text("fingerprint"))
         .toList();
   }
@@ -242,6 +243,7 @@ final class Verifier {
   /** The exhibits of findings and readers, and the batches that were seen in the shell. */
   private int exhibits() {
     return Place.root(document).member("session").each("seen").size()
+        + Place.root(document).exhibitsOfLosses().size()
         + partitions(document)
             .flatMap(partition -> partition.withExhibits().stream())
             .mapToInt(finding -> finding.each("exhibits").size())

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
     name = "verify-evidence",
     sortOptions = false,
     description = {
-      "Verifies a report that --json has written.",
+      "Verifies a report that --json or --incident has written.",
       "Compares the replicas again, and checks every field that follows from the files."
           + " Without directories, checks only the report's own consistency."
     },

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Divergence;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.report.Finding;
@@ -107,7 +108,7 @@ public record StoredVerdict(
     }
 
     private static StoredFindings of(FindingGroup group, PartitionReport report, long atMs) {
-      List<Finding> all = group.findings();
+      List<String> all = FurtherKeys.fingerprints(group.findings());
       String replica = group.first().replica();
       return new StoredFindings(
               group.first().kind().id(),
@@ -119,9 +120,7 @@ public record StoredVerdict(
                   .orElse(replica),
               all.size(),
               group.fingerprint(),
-              all.size() > MOST_MEMBERS
-                  ? List.of()
-                  : all.stream().map(Finding::fingerprint).toList(),
+              all.size() > MOST_MEMBERS ? List.of() : List.copyOf(all),
               atMs)
           .with(Symptoms.of(group, report), Doubt.NONE);
     }

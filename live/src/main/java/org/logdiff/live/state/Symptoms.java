@@ -1,15 +1,16 @@
 package org.logdiff.live.state;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Fault;
@@ -115,36 +116,59 @@ public record Symptoms(
       }
     }
     return new Symptoms(
-        keys.stream().sorted(Comparator.comparingLong(Key::hash)).limit(MOST_KEYS).toList(),
+        withLowestHashes(keys),
         stuck.stream().limit(MOST_KEYS).toList(),
         newFromOffset,
         Math.max(keys.size(), stuck.size()) <= MOST_KEYS
             && (!stuck.isEmpty() || !isBlocked)
             && report.findingsNotListed() == 0
-            && (areDeleted ? keys.size() == group.findings().size() : differing.notListed() == 0));
+            && (areDeleted ? keys.size() == group.count() : differing.notListed() == 0));
+  }
+
+  private static List<Key> withLowestHashes(List<Key> keys) {
+    TreeMap<Long, Key> lowest = new TreeMap<>();
+    for (Key key : keys) {
+      if (lowest.size() < MOST_KEYS || key.hash() < lowest.lastKey()) {
+        lowest.put(key.hash(), key);
+      }
+      if (lowest.size() > MOST_KEYS) {
+        lowest.pollLastEntry();
+      }
+    }
+    return List.copyOf(lowest.values());
   }
 
   private static List<Key> deletedKeys(FindingGroup group) {
-    return group.findings().stream()
-        .filter(each -> each.key() != null && each.fault() != null)
-        .filter(each -> !each.fault().records().isEmpty())
-        .map(each -> new Key(hashOf(each.key()), NO_OFFSET, each.fault().records().get(0).first()))
-        .toList();
+    return FurtherKeys.each(
+        group.findings().stream()
+            .filter(each -> each.key() != null && each.fault() != null)
+            .filter(each -> !each.fault().records().isEmpty())
+            .toList(),
+        each -> new Key(hashOf(each.key()), NO_OFFSET, each.fault().records().get(0).first()),
+        (example, member) ->
+            new Key(hashOf(new KeyEvidence(member.key())), NO_OFFSET, member.valueOffset()));
   }
 
   /**
    * @param others the indexes of the replicas that no loss is blamed on
    */
   private static List<Key> differingKeys(DifferingKeys differing, int wrong, List<Integer> others) {
-    List<Key> keys = new ArrayList<>();
-    for (DifferingKeys.Key key : differing.listed()) {
-      long wrongOffset = key.valueOffsets().get(wrong);
-      List<Long> correct = others.stream().map(key.valueOffsets()::get).distinct().toList();
-      if (key.isReadCommitted() && correct.size() == 1 && correct.get(0) != wrongOffset) {
-        keys.add(new Key(hashOf(key.key()), correct.get(0), wrongOffset));
-      }
-    }
-    return keys;
+    List<DifferingKeys.Key> wrongThere =
+        LazyList.filter(
+            differing.listed(),
+            key -> {
+              List<Long> correct = others.stream().map(key.valueOffsets()::get).distinct().toList();
+              return key.isReadCommitted()
+                  && correct.size() == 1
+                  && !correct.get(0).equals(key.valueOffsets().get(wrong));
+            });
+    return LazyList.map(
+        wrongThere,
+        key ->
+            new Key(
+                hashOf(key.key()),
+                key.valueOffsets().get(others.get(0)),
+                key.valueOffsets().get(wrong)));
   }
 
   private static long hashOf(KeyEvidence key) {

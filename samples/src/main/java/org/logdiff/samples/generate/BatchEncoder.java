@@ -15,13 +15,13 @@ final class BatchEncoder {
   private static final int LEADER_EPOCH = 0;
 
   private final ReplicaOptions options;
-  private final History history;
+  private final RecordContents history;
   private final Compression compression;
   private final ByteBuffer buffer;
   private long maxTimestampMs;
   private long offsetOfMaxTimestamp;
 
-  BatchEncoder(ReplicaOptions options, History history) {
+  BatchEncoder(ReplicaOptions options, RecordContents history) {
     this.options = options;
     this.history = history;
     compression = Compression.of(options.codec()).build();

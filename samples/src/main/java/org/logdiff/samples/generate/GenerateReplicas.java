@@ -27,7 +27,7 @@ public final class GenerateReplicas {
           "producers",
           "segment-bytes",
           "codec");
-  private static final Set<String> FLAGS = Set.of("lost-tombstone");
+  private static final Set<String> FLAGS = Set.of("lost-tombstone", "old-protocol");
 
   private GenerateReplicas() {}
 
@@ -74,8 +74,12 @@ public final class GenerateReplicas {
   public static void generate(ReplicaOptions options) throws IOException {
     for (int replica = 0; replica < options.replicas(); replica++) {
       LogDirFiles files = new LogDirFiles(options, replica);
-      for (int partition = 0; partition < options.partitions(); partition++) {
-        new ReplicaWriter(options, replica, partition).write(files);
+      if (options.shape().hasOutage()) {
+        OutageWriter.writeAll(options, replica, files);
+      } else {
+        for (int partition = 0; partition < options.partitions(); partition++) {
+          new ReplicaWriter(options, replica, partition).write(files);
+        }
       }
       if (options.shape() == Shape.CLUSTER) {
         new InternalTopics(options, files).write();

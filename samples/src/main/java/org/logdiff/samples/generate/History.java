@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  * <p>Versions of a key lie some thousand rounds apart, so that batches of all ages lose records to
  * a cleaner, and the newest version of each key is the one before the end of the log.
  */
-final class History {
+final class History implements RecordContents {
   static final long FIRST_TIMESTAMP_MS = 1_700_000_000_000L;
 
   private static final long MOST_DISTANCE = 5_000;
@@ -58,7 +58,8 @@ final class History {
     return lostTombstone;
   }
 
-  boolean isTombstone(long record) {
+  @Override
+  public boolean isTombstone(long record) {
     return record == lostTombstone || (record != orphan && record % options.tombstoneEvery() == 0);
   }
 
@@ -92,7 +93,8 @@ final class History {
     return first >= 0 ? first : -record - 1;
   }
 
-  long timestampMs(long record) {
+  @Override
+  public long timestampMs(long record) {
     return FIRST_TIMESTAMP_MS + record;
   }
 
@@ -107,7 +109,8 @@ final class History {
   }
 
   /** Hexadecimal digits, scattered over all keys; valid until the next call. */
-  ByteBuffer key(long record) {
+  @Override
+  public ByteBuffer key(long record) {
     long number = mixed(keyNumber(record) ^ seed);
     for (int i = 0; i < key.length; i++) {
       key[i] = (byte) Character.forDigit((int) (number >>> 4 * (i & 15)) & 15, 16);
@@ -116,10 +119,12 @@ final class History {
   }
 
   /** Half random, half plain, so that it can be compressed a little; null for a tombstone. */
-  ByteBuffer value(long record) {
-    if (isTombstone(record)) {
-      return null;
-    }
+  @Override
+  public ByteBuffer value(long record) {
+    return isTombstone(record) ? null : anyValue(record);
+  }
+
+  ByteBuffer anyValue(long record) {
     long state = mixed(record + 31 * seed);
     for (int i = 0; i < value.length; i += Long.BYTES) {
       state += 0x9e3779b97f4a7c15L;
@@ -137,7 +142,7 @@ final class History {
   }
 
   /** A permutation of all longs. Source: the finaliser of splitmix64. */
-  private static long mixed(long number) {
+  static long mixed(long number) {
     long z = (number ^ (number >>> 30)) * 0xbf58476d1ce4e5b9L;
     z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
     return z ^ (z >>> 31);

@@ -19,6 +19,7 @@ import org.apache.kafka.common.record.internal.CompressionType;
  * @param segmentBytes a segment does not get larger
  * @param losesTombstone whether the last replica never received the tombstone of one key, which all
  *     others have removed since
+ * @param usesOldProtocol whether a producer keeps its epoch from one transaction to the next
  */
 public record ReplicaOptions(
     Path directory,
@@ -35,7 +36,8 @@ public record ReplicaOptions(
     int producers,
     long segmentBytes,
     CompressionType codec,
-    boolean losesTombstone) {
+    boolean losesTombstone,
+    boolean usesOldProtocol) {
   /** What a record takes beside key and value, about. */
   private static final int RECORD_OVERHEAD_BYTES = 9;
 
@@ -53,6 +55,9 @@ public record ReplicaOptions(
         !shape.hasTransactions() || shape == Shape.UNEVEN || versions == 1,
         "one version of each key");
     require(!shape.hasTransactions() || !losesTombstone, "no lost tombstone in transactions");
+    require(
+        shape.hasOutage() ? !losesTombstone && versions == 1 : !usesOldProtocol,
+        "--old-protocol only with an outage, and --lost-tombstone and --versions only without");
   }
 
   private static void require(boolean holds, String what) {
@@ -80,8 +85,10 @@ public record ReplicaOptions(
         Path.of(arguments.text("directory", "")),
         shape,
         arguments.number("seed", 1),
-        (int) arguments.number("replicas", shape.isChangelog() ? 3 : 2),
-        (int) arguments.number("partitions", shape == Shape.CLUSTER ? 2000 : 1),
+        (int) arguments.number("replicas", shape.isChangelog() || shape.hasOutage() ? 3 : 2),
+        (int)
+            arguments.number(
+                "partitions", shape == Shape.CLUSTER ? 2000 : shape == Shape.OUTAGE ? 48 : 1),
         records,
         (int) valueBytes,
         keyBytes,
@@ -91,6 +98,7 @@ public record ReplicaOptions(
         (int) arguments.number("producers", producers),
         arguments.number("segment-bytes", 1L << 30),
         CompressionType.forName(arguments.text("codec", "none")),
-        arguments.flag("lost-tombstone"));
+        arguments.flag("lost-tombstone"),
+        arguments.flag("old-protocol"));
   }
 }

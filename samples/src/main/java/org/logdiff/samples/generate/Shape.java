@@ -2,7 +2,7 @@ package org.logdiff.samples.generate;
 
 import java.util.Locale;
 
-/** In what the replicas differ although all of them are healthy. */
+/** In what the replicas differ. All of them are healthy, unless the shape has an outage. */
 public enum Shape {
   /** All replicas have the same bytes; nothing was cleaned yet. */
   EQUAL,
@@ -28,15 +28,34 @@ public enum Shape {
    */
   UNEVEN,
   /** Many partitions like {@link #CHANGELOG}, and the internal topics that go with them. */
-  CLUSTER;
+  CLUSTER,
+
+  /**
+   * While broker 2 was down, a tenth of the keys was deleted and a tenth updated, and the
+   * tombstones are gone. The keys are written three times: to {@code foo-0}, spread over the
+   * partitions of {@code bar}, and half of them in transactions to {@code store-changelog-0}.
+   */
+  OUTAGE,
+
+  /**
+   * Each producer had a transaction open when broker 2 went down, and broker 2 missed its ABORT.
+   */
+  LOST_ABORTS,
+
+  /** As {@link #LOST_ABORTS}, with a COMMIT. */
+  LOST_COMMITS;
+
+  boolean hasOutage() {
+    return this == OUTAGE || this == LOST_ABORTS || this == LOST_COMMITS;
+  }
 
   static Shape named(String name) {
-    return valueOf(name.toUpperCase(Locale.ROOT));
+    return valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
   @Override
   public String toString() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   boolean hasTransactions() {
@@ -51,7 +70,7 @@ public enum Shape {
   boolean isCleaned(int replica) {
     return switch (this) {
       case EQUAL -> false;
-      case REWRITTEN, SINGLE, UNEVEN -> true;
+      case REWRITTEN, SINGLE, UNEVEN, OUTAGE, LOST_ABORTS, LOST_COMMITS -> true;
       case BEHIND, TRANSACTIONS, CHANGELOG, CLUSTER -> replica == 0;
     };
   }

@@ -73,6 +73,11 @@ final class Programs {
         logdiff(
             LOGDIFF_JSON,
             Stream.concat(Stream.of(brokers), Stream.of("--json", "-")).toArray(String[]::new)));
+    programs.add(
+        logdiff(
+            "incident document",
+            Stream.concat(Stream.of(brokers), Stream.of("--incident", "-"))
+                .toArray(String[]::new)));
     programs.add(compare.onOneCore(LOGDIFF_ONE_CORE));
     programs.add(compare.twiceAtOnce(LOGDIFF_TWICE));
     programs.add(floor(FLOOR_ONE_CORE, replicas.logs()).onOneCore(FLOOR_ONE_CORE));

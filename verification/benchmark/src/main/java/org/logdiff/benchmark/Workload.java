@@ -79,7 +79,28 @@ enum Workload {
   CLUSTER(
       2_000,
       "2,000 partitions like changelog, with the cluster metadata and both coordinators' topics",
-      "--shape cluster");
+      "--shape cluster"),
+
+  /** (10) The incident that logdiff is for. */
+  OUTAGE(
+      2_000_000,
+      "one of three replicas missed the tombstones of 500,000 of 5,000,000 keys, in 50 partitions",
+      "--shape outage --value-bytes 90 --records-per-batch 560"),
+
+  /** (11) One marker. */
+  LOST_ABORT(
+      1_000_000,
+      "one of three replicas missed the ABORT of a transaction with 1,000,000 records",
+      "--shape lost-aborts --producers 1"),
+
+  /** (11), with the other outcome. */
+  LOST_COMMIT(1_000_000, "as lost-abort, with a COMMIT", "--shape lost-commits --producers 1"),
+
+  /** (12) Thousands of markers. */
+  LOST_MARKERS(
+      1_000_000,
+      "one of three replicas missed an ABORT of each of 5,000 producers",
+      "--shape lost-aborts --producers 5000");
 
   /** Records of each partition, or else partitions. */
   private final long count;
@@ -111,11 +132,11 @@ enum Workload {
   }
 
   static Workload named(String name) {
-    return valueOf(name.toUpperCase(Locale.ROOT));
+    return valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
   @Override
   public String toString() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -22,7 +22,7 @@ public final class CertainJudgements {
   static List<KeyJudgement> of(KeyEvaluation key, OutcomeDecisions decisions) {
     List<KeyJudgement> judgements = key.judge(decisions.reading());
     List<OutcomeReading> others = new ArrayList<>();
-    for (TransactionPart part : decisions.undecided()) {
+    for (TransactionPart part : decisions.undecidedFor(key)) {
       boolean other = !decisions.reading().isCommitted(part);
       OutcomeReading reading = decisions.reading().with(part, other);
       others.add(reading);
@@ -36,7 +36,7 @@ public final class CertainJudgements {
       }
       judgements = both;
     }
-    if (others.isEmpty()) {
+    if (decisions.undecided().isEmpty()) {
       return judgements;
     }
     List<KeyJudgement> all = new ArrayList<>(judgements);

@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.diagnosis;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 
@@ -10,12 +11,17 @@ import org.logdiff.analysis.replica.walk.OffsetRanges;
  * What has happened to the transactions and the suspicious keys of a partition.
  *
  * @param outcomes of the transactions that nothing proves
- * @param values one for each replica that the sieve has something to say of, key by key
+ * @param keys explains any suspicious key
+ * @param doubts about replicas that are at fault by only one outcome of a transaction
  */
 public record Diagnosis(
-    OutcomeDecisions outcomes, List<LostEnds.LostEnd> ends, List<Explanation> values) {
+    OutcomeDecisions outcomes,
+    List<LostEnds.LostEnd> ends,
+    StorySearch keys,
+    List<Explanation> doubts) {
   /** Empty if nothing is suspicious. */
-  public static Optional<Diagnosis> of(PartitionEvidence evidence) throws IOException {
+  public static Optional<Diagnosis> of(PartitionEvidence evidence, KeyProgress progress)
+      throws IOException {
     if (evidence.details().isEmpty()) {
       return Optional.empty();
     }
@@ -27,9 +33,9 @@ public record Diagnosis(
         new LostEnds(evidence.context(), evidence.transactions(), outcomes, details.keys());
     // An offset held a marker or a tombstone, never both: each narrows the other's places.
     List<LostEnds.LostEnd> ends = lostEnds.beside(OffsetRanges.firstOf(1));
-    List<Explanation> values =
-        new StorySearch(evidence, outcomes, tails, new TombstoneGaps(details.gaps(), ends))
-            .explanations();
+    StorySearch search =
+        new StorySearch(evidence, outcomes, tails, new TombstoneGaps(details.gaps(), ends));
+    List<Explanation> values = search.explainSamples(progress);
     OffsetRanges tombstones =
         OffsetRanges.of(
             values.stream().flatMap(value -> value.provenTombstone().stream()).toList());
@@ -37,6 +43,7 @@ public record Diagnosis(
         new Diagnosis(
             outcomes,
             ends.isEmpty() || tombstones.isEmpty() ? ends : lostEnds.beside(tombstones),
-            values));
+            search,
+            search.doubts(values)));
   }
 }

@@ -16,10 +16,13 @@ import org.logdiff.analysis.transaction.MissedEnd;
 /** What the judgements of a key weigh against an outcome (docs/internals/semantics.md, 5.1 f). */
 final class KeyFaults {
   /** A replica that never left the ISR has lost nothing; nothing outweighs that. */
-  static final int IMPOSSIBLE = 1000;
+  private static final int IMPOSSIBLE = 1000;
 
   /** What no cleaner does weighs more than one thing lost. */
   private static final int UNEXPLAINED = 2;
+
+  /** {@link #IMPOSSIBLE}, or more where the faults of all keys can add up to that. */
+  final long impossible;
 
   private final Outages outages;
   private final PartitionTransactions transactions;
@@ -34,24 +37,29 @@ final class KeyFaults {
     transactions = evidence.transactions();
     unseen = evidence.details().orElseThrow().unseen();
     this.cutOff = cutOff;
+    impossible =
+        Math.max(
+            IMPOSSIBLE,
+            (UNEXPLAINED + 1L) * evidence.context().replicas().size() * evidence.suspects().size());
   }
 
-  int faults(List<KeyEvaluation> keys, OutcomeReading tried) {
-    return keys.stream().mapToInt(key -> faults(key, tried, key.judge(tried))).sum();
+  long faults(List<KeyEvaluation> keys, OutcomeReading tried) {
+    return keys.stream().mapToLong(key -> faults(key, tried, key.judge(tried))).sum();
   }
 
   /**
-   * The fewest faults that explain a key: where several replicas would have lost something, it may
-   * be that one missed an ABORT, which misled its cleaner.
+   * The fewest faults that explain a key and those that it stands for: where several replicas would
+   * have lost something, it may be that one missed an ABORT, which misled its cleaner.
    */
-  int faults(KeyEvaluation key, OutcomeReading tried, List<KeyJudgement> judgements) {
-    int faults = faults(judgements);
+  long faults(KeyEvaluation key, OutcomeReading tried, List<KeyJudgement> judgements) {
+    long faults = faults(judgements);
     if (faults < 2) {
-      return faults;
+      return key.weight * faults;
     }
     Set<List<MissedEnd>> missed = new HashSet<>();
-    int others = faults(key.judgeIfMisled(tried, 1, missed));
-    return Math.min(faults, others + missed.stream().mapToInt(m -> m.get(0).faults()).sum());
+    long others = faults(key.judgeIfMisled(tried, 1, missed));
+    return key.weight
+        * Math.min(faults, others + missed.stream().mapToInt(m -> m.get(0).faults()).sum());
   }
 
   /** What there is to be said, whether it has gone wrong already or not. */
@@ -59,8 +67,8 @@ final class KeyFaults {
     return judgements.stream().mapToInt(each -> isUnexplained(each) ? UNEXPLAINED : 1).sum();
   }
 
-  private int faults(List<KeyJudgement> judgements) {
-    int faults = 0;
+  private long faults(List<KeyJudgement> judgements) {
+    long faults = 0;
     for (KeyJudgement judgement : judgements) {
       if (judgement.row() == KeyCase.D && cutOff.contains(judgement.offset())) {
         continue;
@@ -69,7 +77,7 @@ final class KeyFaults {
         faults +=
             judgement.row() == KeyCase.C
                     && outages.isInSync(judgement.replica(), judgement.offset())
-                ? IMPOSSIBLE
+                ? impossible
                 : 1;
       } else if (isUnexplained(judgement)) {
         faults += UNEXPLAINED;

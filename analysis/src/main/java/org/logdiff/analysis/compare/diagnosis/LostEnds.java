@@ -1,6 +1,7 @@
 package org.logdiff.analysis.compare.diagnosis;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.replica.key.KeyCase;
-import org.logdiff.analysis.replica.key.KeyJudgement;
 import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
@@ -34,6 +34,12 @@ public final class LostEnds {
   private final List<KeyEvaluation> keys;
 
   /**
+   * By replica: up to two transactions, or null for none, that have a value whose tombstone it
+   * lost.
+   */
+  private final Map<Integer, List<TransactionPart>> deletedFrom = new HashMap<>();
+
+  /**
    * @param loss by the table of markers; null if only the outcome shows it, which the replica's own
    *     log contradicts
    */
@@ -47,7 +53,7 @@ public final class LostEnds {
     this.context = context;
     this.transactions = transactions;
     this.decisions = decisions;
-    this.keys = keys;
+    this.keys = keys.stream().filter(key -> key.unprovenParts().isEmpty()).toList();
   }
 
   /**
@@ -227,18 +233,19 @@ public final class LostEnds {
    * of open transactions. Values of the transaction itself are hardly deleted before it ends.
    */
   private boolean isPlaceContested(int replica, TransactionPart part) {
-    for (KeyEvaluation key : keys) {
-      if (!key.unprovenParts().isEmpty()) {
-        continue;
-      }
-      for (KeyJudgement judgement : key.judge(decisions.reading())) {
-        if (judgement.replica() == replica
-            && judgement.row() == KeyCase.D
-            && !part.equals(key.partOf(key.history.at(judgement.offset())))) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return deletedFrom.computeIfAbsent(replica, this::deletedFrom).stream()
+        .anyMatch(own -> !part.equals(own));
+  }
+
+  private List<TransactionPart> deletedFrom(int replica) {
+    return keys.stream()
+        .flatMap(
+            key ->
+                key.judge(decisions.reading()).stream()
+                    .filter(each -> each.replica() == replica && each.row() == KeyCase.D)
+                    .map(each -> key.partOf(key.history.at(each.offset()))))
+        .distinct()
+        .limit(2)
+        .toList();
   }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
@@ -46,15 +47,17 @@ final class MissedAborts {
   private final PartitionTransactions transactions;
   private final UnseenRecords unseen;
   private final OutcomeReading reading;
-  private final List<TransactionPart> undecided;
+  private final Function<KeyEvaluation, List<TransactionPart>> undecided;
   private final Outages outages;
   private final TransactionUse use;
 
   /**
-   * @param undecided see {@link OutcomeDecisions#undecided}
+   * @param undecided see {@link OutcomeDecisions#undecidedFor}
    */
   MissedAborts(
-      PartitionEvidence evidence, OutcomeReading reading, List<TransactionPart> undecided) {
+      PartitionEvidence evidence,
+      OutcomeReading reading,
+      Function<KeyEvaluation, List<TransactionPart>> undecided) {
     transactions = evidence.transactions();
     unseen = evidence.details().orElseThrow().unseen();
     this.reading = reading;
@@ -110,7 +113,7 @@ final class MissedAborts {
     KeyJudgement judgement = difference.judgement();
     List<Story> stories = new ArrayList<>();
     Set<List<MissedEnd>> missed = new LinkedHashSet<>(misleading(key, judgement, reading));
-    Stream.concat(undecided.stream(), key.unprovenParts().stream())
+    Stream.concat(undecided.apply(key).stream(), key.unprovenParts().stream())
         .distinct()
         .forEach(
             part ->

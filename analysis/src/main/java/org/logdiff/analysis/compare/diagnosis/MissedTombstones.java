@@ -38,8 +38,7 @@ final class MissedTombstones {
   private final ProducerSequences sequences;
 
   /**
-   * @param differences all that will be asked about, so that one pass reads their producers'
-   *     sequences
+   * @param differences those of the samples, so that one pass reads their producers' sequences
    */
   MissedTombstones(
       PartitionContext context,
@@ -70,6 +69,16 @@ final class MissedTombstones {
       }
     }
     asked.values().removeIf(List::isEmpty);
+    if (!asked.isEmpty()) {
+      // The keys between the samples have other producers, and can ask about any of the last gaps.
+      List<OffsetRange> last =
+          context.ranges().stream()
+              .map(ReplicaRange::end)
+              .distinct()
+              .flatMap(end -> details.gaps().lastBelow(end, details.gaps().listedPerKey()).stream())
+              .toList();
+      details.groups().producerIds().forEach(id -> asked.put(id, last));
+    }
     sequences =
         details
             .sequences()
@@ -103,7 +112,7 @@ final class MissedTombstones {
   Optional<Story.TombstoneSeen> inDeletedSegments(Difference difference) throws IOException {
     return details
         .deletedSegments()
-        .tombstone(difference.key().history.key(), difference.offset())
+        .tombstone(difference.key().history.number, difference.offset())
         .filter(found -> context.ranges().get(difference.holder()).covers(found.offset()))
         .map(
             found ->

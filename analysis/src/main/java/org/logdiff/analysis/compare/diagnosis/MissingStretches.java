@@ -36,6 +36,16 @@ final class MissingStretches {
   private final Map<List<Long>, Long> lossIn = new HashMap<>();
 
   /**
+   * By stretch: how many keys only one replica shows deleted there, and the mask of their holders.
+   */
+  private final Map<List<Long>, Integer> keysIn = new HashMap<>();
+
+  private final Map<List<Long>, Integer> holdersIn = new HashMap<>();
+
+  /** The replicas that have missed a tombstone which no lost segment explains. */
+  private final Set<Integer> missedOthers = new HashSet<>();
+
+  /**
    * A stretch without any batch, known by where the log goes on.
    *
    * @param isBetweenSegments whether a segment ends and the next begins in it, above the offset
@@ -55,9 +65,9 @@ final class MissingStretches {
     this.context = context;
   }
 
-  /** The same explanations, with this story where it fits. */
-  List<Explanation> weigh(List<Explanation> all, Search search) throws IOException {
-    for (Explanation each : all) {
+  /** Notes the stretches in which a record is missing that no cleaner can have removed. */
+  void noteLosses(List<Explanation> some) throws IOException {
+    for (Explanation each : some) {
       for (Story story : each.told()) {
         if (story.cause() instanceof Story.Lost) {
           long offset = each.difference().offset();
@@ -65,35 +75,58 @@ final class MissingStretches {
         }
       }
     }
-    Map<Integer, Stretch> alone = shownAlone(all);
-    Map<List<Long>, Set<KeyEvaluation>> keys = new HashMap<>();
-    Map<List<Long>, Integer> holders = new HashMap<>();
-    alone.forEach(
-        (i, stretch) -> {
-          keys.computeIfAbsent(stretch.id(), id -> new HashSet<>())
-              .add(all.get(i).difference().key());
-          holders.merge(stretch.id(), 1 << all.get(i).difference().holder(), (a, b) -> a | b);
-        });
+  }
+
+  /** Whether a key's cause can depend on the very stretch that its value lies in. */
+  static boolean dependOnEachOther(List<Explanation> samples) {
+    return samples.stream().anyMatch(MissingStretches::isInferredDeletion)
+        && samples.stream()
+            .flatMap(each -> each.told().stream())
+            .anyMatch(story -> story.cause() instanceof Story.Lost);
+  }
+
+  /** Counts the keys that are missing between two segments; after {@link #noteLosses}. */
+  void count(List<Explanation> samples) throws IOException {
+    for (Explanation each : samples) {
+      if (shownByOne(each)
+              .filter(at -> at.isBetweenSegments || lossIn.containsKey(at.id()))
+              .isEmpty()
+          && each.best().cause() instanceof Story.Deletion
+          && !each.isDisputed()) {
+        missedOthers.add(each.difference().holder());
+      }
+    }
+    Set<List<Object>> counted = new HashSet<>();
+    for (Explanation each : samples) {
+      Optional<List<Long>> id = shownAlone(each).map(Stretch::id);
+      if (id.isPresent()) {
+        KeyEvaluation key = each.difference().key();
+        keysIn.merge(id.get(), counted.add(List.of(id.get(), key)) ? key.weight : 0, Integer::sum);
+        holdersIn.merge(id.get(), 1 << each.difference().holder(), (a, b) -> a | b);
+      }
+    }
+  }
+
+  /** The same explanations, with this story where it fits; after {@link #count}. */
+  List<Explanation> weigh(List<Explanation> some, Search search) throws IOException {
     List<Explanation> weighed = new ArrayList<>();
-    for (int i = 0; i < all.size(); i++) {
-      Stretch stretch = alone.get(i);
+    for (Explanation each : some) {
+      Stretch stretch = shownAlone(each).orElse(null);
       if (stretch == null) {
         weighed.add(
-            isInferredDeletion(all.get(i)) && !lossIn.isEmpty()
-                ? byCredibleWitness(all.get(i), search)
-                : all.get(i));
+            isInferredDeletion(each) && !lossIn.isEmpty() ? byCredibleWitness(each, search) : each);
         continue;
       }
-      int count = keys.get(stretch.id()).size();
+      int count = keysIn.getOrDefault(stretch.id(), 1);
       weighed.add(
-          all.get(i)
-              .with(
-                  new Story(
-                      stretch.replica,
-                      count >= LOST_TOGETHER && Integer.bitCount(holders.get(stretch.id())) > 1
-                          ? TRACED
-                          : ORDINARY,
-                      new Story.SegmentNotCopied(stretch.goesOnAt, -1, count))));
+          each.with(
+              new Story(
+                  stretch.replica,
+                  count >= LOST_TOGETHER
+                          && Integer.bitCount(holdersIn.getOrDefault(stretch.id(), 0)) > 1
+                      ? TRACED
+                      : ORDINARY,
+                  new Story.SegmentNotCopied(stretch.goesOnAt, -1, count))));
     }
     return weighed;
   }
@@ -105,30 +138,20 @@ final class MissingStretches {
   }
 
   /**
-   * By their places in the list: the deletions that a single replica shows, between two of its
-   * segments, where nothing else says that the holder has missed a tombstone.
+   * The stretch of a deletion that a single replica shows, between two of its segments, where
+   * nothing else says that the holder has missed a tombstone.
    */
-  private Map<Integer, Stretch> shownAlone(List<Explanation> all) throws IOException {
-    Map<Integer, Stretch> alone = new HashMap<>();
-    Set<Integer> missedOthers = new HashSet<>();
-    for (int i = 0; i < all.size(); i++) {
-      Explanation each = all.get(i);
-      Difference difference = each.difference();
-      Optional<Stretch> stretch =
-          isInferredDeletion(each) && difference.losers().size() == 1
-              ? stretch(difference.losers().get(0), difference.offset())
-              : Optional.empty();
-      if (stretch.filter(at -> lossIn.containsKey(at.id())).isPresent()) {
-        continue;
-      }
-      if (stretch.filter(Stretch::isBetweenSegments).isPresent()) {
-        alone.put(i, stretch.get());
-      } else if (each.best().cause() instanceof Story.Deletion && !each.isDisputed()) {
-        missedOthers.add(difference.holder());
-      }
-    }
-    alone.keySet().removeIf(i -> missedOthers.contains(all.get(i).difference().holder()));
-    return alone;
+  private Optional<Stretch> shownAlone(Explanation each) throws IOException {
+    return missedOthers.contains(each.difference().holder())
+        ? Optional.empty()
+        : shownByOne(each).filter(at -> at.isBetweenSegments && !lossIn.containsKey(at.id()));
+  }
+
+  private Optional<Stretch> shownByOne(Explanation each) throws IOException {
+    Difference difference = each.difference();
+    return isInferredDeletion(each) && difference.losers().size() == 1
+        ? stretch(difference.losers().get(0), difference.offset())
+        : Optional.empty();
   }
 
   /** By a witness that has not lost other records beside the value, if there is one. */

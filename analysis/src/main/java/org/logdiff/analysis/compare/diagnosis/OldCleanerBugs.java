@@ -1,6 +1,7 @@
 package org.logdiff.analysis.compare.diagnosis;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,7 @@ public final class OldCleanerBugs {
   private final PartitionTransactions transactions;
   private final List<ProducerEvent> events;
   private final MarkerKeys markerKeys;
+  private final Map<Integer, Long> abortsWithoutEntry = new HashMap<>();
 
   /**
    * @param events by offset
@@ -150,7 +152,7 @@ public final class OldCleanerBugs {
 
   private Optional<Suspicion> notIndexed(int r, long lastCandidate) {
     Replica replica = context.replicas().get(r);
-    long abort = abortWithoutEntry(r);
+    long abort = abortsWithoutEntry.computeIfAbsent(r, this::abortWithoutEntry);
     if (abort >= 0) {
       return Optional.of(
           new Suspicion(

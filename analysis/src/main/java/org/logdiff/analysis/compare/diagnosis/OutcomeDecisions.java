@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
@@ -71,8 +72,8 @@ public final class OutcomeDecisions {
       boolean isByKeys,
       boolean isByCoordinator,
       boolean isProvenByOlderRecord,
-      int faultsIfCommitted,
-      int faultsIfAborted) {
+      long faultsIfCommitted,
+      long faultsIfAborted) {
     private Decision leftToOwnCommit() {
       return new Decision(part, true, false, false, false, faultsIfCommitted, faultsIfAborted);
     }
@@ -111,13 +112,14 @@ public final class OutcomeDecisions {
   private final KeysOfParts keysOfParts;
   private final KeyFaults weights;
   private final List<TransactionPart> undecided;
+  private final Function<KeyEvaluation, List<TransactionPart>> undecidedFor;
   private final Set<Integer> withLostTombstone;
   private final Map<TransactionPart, Decision> decisions = new LinkedHashMap<>();
   private final OutcomeReading.Draft draft = new OutcomeReading.Draft();
   private final OutcomeReading reading = draft.reading();
 
   /** Of all keys, under the reading as it stands. */
-  private int keyFaults;
+  private long keyFaults;
 
   /**
    * @param cutOff offsets of values whose loss a tail that was cut off explains
@@ -152,6 +154,7 @@ public final class OutcomeDecisions {
             .filter(d -> !d.isSettled() && isTold(d.part()))
             .map(Decision::part)
             .toList();
+    undecidedFor = keysOfParts.among(undecided, context.replicas().size());
     withLostTombstone =
         keys.stream()
             .filter(key -> !decisions.isEmpty() && key.unprovenParts().isEmpty())
@@ -215,19 +218,19 @@ public final class OutcomeDecisions {
     return undecided;
   }
 
+  /** Those of {@link #undecided} whose outcome can matter to a key. */
+  List<TransactionPart> undecidedFor(KeyEvaluation key) {
+    return undecided.isEmpty() ? undecided : undecidedFor.apply(key);
+  }
+
   private boolean isTold(TransactionPart part) {
-    return transactions.losses().stream()
-        .filter(loss -> loss.part().equals(part) && PartitionTransactions.isCertain(loss))
-        .anyMatch(loss -> loss.row() != MarkerCase.K_INDEX);
+    return transactions.lossesOf(part).stream()
+        .anyMatch(
+            loss -> PartitionTransactions.isCertain(loss) && loss.row() != MarkerCase.K_INDEX);
   }
 
   private boolean isCertainlyLost(TransactionPart part) {
-    for (MarkerLoss loss : transactions.losses()) {
-      if (loss.part().equals(part) && PartitionTransactions.isCertain(loss)) {
-        return true;
-      }
-    }
-    return false;
+    return transactions.lossesOf(part).stream().anyMatch(PartitionTransactions::isCertain);
   }
 
   private void decide() {
@@ -301,7 +304,7 @@ public final class OutcomeDecisions {
       return;
     }
     OutcomeReading best = reading;
-    int fewest = faults(reading, parts);
+    long fewest = faults(reading, parts);
     if (fewest == 0) {
       return;
     }
@@ -314,7 +317,7 @@ public final class OutcomeDecisions {
         tried = tried.with(parts.get(i), isCommit);
         contradicted += transactions.contradicting(parts.get(i), isCommit);
       }
-      int faults = faults(tried, parts);
+      long faults = faults(tried, parts);
       if (faults < fewest || (faults == fewest && contradicted < fewestContradicted)) {
         fewest = faults;
         fewestContradicted = contradicted;
@@ -327,8 +330,8 @@ public final class OutcomeDecisions {
   }
 
   /** Faults among the keys of some parts, and the ends that these would have lost. */
-  private int faults(OutcomeReading tried, List<TransactionPart> parts) {
-    int faults = 0;
+  private long faults(OutcomeReading tried, List<TransactionPart> parts) {
+    long faults = 0;
     for (TransactionPart part : parts) {
       faults += lostMarkers(part, tried.isCommitted(part));
     }
@@ -341,13 +344,13 @@ public final class OutcomeDecisions {
    * Each replica that would have lost the part's marker is one fault; of several, one may be a
    * copy. Where a marker is lost for certain, that loss is no fault of the outcome.
    */
-  private int lostMarkers(TransactionPart part, boolean isCommit) {
+  private long lostMarkers(TransactionPart part, boolean isCommit) {
     int contradicting = transactions.contradicting(part, isCommit);
     if (contradicting == 0 || isCertainlyLost(part)) {
       return contradicting;
     }
     if (isAgainstIsr(part, isCommit)) {
-      return KeyFaults.IMPOSSIBLE;
+      return weights.impossible;
     }
     long withRecords =
         IntStream.range(0, context.replicas().size())
@@ -445,17 +448,17 @@ public final class OutcomeDecisions {
     OutcomeReading ifCommitted = reading.with(part, true);
     OutcomeReading ifAborted = reading.with(part, false);
     List<KeyEvaluation> asked = keysToAsk(part);
-    int ofOtherKeys = keyFaults - weights.faults(asked, reading);
-    int committed = ofOtherKeys + lostMarkers(part, true);
-    int aborted = ofOtherKeys + lostMarkers(part, false);
-    int judgedIfCommitted = 0;
-    int judgedIfAborted = 0;
+    long ofOtherKeys = keyFaults - weights.faults(asked, reading);
+    long committed = ofOtherKeys + lostMarkers(part, true);
+    long aborted = ofOtherKeys + lostMarkers(part, false);
+    long judgedIfCommitted = 0;
+    long judgedIfAborted = 0;
     boolean hasOlder = false;
     for (KeyEvaluation key : asked) {
       List<KeyJudgement> underCommit = key.judge(ifCommitted);
       List<KeyJudgement> underAbort = key.judge(ifAborted);
-      judgedIfCommitted += weights.weight(underCommit);
-      judgedIfAborted += weights.weight(underAbort);
+      judgedIfCommitted += (long) key.weight * weights.weight(underCommit);
+      judgedIfAborted += (long) key.weight * weights.weight(underAbort);
       committed += weights.faults(key, ifCommitted, underCommit);
       aborted += weights.faults(key, ifAborted, underAbort);
       hasOlder |= showsOlder(key, part, underCommit, underAbort);
@@ -500,7 +503,7 @@ public final class OutcomeDecisions {
    * explain, or several replicas would have lost the end, and not all were away. A producer's
    * timestamps can be of any time.
    */
-  private boolean isAgainstAll(TransactionPart part, int faultsIfAborted) {
+  private boolean isAgainstAll(TransactionPart part, long faultsIfAborted) {
     boolean isCommit = part.decision().orElseThrow().isCommit();
     List<Integer> blamed =
         IntStream.range(0, context.replicas().size())

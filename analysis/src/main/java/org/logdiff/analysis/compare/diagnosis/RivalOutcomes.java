@@ -31,6 +31,7 @@ final class RivalOutcomes {
   private final OutcomeDecisions decisions;
   private final List<KeyEvaluation> keys;
   private final KeysOfParts keysOfParts;
+  private final Set<Integer> lackingAnEnd;
   private final Map<Integer, Long> judgedAsTaken = new HashMap<>();
   private final Map<TransactionPart, Blamed> blamed = new HashMap<>();
 
@@ -45,6 +46,7 @@ final class RivalOutcomes {
     transactions = evidence.transactions();
     keys = evidence.details().orElseThrow().keys();
     this.decisions = decisions;
+    lackingAnEnd = LostEnds.lackingAny(transactions, decisions);
     keysOfParts = evidence.details().orElseThrow().keysOfParts();
   }
 
@@ -100,7 +102,7 @@ final class RivalOutcomes {
         others.all.add(r);
       }
     }
-    others.all.addAll(LostEnds.lackingAny(transactions, decisions));
+    others.all.addAll(lackingAnEnd);
     return others;
   }
 

@@ -5,10 +5,12 @@ import static org.logdiff.analysis.compare.diagnosis.Story.Support.POSSIBLE;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -21,11 +23,12 @@ import org.logdiff.analysis.report.FindingKind;
  * Tries every event of the table on each difference, and keeps the stories that no trace rules out
  * (docs/internals/semantics.md, section 5).
  */
-final class StorySearch {
+public final class StorySearch {
   private final PartitionContext context;
 
   private final PartitionEvidence.Details details;
-  private final List<Difference> differences = new ArrayList<>();
+  private final OutcomeDecisions decisions;
+  private final MissingStretches stretches;
   private final MissedTombstones tombstones;
   private final MissedCommits commits;
   private final MissedAborts aborts;
@@ -36,20 +39,28 @@ final class StorySearch {
   private final OpenOutcomes open;
   private final LostValues lostValues;
 
+  /** By the number of each sample. */
+  private final Map<Integer, List<Explanation>> ofSamples = new LinkedHashMap<>();
+
+  private boolean needsEachKey;
+
   StorySearch(
       PartitionEvidence evidence, OutcomeDecisions decisions, CutOffTails tails, TombstoneGaps gaps)
       throws IOException {
     context = evidence.context();
     PartitionTransactions transactions = evidence.transactions();
     details = evidence.details().orElseThrow();
-    for (KeyEvaluation key : details.keys()) {
-      CertainJudgements.of(key, decisions)
-          .forEach(
-              judgement -> differences.add(Difference.of(key, judgement, decisions.reading())));
-    }
-    tombstones = new MissedTombstones(context, details, gaps, decisions, differences);
+    this.decisions = decisions;
+    stretches = new MissingStretches(context);
+    tombstones =
+        new MissedTombstones(
+            context,
+            details,
+            gaps,
+            decisions,
+            details.keys().stream().flatMap(key -> differences(key).stream()).toList());
     commits = new MissedCommits(context, transactions, details.vanished());
-    aborts = new MissedAborts(evidence, decisions.reading(), decisions.undecided());
+    aborts = new MissedAborts(evidence, decisions.reading(), decisions::undecidedFor);
     this.tails = tails;
     outcomes = new OutcomeReadings(context, transactions, decisions);
     rivals = new RivalOutcomes(evidence, decisions);
@@ -58,13 +69,58 @@ final class StorySearch {
     lostValues = new LostValues(evidence, tombstones, aborts, tails, outcomes, rivals);
   }
 
-  List<Explanation> explanations() throws IOException {
-    List<Explanation> all = new ArrayList<>();
-    for (Difference difference : differences) {
+  /** Explains the samples of all groups. Call it once, before any other key is explained. */
+  List<Explanation> explainSamples(KeyProgress progress) throws IOException {
+    for (KeyEvaluation key : details.keys()) {
+      ofSamples.put(key.history.number, byItself(key));
+      progress.advance(key.weight);
+    }
+    List<Explanation> samples = ofSamples.values().stream().flatMap(List::stream).toList();
+    int keys = details.groups().histories().suspects().size();
+    needsEachKey = keys > ofSamples.size() && MissingStretches.dependOnEachOther(samples);
+    for (int key = 0; needsEachKey && key < keys; key++) {
+      stretches.noteLosses(byItself(details.evaluation().apply(key)));
+    }
+    stretches.noteLosses(samples);
+    stretches.count(samples);
+    for (Map.Entry<Integer, List<Explanation>> sample : ofSamples.entrySet()) {
+      sample.setValue(stretches.weigh(sample.getValue(), this::explain));
+    }
+    return ofSamples.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** See {@link OpenOutcomes#doubts}. */
+  List<Explanation> doubts(List<Explanation> certain) throws IOException {
+    return open.doubts(certain);
+  }
+
+  /**
+   * One explanation for each replica that the sieve has something to say of, for any suspicious
+   * key.
+   */
+  public List<Explanation> of(int key) throws IOException {
+    return ofSamples.containsKey(key)
+        ? ofSamples.get(key)
+        : stretches.weigh(byItself(details.evaluation().apply(key)), this::explain);
+  }
+
+  /** Whether a key can have another cause than two keys of its group that lie around it. */
+  public boolean needsEachKey() {
+    return needsEachKey;
+  }
+
+  private List<Difference> differences(KeyEvaluation key) {
+    return CertainJudgements.of(key, decisions).stream()
+        .map(judgement -> Difference.of(key, judgement, decisions.reading()))
+        .toList();
+  }
+
+  private List<Explanation> byItself(KeyEvaluation key) throws IOException {
+    List<Explanation> all = new ArrayList<>(1);
+    for (Difference difference : differences(key)) {
       all.add(explain(difference));
     }
-    List<Explanation> certain = new MissingStretches(context).weigh(all, this::explain);
-    return Stream.concat(certain.stream(), open.doubts(certain).stream()).toList();
+    return all;
   }
 
   private Explanation explain(Difference difference) throws IOException {

@@ -64,7 +64,7 @@ final class UnlikelyAborts {
   }
 
   private boolean isAsLikelyMissedByOthers(TransactionPart part) {
-    MissedAborts ofOthers = new MissedAborts(evidence, reading.with(part, true), List.of());
+    MissedAborts ofOthers = new MissedAborts(evidence, reading.with(part, true), key -> List.of());
     List<Difference> differences = ifCommitted(part).toList();
     return !differences.isEmpty() && differences.stream().allMatch(ofOthers::isAsLikely);
   }

@@ -12,7 +12,7 @@ import org.logdiff.analysis.check.account.SegmentTraces;
 import org.logdiff.analysis.compare.scan.BeyondStableScan;
 import org.logdiff.analysis.compare.scan.DeletedSegments;
 import org.logdiff.analysis.compare.scan.DetailScan;
-import org.logdiff.analysis.compare.scan.KeyHistory;
+import org.logdiff.analysis.compare.scan.KeyHistories;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.compare.scan.LonelyBatches;
 import org.logdiff.analysis.compare.scan.MarkerKeys;
@@ -20,12 +20,10 @@ import org.logdiff.analysis.compare.scan.ProducerSequences;
 import org.logdiff.analysis.compare.scan.RecordGaps;
 import org.logdiff.analysis.compare.scan.SequenceScan;
 import org.logdiff.analysis.compare.scan.Survey;
-import org.logdiff.analysis.compare.scan.Suspect;
 import org.logdiff.analysis.compare.scan.Suspects;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.HashRange;
-import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.KeyNotes;
 import org.logdiff.analysis.replica.key.KeyTable;
 import org.logdiff.analysis.replica.key.ReplicaRange;
@@ -69,7 +67,10 @@ public final class EvidenceScan implements AutoCloseable {
   private TransactionLedger ledger;
   private List<EndMissedByIndex> missedByIndex;
   private PartitionEvidence gathered;
-  private List<KeyHistory> keyHistories;
+  private Suspects suspects;
+  private KeyHistories histories;
+  private KeyGroups groups;
+  private List<KeyGroups.Sample> samples;
   private TakenForCommitted taken;
 
   /** Each takes a pass over the logs, and every statement that is tried asks for the same. */
@@ -146,6 +147,18 @@ public final class EvidenceScan implements AutoCloseable {
     if (ledger != null) {
       ledger.close();
     }
+    if (deletedSegments != null) {
+      deletedSegments.close();
+    }
+    if (suspects != null) {
+      suspects.close();
+    }
+    if (histories != null) {
+      histories.close();
+    }
+    if (groups != null) {
+      groups.close();
+    }
   }
 
   private PartitionEvidence gather() throws IOException {
@@ -172,13 +185,15 @@ public final class EvidenceScan implements AutoCloseable {
             request.cluster(),
             request.statement(),
             request.observations());
-    deletedSegments = new DeletedSegments(replicas, survey.events, notes);
+    deletedSegments = new DeletedSegments(replicas, survey.events, notes, request.memory());
     judgeTransactions();
-    Suspects suspects =
-        new KeySieve(request, walk, table, notedKeys, survey, ranges, transactions, stable).sift();
-    List<List<Entry>> missing = hideMissingSegments(context, isSuspicious(suspects));
+    KeySieve sieve =
+        new KeySieve(request, walk, table, notedKeys, survey, ranges, transactions, stable);
+    suspects = sieve.suspects();
+    sieve.sift();
+    List<List<Entry>> missing = hideMissingSegments(context, isSuspicious());
     Optional<PartitionEvidence.Details> details =
-        isSuspicious(suspects) ? Optional.of(details(context, suspects)) : Optional.empty();
+        isSuspicious() ? Optional.of(details(context)) : Optional.empty();
     return new PartitionEvidence(
         context.with(ranges), survey, lineage, transactions, missing, suspects, details);
   }
@@ -249,7 +264,7 @@ public final class EvidenceScan implements AutoCloseable {
     }
   }
 
-  private boolean isSuspicious(Suspects suspects) {
+  private boolean isSuspicious() {
     return !suspects.isEmpty() || !transactions.losses().isEmpty() || transactions.hasDisputes();
   }
 
@@ -320,33 +335,32 @@ public final class EvidenceScan implements AutoCloseable {
     return hidden;
   }
 
-  private PartitionEvidence.Details details(PartitionContext context, Suspects suspects)
-      throws IOException {
-    List<Suspect> sorted = suspects.sorted();
-    Map<KeyHash, Suspect> byHash = suspects.byHash();
-    long lowest = suspects.lowestOffset();
-    RecordGaps gaps = new RecordGaps(lowest, sorted.size());
-    Map<KeyHash, KeyHistory> histories = new HashMap<>();
-    byHash.forEach((hash, suspect) -> histories.put(hash, new KeyHistory(suspect)));
+  private PartitionEvidence.Details details(PartitionContext context) throws IOException {
+    RecordGaps gaps = new RecordGaps(suspects.lowestOffset(), suspects.size());
+    histories = new KeyHistories(suspects, request.memory());
     MarkerKeys markerKeys = new MarkerKeys();
     walk.walk(
-        () -> new DetailScan(byHash, lowest, ranges),
+        () -> new DetailScan(histories, ranges),
         scan -> {
           gaps.take(scan);
           markerKeys.addAll(scan.markerKeys);
-          scan.histories.forEach((hash, history) -> histories.get(hash).addAll(history));
+          histories.take(scan);
         },
         request.progress().apply("reading key histories"));
     gaps.finish(ranges.stream().mapToLong(ReplicaRange::end).max().orElseThrow());
-    hideMisplacedRecords(sorted, histories);
-    if (word.askAbout(partsOf(sorted, histories))) {
+    hideMisplacedRecords();
+    deletedSegments.findTombstones(suspects);
+    groupKeys(context.with(ranges), gaps);
+    if (word.askAbout(unprovenParts())) {
       ledger.close();
       ledger = ledger(deletedSegments.batches());
       transactions = transactions();
+      groups.close();
+      groupKeys(context.with(ranges), gaps);
     }
     TransactionUse use = transactionUse();
     taken = new TakenForCommitted(transactions, ranges, gaps, this::sequences);
-    keyHistories = sorted.stream().map(suspect -> histories.get(suspect.hash())).toList();
+
     return evaluated(
         context.with(ranges),
         gaps,
@@ -354,6 +368,16 @@ public final class EvidenceScan implements AutoCloseable {
         use,
         markerKeys,
         VanishedTransactions.find(replicas, survey.byProducer, word::ask));
+  }
+
+  private void groupKeys(PartitionContext context, RecordGaps gaps) throws IOException {
+    groups =
+        new KeyGroups(
+            histories, new RecordTraits(context, transactions, gaps), deletedSegments, request);
+    groups.form(
+        request.listing().mostGroups(),
+        new KeyProgress(request, "grouping the keys that differ", suspects.size()));
+    samples = groups.samples();
   }
 
   /** Adds the part of the details that depends on the brokers' outages. */
@@ -366,11 +390,16 @@ public final class EvidenceScan implements AutoCloseable {
       List<VanishedTransaction> vanished) {
     Outages outages = new Outages(context, ledger, gaps, survey);
     List<KeyEvaluation> keys =
-        keyHistories.stream()
-            .map(history -> new KeyEvaluation(history, ranges, ledger, unseen, outages, taken))
+        samples.stream()
+            .map(
+                sample ->
+                    new KeyEvaluation(
+                        sample.history(), sample.weight(), ranges, ledger, unseen, outages, taken))
             .toList();
     return new PartitionEvidence.Details(
         keys,
+        groups,
+        key -> new KeyEvaluation(histories.of(key), 1, ranges, ledger, unseen, outages, taken),
         new KeysOfParts(keys, taken),
         gaps,
         unseen,
@@ -396,11 +425,10 @@ public final class EvidenceScan implements AutoCloseable {
         : request.transactionUse().get();
   }
 
-  private void hideMisplacedRecords(List<Suspect> sorted, Map<KeyHash, KeyHistory> histories)
-      throws IOException {
+  private void hideMisplacedRecords() throws IOException {
     List<LonelyBatches.Misplaced> found =
-        sorted.stream()
-            .map(suspect -> histories.get(suspect.hash()))
+        histories
+            .withSeveralRecords()
             .flatMap(history -> history.misplaced(ranges).stream())
             .toList();
     if (!found.isEmpty()) {
@@ -435,9 +463,9 @@ public final class EvidenceScan implements AutoCloseable {
   }
 
   /** Those without a proven outcome in which the keys occur. */
-  private List<TransactionPart> partsOf(List<Suspect> sorted, Map<KeyHash, KeyHistory> histories) {
-    return sorted.stream()
-        .flatMap(suspect -> histories.get(suspect.hash()).records().stream())
+  private List<TransactionPart> unprovenParts() {
+    return samples.stream()
+        .flatMap(sample -> sample.history().records().stream())
         .filter(KeyRecord::isTransactional)
         .flatMap(record -> ledger.partOf(record.producerId(), record.batchBaseOffset()).stream())
         .filter(part -> part.outcome() == Outcomes.Outcome.UNPROVEN)

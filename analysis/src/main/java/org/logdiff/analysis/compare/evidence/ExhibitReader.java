@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.evidence;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,10 +26,18 @@ public final class ExhibitReader {
   /** Longer stretches, of damage, are named and not digested. */
   private static final long LONGEST_DIGESTED_BYTES = 256L << 20;
 
+  private static final int RECENT_PLACES = 4096;
+
+  /** A place with its bytes can take a MiB. */
+  private static final int RECENT_PLACES_WITH_BYTES = 32;
+
   private final EvidenceView view;
   private final boolean withBytes;
   private final List<String> failures;
   private final Map<Path, String> logDirs;
+
+  /** The findings of one loss cite the same few batches again and again. */
+  private final Map<List<Object>, ExhibitContent> recent = new LinkedHashMap<>(16, 0.75f, true);
 
   /**
    * @param logDirs the names of the brokers that they are of; an exhibit in one of them is of that
@@ -77,7 +86,7 @@ public final class ExhibitReader {
         .orElse(exhibit);
   }
 
-  private Finding read(Finding finding) {
+  public Finding read(Finding finding) {
     return finding.with(finding.timeline(), readAll(finding.exhibits()));
   }
 
@@ -86,7 +95,14 @@ public final class ExhibitReader {
       return exhibit;
     }
     try {
-      return exhibit.with(content(view, exhibit, withBytes));
+      List<Object> place = List.of(exhibit.file(), exhibit.position(), exhibit.length());
+      if (!recent.containsKey(place)) {
+        if (recent.size() == (withBytes ? RECENT_PLACES_WITH_BYTES : RECENT_PLACES)) {
+          recent.remove(recent.keySet().iterator().next());
+        }
+        recent.put(place, content(view, exhibit, withBytes));
+      }
+      return exhibit.with(recent.get(place));
     } catch (IOException e) {
       failures.add("the evidence could not be read again: " + e.getMessage());
       return exhibit;

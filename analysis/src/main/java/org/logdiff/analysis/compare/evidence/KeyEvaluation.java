@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.compare.scan.KeyHistory;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.replica.key.KeyJudge;
@@ -32,6 +33,10 @@ public final class KeyEvaluation {
   public static final int MISSED_ENDS = 4;
 
   public final KeyHistory history;
+
+  /** For how many keys of its group this key stands when faults are counted, itself included. */
+  public final int weight;
+
   private final List<ReplicaRange> ranges;
   private final TakenForCommitted taken;
   private final UnseenRecords unseen;
@@ -41,6 +46,7 @@ public final class KeyEvaluation {
 
   KeyEvaluation(
       KeyHistory history,
+      int weight,
       List<ReplicaRange> ranges,
       TransactionLedger ledger,
       UnseenRecords unseen,
@@ -48,6 +54,7 @@ public final class KeyEvaluation {
       TakenForCommitted taken) {
     this.outages = outages;
     this.history = history;
+    this.weight = weight;
     this.ranges =
         ranges.stream()
             .map(
@@ -159,7 +166,7 @@ public final class KeyEvaluation {
             states(reading),
             (replica, offset) ->
                 ranges.get(replica).partsAtEnd()
-                    || excuses(replica, offset, reading).stream()
+                    || excuses(replica, offset, reading)
                         .anyMatch(part -> part.firstOffset() < cleanedTo.applyAsLong(replica)));
   }
 
@@ -170,7 +177,7 @@ public final class KeyEvaluation {
             states(reading),
             (replica, offset) ->
                 ranges.get(replica).partsAtEnd()
-                    || taken.on(replica, reading).anyMatch(part -> hasRecordAbove(part, offset)));
+                    || ownExcuses(replica, offset, reading).findAny().isPresent());
   }
 
   /** The replicas that show a value gone under a reading, and so that it was deleted. */
@@ -310,15 +317,30 @@ public final class KeyEvaluation {
    * cleaner may have gone by what it has beyond a parting.
    */
   boolean isExcused(int replica, long offset, OutcomeReading reading) {
-    return ranges.get(replica).partsAtEnd() || !excuses(replica, offset, reading).isEmpty();
+    return ranges.get(replica).partsAtEnd()
+        || excuses(replica, offset, reading).findAny().isPresent();
   }
 
   /** The aborted parts that a replica takes for committed and that can have cost it a value. */
-  public List<TransactionPart> excuses(int replica, long offset, OutcomeReading reading) {
-    return taken
-        .on(replica, reading)
-        .filter(part -> hasRecordAbove(part, offset) || taken.hidesRecord(part, replica, offset))
-        .toList();
+  private Stream<TransactionPart> excuses(int replica, long offset, OutcomeReading reading) {
+    return Stream.concat(
+        ownExcuses(replica, offset, reading),
+        taken.on(replica, reading).filter(part -> taken.hidesRecord(part, replica, offset)));
+  }
+
+  /** Those of them that have a later record of this key. */
+  private Stream<TransactionPart> ownExcuses(int replica, long offset, OutcomeReading reading) {
+    return partOf.entrySet().stream()
+        .filter(e -> e.getKey().offset() > offset)
+        .map(Map.Entry::getValue)
+        .filter(part -> taken.isOn(replica, part, reading));
+  }
+
+  /** Whether a replica takes an aborted part for committed, which can have cost it a value. */
+  public boolean isExcusedBy(
+      TransactionPart part, int replica, long offset, OutcomeReading reading) {
+    return taken.isOn(replica, part, reading)
+        && (hasRecordAbove(part, offset) || taken.hidesRecord(part, replica, offset));
   }
 
   private boolean hasRecordAbove(TransactionPart part, long offset) {

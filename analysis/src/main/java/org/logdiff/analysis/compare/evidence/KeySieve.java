@@ -18,8 +18,8 @@ import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerEvent;
 
 /**
- * Sifts all keys that a difference touches, millions of them, for the few whose latest records need
- * a story.
+ * Sifts all keys that a difference touches, millions of them, for those whose latest records need a
+ * story.
  */
 final class KeySieve {
   private final ScanRequest request;
@@ -54,20 +54,26 @@ final class KeySieve {
     boolean isHeldBack = ranges.stream().anyMatch(range -> range.end() > stable);
     views =
         new KeyViews(ranges.size(), survey.hasTransactions(), isHeldBack ? stable : Long.MAX_VALUE);
-    suspects = new Suspects(ranges, request.mostKeys());
+    suspects = new Suspects(ranges, views.states(), request.memory());
   }
 
-  Suspects sift() throws IOException {
-    if (differInAbortedRecordsOnly()) {
-      return suspects;
-    }
-    if (notedKeys.isKept()) {
-      judgeNotedKeys();
-    }
-    if (!notedKeys.isKept()) {
-      judgeKeysOfTable();
-    }
+  /** Filled by {@link #sift}. The caller closes them. */
+  Suspects suspects() {
     return suspects;
+  }
+
+  void sift() throws IOException {
+    if (!differInAbortedRecordsOnly()) {
+      if (notedKeys.isKept()) {
+        judgeNotedKeys();
+      }
+      if (!notedKeys.isKept()) {
+        judgeKeysOfTable();
+      }
+    }
+    notedKeys.close();
+    table.close();
+    suspects.finish();
   }
 
   /**
@@ -104,9 +110,10 @@ final class KeySieve {
           request.progress().apply("comparing the latest value of each key"));
     }
     if (notedKeys.isKept()) {
-      suspects.addAll(
-          notedKeys, views.states(), KeyStateScan.statesOfMet(ranges, views), request.threads());
-      notedKeys.close();
+      notedKeys.forEach(
+          views.states(),
+          KeyStateScan.statesOfMet(ranges, views),
+          suspects.visitors(request.threads()));
     }
   }
 
@@ -124,7 +131,7 @@ final class KeySieve {
             request
                 .progress()
                 .apply(inRound(round, postponed) + "comparing the latest value of each key"));
-        suspects.addAll(table, request.threads());
+        table.forEach(suspects.visitors(request.threads()));
       }
       postponed.addAll(table.postponed());
       if (postponed.isEmpty()) {

@@ -49,6 +49,10 @@ public final class OutcomeReading {
     return changed.getOrDefault(part, shared.committed.getOrDefault(part, false));
   }
 
+  boolean isAborted(TransactionPart part) {
+    return !changed.getOrDefault(part, shared.committed.getOrDefault(part, true));
+  }
+
   /** The parts of which it says ABORT, and of which a replica has data. */
   Stream<TransactionPart> abortedOn(int replica) {
     return Stream.concat(

@@ -283,8 +283,12 @@ public record PartitionContext(
    * @param offset the offset of the record, the transaction or the conflict
    */
   public String fingerprint(FindingKind kind, Replica replica, KeyHash key, long offset) {
-    String node = replica == null ? "-" : Fingerprint.node(replica.nodeId(), replica.name());
-    return Fingerprint.of(kind, partition(), topicId(), node, key, offset);
+    return Fingerprint.of(kind, partition(), topicId(), nodeOf(replica), key, offset);
+  }
+
+  /** How a fingerprint names a replica, or null. */
+  public static String nodeOf(Replica replica) {
+    return replica == null ? "-" : Fingerprint.node(replica.nodeId(), replica.name());
   }
 
   /** See {@link Fingerprint#aliases}. */

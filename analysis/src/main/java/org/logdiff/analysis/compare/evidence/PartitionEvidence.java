@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.compare.scan.DeletedSegments;
 import org.logdiff.analysis.compare.scan.MarkerKeys;
@@ -31,11 +32,14 @@ public record PartitionEvidence(
   /**
    * What was gathered because something is suspicious.
    *
-   * @param keys with their histories, by offset
+   * @param keys the samples of all groups, with their histories, by offset
+   * @param evaluation of any suspicious key, by its number
    * @param sequences reads what producers' sequences say of some gaps
    */
   public record Details(
       List<KeyEvaluation> keys,
+      KeyGroups groups,
+      IntFunction<KeyEvaluation> evaluation,
       KeysOfParts keysOfParts,
       RecordGaps gaps,
       UnseenRecords unseen,

@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -244,6 +245,11 @@ public final class PartitionTransactions implements Outcomes {
 
   public List<MarkerLoss> losses() {
     return losses;
+  }
+
+  /** The ends that any replicas lack for a part. */
+  public Collection<MarkerLoss> lossesOf(TransactionPart part) {
+    return lossOf.getOrDefault(part, Map.of()).values();
   }
 
   /** The end that a replica lacks for a part; empty if it lacks none for certain. */

@@ -6,9 +6,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.logdiff.analysis.bulk.LossOptions;
+import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.ProducerProtocols;
 import org.logdiff.analysis.transaction.health.OutlookSource;
@@ -24,7 +28,7 @@ import org.logdiff.format.TopicPartition;
  * @param siblings asked only about transactions that something suspicious depends on
  * @param outlooks asked only about transactions that are open on all replicas
  * @param originals asked only about a replica that conflicts with another
- * @param mostKeys suspicious ones that are worked out
+ * @param listing how the keys of a loss are kept
  * @param listsTransactions whether the report lists the latest transactions, or only counts them
  * @param progress gives, for the name of a pass, who takes the bytes that it reads
  */
@@ -43,9 +47,22 @@ public record ScanRequest(
     Observations observations,
     int threads,
     PagePool memory,
-    int mostKeys,
+    Listing listing,
     boolean listsTransactions,
     Function<String, LongConsumer> progress) {
+
+  /**
+   * @param mostKeys of the suspicious keys, so many get a stored finding, if the options ask for
+   *     any
+   * @param mostGroups see {@link KeyGroups}
+   * @param withExhibits reads the bytes that a finding cites
+   */
+  public record Listing(
+      LossOptions options,
+      Scratch scratch,
+      int mostKeys,
+      int mostGroups,
+      UnaryOperator<Finding> withExhibits) {}
 
   /** Finds the partition of which a replica is proven to be a copy. */
   public interface Originals {
@@ -78,7 +95,7 @@ public record ScanRequest(
         observed,
         threads,
         memory,
-        mostKeys,
+        listing,
         listsTransactions,
         progress);
   }

@@ -34,6 +34,13 @@ final class TakenForCommitted {
   private final ProducerSequences sequences;
   private final Map<Integer, List<TransactionPart>> provenAborted = new HashMap<>();
 
+  /**
+   * By part and replica: the highest offset at which the part can have had a record that is gone.
+   */
+  private final Map<Map.Entry<TransactionPart, Integer>, Long> lastHidden = new HashMap<>();
+
+  private int openQuestions;
+
   TakenForCommitted(
       PartitionTransactions transactions,
       List<ReplicaRange> ranges,
@@ -85,12 +92,31 @@ final class TakenForCommitted {
    */
   boolean hidesRecord(TransactionPart part, int replica, long offset) {
 
-    Candidates missing = missingWithin(part, replica, offset);
-    return missing.isCut() || !sequences.thatMayHold(part.producerId(), missing.ranges()).isEmpty();
+    return offset
+        < lastHidden.computeIfAbsent(Map.entry(part, replica), any -> lastHidden(part, replica));
   }
 
-  private Candidates missingWithin(TransactionPart part, int replica, long offset) {
-    long from = Math.max(offset + 1, part.firstOffset());
+  private long lastHidden(TransactionPart part, int replica) {
+    Candidates missing = missingWithin(part, replica);
+    List<OffsetRange> possible =
+        missing.isCut()
+            ? missing.ranges()
+            : sequences.thatMayHold(part.producerId(), missing.ranges());
+    return possible.isEmpty() ? -1 : possible.get(possible.size() - 1).last();
+  }
+
+  /** For how many pairs of a replica and a part {@link #isOpenQuestion} holds. */
+  int openQuestions() {
+    return openQuestions;
+  }
+
+  /** Whether {@link #on} has a part. */
+  boolean isOn(int replica, TransactionPart part, OutcomeReading reading) {
+    return (part.outcome() == Outcomes.Outcome.ABORTED || reading.isAborted(part))
+        && isOpenQuestion(replica, part);
+  }
+
+  private Candidates missingWithin(TransactionPart part, int replica) {
     long to =
         transactions
             .loss(part, replica)
@@ -101,7 +127,7 @@ final class TakenForCommitted {
                 part.nextOffset() == Long.MAX_VALUE
                     ? ranges.get(replica).end()
                     : part.nextOffset());
-    return gaps.within(from, to - 1, CANDIDATES);
+    return gaps.within(part.firstOffset(), to - 1, CANDIDATES);
   }
 
   /**
@@ -111,7 +137,8 @@ final class TakenForCommitted {
     if (part.outcome() == Outcomes.Outcome.ABORTED) {
       provenAborted.computeIfAbsent(replica, r -> new ArrayList<>()).add(part);
     }
-    Candidates missing = missingWithin(part, replica, -1);
+    openQuestions++;
+    Candidates missing = missingWithin(part, replica);
     if (!missing.isEmpty() && !missing.isCut()) {
       asked.computeIfAbsent(part.producerId(), id -> new ArrayList<>()).addAll(missing.ranges());
     }

@@ -57,11 +57,9 @@ public final class UnseenRecords {
     return !gaps.within(offset + 1, highest - 1, 1).isEmpty();
   }
 
-  /**
-   * How many offsets above one, within a replica's log, hold no record on any; at least so many.
-   */
+  /** How many offsets above one, within a replica's log, hold no record on any; exact up to two. */
   public long missingAbove(long offset, int replica) {
-    return gaps.within(offset + 1, ranges.get(replica).end() - 1, CANDIDATES).ranges().stream()
+    return gaps.within(offset + 1, ranges.get(replica).end() - 1, 2).ranges().stream()
         .mapToLong(OffsetRange::count)
         .sum();
   }

@@ -34,8 +34,6 @@ public final class KeyFindings {
   static final List<String> CLEANER_ASSUMPTIONS =
       List.of("the cleaners that ran on these replicas follow Kafka's rules for tombstones");
 
-  private static final int NOTED_ONE_BY_ONE = 100;
-
   private final PartitionContext context;
   private final PartitionTransactions transactions;
   private final List<NotExamined> notes;
@@ -45,11 +43,11 @@ public final class KeyFindings {
       PartitionContext context,
       PartitionTransactions transactions,
       List<NotExamined> notes,
-      int differences) {
+      boolean areMany) {
     this.context = context;
     this.transactions = transactions;
     this.notes = notes;
-    areMany = differences > NOTED_ONE_BY_ONE;
+    this.areMany = areMany;
   }
 
   Finding observed(
@@ -304,7 +302,7 @@ public final class KeyFindings {
   }
 
   /** Once its transaction turns out committed, such a value is the key's good one. */
-  private static boolean hasUndecidedValueAbove(KeyEvaluation key, long offset) {
+  static boolean hasUndecidedValueAbove(KeyEvaluation key, long offset) {
     return key.history.records().stream()
         .filter(record -> record.offset() > offset)
         .filter(record -> record.isTransactional() && !record.isTombstone())

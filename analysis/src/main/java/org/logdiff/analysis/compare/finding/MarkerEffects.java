@@ -57,10 +57,13 @@ final class MarkerEffects {
     }
     int listed = 0;
     for (KeyEvaluation key : keys.touchedBy(part)) {
+      if (listed == KEYS_LISTED) {
+        break;
+      }
       boolean isTouched =
           key.history.records().stream().anyMatch(record -> part.equals(key.partOf(record)))
               || isConsequence(key, part, r);
-      if (!isTouched || listed == KEYS_LISTED) {
+      if (!isTouched) {
         continue;
       }
       List<Effect> ofKey = keyEffects(key, part, r);
@@ -126,7 +129,7 @@ final class MarkerEffects {
     for (KeyRecord record : key.history.records()) {
       if (!record.isOn(r)
           && context.ranges().get(r).covers(record.offset())
-          && key.excuses(r, record.offset(), decisions.reading()).contains(part)) {
+          && key.isExcusedBy(part, r, record.offset(), decisions.reading())) {
         return true;
       }
     }

@@ -148,7 +148,7 @@ final class MarkerKinds {
     return isCommit ? FindingKind.LOST_COMMIT_MARKER : FindingKind.LOST_ABORT_MARKER;
   }
 
-  private static String faults(int count) {
+  private static String faults(long count) {
     return count == 0 ? "no further fault" : count == 1 ? "1 fault" : count + " faults";
   }
 
@@ -167,13 +167,13 @@ final class MarkerKinds {
   List<Reading> readings(Kind kind, MarkerLoss loss) {
     Reading abort =
         new Reading(FindingKind.LOST_ABORT_MARKER, List.of("the transaction was aborted"));
-    List<String> alsoLost = tombstonesAlsoLost(loss.part(), true);
+    Optional<String> alsoLost = tombstonesAlsoLost(loss.part(), true);
     Reading commit =
         new Reading(
             FindingKind.LOST_COMMIT_MARKER,
             List.of(
                 "the transaction was committed"
-                    + (alsoLost.isEmpty() ? "" : ", and " + mustBeMissingToo(alsoLost))));
+                    + (alsoLost.isEmpty() ? "" : ", and " + alsoLost.get())));
     if (kind.kind() == FindingKind.LOST_END_MARKER) {
       boolean abortFirst =
           decisions
@@ -205,14 +205,14 @@ final class MarkerKinds {
     }
     List<Step> steps = new ArrayList<>();
     for (boolean isCommit : new boolean[] {true, false}) {
-      List<String> also = tombstonesAlsoLost(part, isCommit);
+      Optional<String> also = tombstonesAlsoLost(part, isCommit);
       steps.add(
           new Step(
               Confidence.INFERRED,
               "if it was "
                   + (isCommit ? "a COMMIT" : "an ABORT")
                   + ", "
-                  + (also.isEmpty() ? "nothing else is missing" : mustBeMissingToo(also)),
+                  + also.orElse("nothing else is missing"),
               "section 6"));
     }
     steps.add(
@@ -225,23 +225,25 @@ final class MarkerKinds {
     return steps;
   }
 
-  private static String mustBeMissingToo(List<String> tombstones) {
-    int hidden = tombstones.size() - KEYS_LISTED;
+  private static String mustBeMissingToo(List<String> tombstones, long count) {
+    long hidden = count - Math.min(tombstones.size(), KEYS_LISTED);
     return tombstones.stream().limit(KEYS_LISTED).collect(Collectors.joining(" and "))
         + (hidden > 0 ? " and " + hidden + " more" : "")
         + " must be missing too";
   }
 
   /** Tombstones of keys of a transaction that must be missing too if it ended so. */
-  private List<String> tombstonesAlsoLost(TransactionPart part, boolean isCommit) {
+  private Optional<String> tombstonesAlsoLost(TransactionPart part, boolean isCommit) {
     OutcomeReading reading = decisions.reading().with(part, isCommit);
     List<String> also = new ArrayList<>();
+    long count = 0;
     for (KeyEvaluation key : keys.writtenIn(part)) {
       if (!key.unprovenParts().contains(part)) {
         continue;
       }
       for (KeyJudgement judgement : key.judge(reading)) {
         if (judgement.row() == KeyCase.C || judgement.row() == KeyCase.D) {
+          count += key.weight;
           also.add(
               "the tombstone of the value at "
                   + judgement.offset()
@@ -250,7 +252,7 @@ final class MarkerKinds {
         }
       }
     }
-    return also;
+    return also.isEmpty() ? Optional.empty() : Optional.of(mustBeMissingToo(also, count));
   }
 
   /**

@@ -89,12 +89,14 @@ public final class MisledCleanerFindings {
         .confidence(Confidence.INFERRED)
         .among(places.only().isPresent() ? places.only().getAsLong() : null, places.ranges())
         .producerId(producers.size() == 1 ? producers.get(0) : null)
-        .reasoning(steps(cases.get(0), replica.name(), producers, lost.size()))
+        .reasoning(steps(cases.get(0), replica.name(), producers, ValueFindings.Case.keysOf(cases)))
         .assumptions(assumptions(abort))
         .effects(effects)
         .exhibits(exhibits.toList())
         .event(LifeEvent.MISLED_CLEANER)
-        .detail(LostTransactions.withoutRecords(LossDetail.among(places), lost.values()))
+        .detail(
+            LostTransactions.withoutRecords(
+                LossDetail.among(places), lost.values(), ValueFindings.Case.keysOf(cases)))
         .records(lost.keySet().stream().map(at -> new OffsetRange(at, at)).toList())
         .picture(picture.toPicture())
         .build();

@@ -2,8 +2,8 @@ package org.logdiff.analysis.compare.finding;
 
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.report.Finding;
@@ -25,7 +25,7 @@ public final class ObservationCheck {
    */
   public static boolean fit(
       List<Finding> unaided, List<Finding> aided, PartitionEvidence evidence) {
-    Set<String> before = unaided.stream().map(Finding::fingerprint).collect(Collectors.toSet());
+    Set<String> before = FurtherKeys.alsoIn(aided, unaided);
     return unaided.stream().noneMatch(finding -> isOlder(finding, evidence.context()))
         && aided.stream().anyMatch(Trust::isShakenBy)
         && aided.stream()

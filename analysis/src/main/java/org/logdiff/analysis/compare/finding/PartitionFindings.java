@@ -15,15 +15,17 @@ import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
+import org.logdiff.analysis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.KeptData;
+import org.logdiff.analysis.compare.evidence.KeyGroups;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.compare.scan.Survey;
-import org.logdiff.analysis.compare.scan.Suspects;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSummaries;
@@ -41,7 +43,6 @@ import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.TransactionPart;
-import org.logdiff.analysis.transaction.health.OutlookSource;
 
 /** Makes the findings of a partition from its evidence and its diagnosis. */
 public final class PartitionFindings {
@@ -51,7 +52,7 @@ public final class PartitionFindings {
   private final List<Replica> replicas;
   private final List<ReplicaRange> ranges;
   private final CoordinatorWord coordinator;
-  private final OutlookSource outlooks;
+  private final ScanRequest request;
   private final List<NotExamined> notes;
 
   /**
@@ -60,9 +61,9 @@ public final class PartitionFindings {
   public PartitionFindings(
       PartitionEvidence evidence,
       CoordinatorWord coordinator,
-      OutlookSource outlooks,
+      ScanRequest request,
       List<NotExamined> notes) {
-    this.outlooks = outlooks;
+    this.request = request;
     this.coordinator = coordinator;
     this.evidence = evidence;
     this.notes = notes;
@@ -74,10 +75,9 @@ public final class PartitionFindings {
 
   /**
    * @param diagnosis empty if nothing is suspicious
-   * @param listsTransactions whether to list the latest transactions, or only to count them
+   * @param isKept false for a draft that only shows what an answer of the operator would decide
    */
-  public PartitionDraft draft(Optional<Diagnosis> diagnosis, boolean listsTransactions)
-      throws IOException {
+  public PartitionDraft draft(Optional<Diagnosis> diagnosis, boolean isKept) throws IOException {
     InheritedLosses open =
         new InheritedLosses(
             replicas,
@@ -90,21 +90,12 @@ public final class PartitionFindings {
     List<Finding> findings = ofLogs(open);
     if (diagnosis.isPresent()) {
 
-      List<Finding> losses =
-          new ArrayList<>(
+      findings.addAll(
+          losses(
+              diagnosis.get(),
               new MarkersLackedByAll(open, replicas.size())
-                  .mark(new MarkerFindings(evidence, diagnosis.get(), notes).findings()));
-      losses.addAll(
-          new ValueFindings(context, evidence.transactions(), notes).of(diagnosis.get().values()));
-      AbsencesOfLoss absences = new AbsencesOfLoss(context, evidence.outages(), losses);
-      LoggedSteps lines = new LoggedSteps(evidence);
-      RetentionAssumptions retention =
-          new RetentionAssumptions(context, evidence.outages().lowestRetention());
-      losses.replaceAll(retention::addedTo);
-      for (Finding loss : losses) {
-        findings.add(
-            withChoice(withObservations(withAssumption(lines.addedTo(absences.addedTo(loss))))));
-      }
+                  .mark(new MarkerFindings(evidence, diagnosis.get(), notes).findings()),
+              isKept));
     }
     for (int r = 0; r < replicas.size(); r++) {
       for (Entry missing : evidence.missing().get(r)) {
@@ -116,27 +107,83 @@ public final class PartitionFindings {
     if (context.areAllGiven()) {
       MissingSegmentFinding.join(context.partition(), context.topicId(), findings, replicas.size());
     }
-    new GapLaw(replicas, ranges).enforce(findings, notes);
-    SharedLosses.settle(findings);
+    settle(findings, notes);
     new InheritedOpenFindings(evidence, notes)
         .noteUnexplained(open, findings.stream().anyMatch(Trust::needsHealing));
-    noteKeysLeftOut(evidence.suspects());
+    evidence.details().ifPresent(details -> noteKeysLeftOut(details.groups()));
     noteLostWitnesses(findings);
     noteKeptData();
-    Set<String> fingerprints = new HashSet<>();
-    findings.removeIf(finding -> !fingerprints.add(finding.fingerprint()));
+
     PartitionDraft draft =
         new PartitionDraft(
             context.partition(),
             context.topicId(),
             IntStream.range(0, replicas.size()).mapToObj(this::summary).toList(),
-            evidence.suspects().notKept(),
+            evidence.details().map(details -> details.groups().leftOut()).orElse(0),
             compared(),
             new TransactionSummaries(context, evidence.transactions())
-                .summaries(listsTransactions));
+                .summaries(request.listsTransactions()));
     draft.setFindings(findings);
     draft.addNotes(notes.stream().distinct().toList());
     return draft;
+  }
+
+  /** The findings about markers, and those about the examples of each loss of keys. */
+  private List<Finding> losses(Diagnosis diagnosis, List<Finding> ofMarkers, boolean isKept)
+      throws IOException {
+    LoggedSteps lines = new LoggedSteps(evidence);
+    Map<Long, List<Finding>> markersAt =
+        ofMarkers.stream().collect(Collectors.groupingBy(FindingOffsets::of));
+    FurtherFindings further =
+        new FurtherFindings(
+            evidence, request, key -> ofKey(diagnosis.keys().of(key), markersAt, lines), isKept);
+    KeyLosses keys =
+        new KeyLosses(
+            evidence.details().orElseThrow().groups(), diagnosis.keys(), request, further);
+    ValueFindings values = new ValueFindings(context, evidence.transactions(), notes);
+    List<Finding> losses = new ArrayList<>(ofMarkers);
+    losses.addAll(values.of(keys.explanations(), keys::keysOf));
+    losses.addAll(values.of(diagnosis.doubts(), each -> 1));
+    return dated(losses, losses, lines).stream().map(further::addedTo).toList();
+  }
+
+  /** The findings that name one key, as {@link #draft} makes them for an example. */
+  private List<Finding> ofKey(
+      List<Explanation> explanations, Map<Long, List<Finding>> markersAt, LoggedSteps lines)
+      throws IOException {
+    List<NotExamined> notedForExamples = new ArrayList<>();
+    List<Finding> own =
+        new ValueFindings(context, evidence.transactions(), notedForExamples)
+            .of(explanations, each -> 1);
+    List<Finding> related = new ArrayList<>(own);
+    own.forEach(each -> related.addAll(markersAt.getOrDefault(FindingOffsets.of(each), List.of())));
+    List<Finding> findings =
+        dated(own.stream().filter(each -> each.key() != null).toList(), related, lines);
+    settle(findings, notedForExamples);
+    return findings;
+  }
+
+  /**
+   * @param related the losses of all replicas at the same offsets
+   */
+  private List<Finding> dated(List<Finding> losses, List<Finding> related, LoggedSteps lines)
+      throws IOException {
+    AbsencesOfLoss absences = new AbsencesOfLoss(context, evidence.outages(), related);
+    RetentionAssumptions retention =
+        new RetentionAssumptions(context, evidence.outages().lowestRetention());
+    List<Finding> findings = new ArrayList<>();
+    for (Finding loss : losses) {
+      Finding withOutage = lines.addedTo(absences.addedTo(retention.addedTo(loss)));
+      findings.add(withChoice(withObservations(withAssumption(withOutage))));
+    }
+    return findings;
+  }
+
+  private void settle(List<Finding> findings, List<NotExamined> intoNotes) throws IOException {
+    new GapLaw(replicas, ranges).enforce(findings, intoNotes);
+    SharedLosses.settle(findings);
+    Set<String> seen = new HashSet<>();
+    findings.removeIf(finding -> !seen.add(finding.fingerprint()));
   }
 
   /**
@@ -201,7 +248,7 @@ public final class PartitionFindings {
     findings.addAll(new LogEndFindings(context, survey).findings());
     findings.addAll(new PartingFindings(context).of(evidence.lineage().partings()));
     findings.addAll(new OnlyCopyFindings(context).findings());
-    new OpenOnAll(context, transactions, open, survey.events, outlooks)
+    new OpenOnAll(context, transactions, open, survey.events, request.outlooks())
         .finding()
         .ifPresent(findings::add);
     findings.addAll(new InheritedOpenFindings(evidence, notes).of(open));
@@ -277,19 +324,16 @@ public final class PartitionFindings {
     }
   }
 
-  private void noteKeysLeftOut(Suspects suspects) {
-    if (suspects.notKept() > 0) {
+  private void noteKeysLeftOut(KeyGroups groups) {
+    if (groups.leftOut() > 0) {
       notes.add(
           new NotExamined(
               null,
-              suspects.notKept() + " more keys with suspicious differences",
-              "only the "
-                  + suspects.sorted().size()
-                  + " with the lowest offsets were diagnosed; for more, use a higher --max-keys, a"
-                  + " larger heap or fewer partitions",
+              groups.leftOut() + " more keys with suspicious differences",
+              "they are in more transactions of unproven outcome than the heap has room for; set a larger heap, as in LOGDIFF_OPTS=-Xmx4g",
               true));
       for (int r = 0; r < replicas.size(); r++) {
-        if (suspects.isBlamedByOneNotKept(r)) {
+        if (groups.isBlamedByOneLeftOut(r)) {
           notes.add(
               new NotExamined(context.name(r), "some of these keys", "it may be at fault", true));
         }

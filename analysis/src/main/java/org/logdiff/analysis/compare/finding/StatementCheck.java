@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
@@ -144,8 +144,7 @@ public final class StatementCheck {
    * @param aided the answer with the statement
    */
   public List<String> withoutCause(PartitionEvidence stated, PartitionDraft aided) {
-    Set<String> known =
-        unaided.findings().stream().map(Finding::fingerprint).collect(Collectors.toSet());
+    Set<String> known = FurtherKeys.alsoIn(aided.findings(), unaided.findings());
     List<String> names = aided.replicas().stream().map(ReplicaSummary::name).toList();
     for (Finding finding : aided.findings()) {
       boolean isNew = !known.contains(finding.fingerprint());

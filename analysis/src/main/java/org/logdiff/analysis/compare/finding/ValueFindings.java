@@ -2,9 +2,13 @@ package org.logdiff.analysis.compare.finding;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntFunction;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.compare.diagnosis.Story;
@@ -47,15 +51,30 @@ final class ValueFindings {
           Story.Harmless.HIDDEN_BY_DAMAGE,
           "a later value or tombstone may be in a part of the log that is damaged or was not copied");
 
+  private static final int NOTED_ONE_BY_ONE = 100;
+
   private final PartitionContext context;
   private final PartitionTransactions transactions;
   private final List<NotExamined> notes;
   private final Readings readings;
 
-  /** One story of one difference. */
-  record Case(Explanation explanation, Story story) {
+  /**
+   * One story of one difference.
+   *
+   * @param keys how many keys the difference stands for, its own included
+   */
+  record Case(Explanation explanation, Story story, int keys) {
     Difference difference() {
       return explanation.difference();
+    }
+
+    /** Several replicas that have a value make several cases of one key. */
+    static int keysOf(List<Case> cases) {
+      Set<Long> offsets = new HashSet<>();
+      return cases.stream()
+          .filter(each -> offsets.add(each.difference().offset()))
+          .mapToInt(Case::keys)
+          .sum();
     }
   }
 
@@ -67,7 +86,11 @@ final class ValueFindings {
     readings = new Readings(context);
   }
 
-  List<Finding> of(List<Explanation> explanations) throws IOException {
+  /**
+   * @param keys for how many keys an explanation stands
+   */
+  List<Finding> of(List<Explanation> explanations, ToIntFunction<Explanation> keys)
+      throws IOException {
     Map<Long, List<Explanation>> disputes = new LinkedHashMap<>();
     Map<Object, List<Case>> byCause = new LinkedHashMap<>();
     for (Explanation explanation : explanations) {
@@ -76,19 +99,28 @@ final class ValueFindings {
             .computeIfAbsent(explanation.difference().offset(), offset -> new ArrayList<>())
             .add(explanation);
       } else if (explanation.best().cause() instanceof Story.Harmless) {
-        explanation.stories().forEach(story -> note(explanation, story));
+        explanation
+            .stories()
+            .forEach(story -> note(explanation, story, keys.applyAsInt(explanation)));
       } else {
         explanation
             .told()
             .forEach(
                 story ->
                     byCause
-                        .computeIfAbsent(shared(story), cause -> new ArrayList<>())
-                        .add(new Case(explanation, story)));
+                        .computeIfAbsent(
+                            shared(story).orElseGet(Object::new), cause -> new ArrayList<>())
+                        .add(new Case(explanation, story, keys.applyAsInt(explanation))));
       }
     }
     List<Finding> findings = new ArrayList<>();
-    KeyFindings tombstones = new KeyFindings(context, transactions, notes, explanations.size());
+    KeyFindings tombstones =
+        new KeyFindings(
+            context,
+            transactions,
+            notes,
+            explanations.size() > NOTED_ONE_BY_ONE
+                || explanations.stream().anyMatch(each -> keys.applyAsInt(each) > 1));
     for (List<Case> cases : byCause.values()) {
       findings.add(finding(cases, tombstones));
     }
@@ -100,19 +132,30 @@ final class ValueFindings {
     return findings;
   }
 
-  /** Equal for the stories that make one finding. */
-  private static Object shared(Story story) {
+  /** The causes for which a key shares a finding with other keys. */
+  static List<Object> sharedCauses(Explanation explanation) {
+    return explanation.isDisputed()
+        ? List.of()
+        : explanation.told().stream().flatMap(story -> shared(story).stream()).toList();
+  }
+
+  /** Equal for the stories that make one finding; empty for one that has a finding to itself. */
+  private static Optional<Object> shared(Story story) {
     Story.Cause cause = story.cause();
     if (cause instanceof Story.AbortMissed missed) {
-      return List.of(story.replica(), missed.aborts().get(0).producerId());
+      return Optional.of(List.of(story.replica(), missed.aborts().get(0).producerId()));
     }
     if (cause instanceof Story.CommitInSnapshot open) {
-      return List.of(
-          story.replica(), open.transaction().producerId(), open.transaction().firstOffset());
+      return Optional.of(
+          List.of(
+              story.replica(), open.transaction().producerId(), open.transaction().firstOffset()));
+    }
+    if (cause instanceof Story.CommitOfData data) {
+      return Optional.of(List.of(story.replica(), data.taken().part()));
     }
     return cause instanceof Story.CommitInIndex || cause instanceof Story.CommitBetweenIndexes
-        ? cause
-        : new Object();
+        ? Optional.of(cause)
+        : Optional.empty();
   }
 
   private Finding finding(List<Case> cases, KeyFindings tombstones) throws IOException {
@@ -163,7 +206,7 @@ final class ValueFindings {
     if (cause instanceof Story.Loss) {
       return new LostValueFindings(context, transactions).finding(first).with(all);
     }
-    return new VanishedFindings(context, transactions)
+    return new VanishedFindings(context, transactions, Case.keysOf(cases))
         .finding(cause, cases.stream().map(Case::difference).toList(), all);
   }
 
@@ -175,12 +218,14 @@ final class ValueFindings {
     };
   }
 
-  private void note(Explanation explanation, Story story) {
+  private void note(Explanation explanation, Story story, int keys) {
     if (story.cause() instanceof Story.Harmless why && LEFT_OPEN.containsKey(why)) {
       notes.add(
           new NotExamined(
                   context.name(story.replica()),
-                  "the key at offset " + explanation.difference().offset(),
+                  "the key at offset "
+                      + explanation.difference().offset()
+                      + (keys == 1 ? "" : ", and " + (keys - 1) + " more like it"),
                   LEFT_OPEN.get(why),
                   true)
               .withCause(causeOf(why)));

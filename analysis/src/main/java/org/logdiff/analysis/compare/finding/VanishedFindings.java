@@ -36,8 +36,13 @@ public final class VanishedFindings {
 
   private final PartitionContext context;
   private final PartitionTransactions transactions;
+  private final int keyCount;
 
-  VanishedFindings(PartitionContext context, PartitionTransactions transactions) {
+  /**
+   * @param keyCount how many keys the lost COMMIT has brought back; a finding is given some of them
+   */
+  VanishedFindings(PartitionContext context, PartitionTransactions transactions, int keyCount) {
+    this.keyCount = keyCount;
     this.context = context;
     this.transactions = transactions;
   }
@@ -94,7 +99,7 @@ public final class VanishedFindings {
         .confidence(Confidence.INFERRED)
         .among(places.only().isPresent() ? places.only().getAsLong() : null, places.ranges())
         .records(own.firstOffset())
-        .detail(LostTransactions.withoutRecords(LossDetail.among(places), keys))
+        .detail(LostTransactions.withoutRecords(LossDetail.among(places), keys, keyCount))
         .reasoning(
             List.of(
                 new Step(
@@ -196,8 +201,8 @@ public final class VanishedFindings {
                 "values below it are alive on "
                     + replica.name()
                     + " and gone elsewhere ("
-                    + keys.size()
-                    + (keys.size() == 1 ? " key" : " keys")
+                    + keyCount
+                    + (keyCount == 1 ? " key" : " keys")
                     + "): their tombstones went with it, or were missed beside the COMMIT",
                 "law V, section 6"));
     Exhibits exhibits = new Exhibits();
@@ -213,7 +218,7 @@ public final class VanishedFindings {
             missed.firstOffset() + " (marker at offset " + missed.endOffset() + ")")
         .confidence(Confidence.DERIVED)
         .at(missed.endOffset())
-        .detail(LostTransactions.withoutRecords(LossDetail.NONE, keys))
+        .detail(LostTransactions.withoutRecords(LossDetail.NONE, keys, keyCount))
         .reasoning(steps)
         .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
         .effects(effects)
@@ -272,8 +277,8 @@ public final class VanishedFindings {
             "values below it are alive on "
                 + replica.name()
                 + " and gone elsewhere ("
-                + keys.size()
-                + (keys.size() == 1 ? " key" : " keys")
+                + keyCount
+                + (keyCount == 1 ? " key" : " keys")
                 + "): its own cleaner removed the transaction, and the tombstones in it, as aborted",
             "law V, section 6"));
     if (candidates.isCut()) {
@@ -308,7 +313,7 @@ public final class VanishedFindings {
         .exhibits(exhibits.toList())
         .records(List.of(data))
         .assumedPlace(isFirstGapSingle)
-        .detail(LostTransactions.withoutRecords(LossDetail.among(candidates), keys))
+        .detail(LostTransactions.withoutRecords(LossDetail.among(candidates), keys, keyCount))
         .timeline(Timeline.ofDecision(decision));
   }
 }

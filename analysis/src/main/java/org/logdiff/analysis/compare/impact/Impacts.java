@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.ReplicaState;
@@ -46,7 +47,10 @@ public final class Impacts {
     } else if (!losses.isEmpty()) {
       impacts.addAll(
           new CoordinatorImpacts(
-                  partition, keys.get(), losses, draft.replicasThatAre(ReplicaState.CORRECT))
+                  partition,
+                  keys.get(),
+                  losses.stream().map(Loss::byKey).toList(),
+                  draft.replicasThatAre(ReplicaState.CORRECT))
               .impacts());
     }
     impacts.sort(
@@ -77,7 +81,8 @@ public final class Impacts {
                 r,
                 replica.nodeId().equals(Optional.of(leader)),
                 PastLeadership.of(replica.nodeId(), findings, events),
-                findings));
+                findings,
+                Map.of()));
       }
     }
     return losses;
@@ -108,7 +113,12 @@ public final class Impacts {
         .orElse(key);
   }
 
-  private static Finding decoded(Finding finding, KeyDecoder keys) {
+  private static Finding decoded(Finding example, KeyDecoder keys) {
+    Finding finding =
+        example.withDetail(
+            example
+                .detail()
+                .with(example.detail().further().map(same -> same, each -> decoded(each, keys))));
     return Optional.ofNullable(finding.key())
         .flatMap(key -> keys.decode(key.bytes()))
         .map(key -> finding.withKey(new KeyEvidence(finding.key().bytes(), key.inWords())))

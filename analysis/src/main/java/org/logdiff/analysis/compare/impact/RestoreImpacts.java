@@ -109,7 +109,7 @@ final class RestoreImpacts {
 
   private static NamedText connectors(Loss loss) {
     List<String> names =
-        loss.findings().stream()
+        loss.byKey().findings().stream()
             .filter(finding -> finding.key() != null && fault(finding) == Fault.DELETED_RETURNS)
             .map(finding -> new String(finding.key().bytes().toArray(), StandardCharsets.UTF_8))
             .filter(key -> key.startsWith(CONNECTOR_PREFIX))

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.compare.job;
 
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
 import org.logdiff.analysis.replica.key.PagePool;
 
 /**
@@ -9,16 +8,9 @@ import org.logdiff.analysis.replica.key.PagePool;
  * all, since its log can be cut in pieces; of small ones each gets an equal part.
  */
 public final class Capacity {
-  /** Of heap, with what it takes to work it out and to write it. */
-  private static final long BYTES_PER_FINDING = 16 << 10;
+  /** Of heap, for the samples of a group of keys with their transactions and possible causes. */
+  private static final long BYTES_PER_GROUP = 6 << 10;
 
-  /** How many listed keys take as much heap as a finding. */
-  private static final int KEYS_PER_FINDING = 16;
-
-  private static final int FEWEST_FINDINGS = 100;
-
-  private final AtomicLong roomForFindings =
-      new AtomicLong(Runtime.getRuntime().maxMemory() / BYTES_PER_FINDING);
   private final int threads;
   private final PagePool memory;
   private final int parts;
@@ -46,6 +38,14 @@ public final class Capacity {
       return taken == parts ? threads : threads / parts;
     }
 
+    /** How many groups of suspicious keys the heap has room for. */
+    int mostGroups() {
+      return (int)
+          Math.min(
+              Integer.MAX_VALUE,
+              Runtime.getRuntime().maxMemory() / BYTES_PER_GROUP * taken / parts);
+    }
+
     PagePool memory() {
       return taken == parts ? memory : memory.part(parts);
     }
@@ -61,15 +61,5 @@ public final class Capacity {
     int wanted = isForLarge ? parts : 1;
     free.acquireUninterruptibly(wanted);
     return new Share(wanted);
-  }
-
-  /** The findings of all partitions stay on the heap until the run ends. */
-  int findingsThatFit(int wanted) {
-    return (int) Math.min(wanted, Math.max(FEWEST_FINDINGS, roomForFindings.get()));
-  }
-
-  /** Takes note of findings and listed keys that stay on the heap. */
-  public void keep(int findings, int keys) {
-    roomForFindings.addAndGet(-findings - keys / KEYS_PER_FINDING);
   }
 }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.compare.job;
 
 import java.util.List;
+import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 
@@ -8,6 +9,7 @@ import org.logdiff.analysis.config.OperatorStatement;
 public record JobRequest(
     List<String> partitions,
     int listedFindings,
+    LossOptions losses,
     boolean exhibitBytes,
     boolean manifest,
     boolean itemized,

@@ -207,6 +207,8 @@ public final class PartitionJob {
             replicas,
             ofBrokerLogs::add);
     Coverage coverage = PartitionCoverage.of(partition, cluster, replicas, work.given(), notes);
+    ExhibitReader exhibits =
+        new ExhibitReader(view, work.logDirs(), request.exhibitBytes(), failures);
     try (PartitionComparison comparison =
         new PartitionComparison(
             new ScanRequest(
@@ -232,7 +234,12 @@ public final class PartitionJob {
                             .filter(history -> history.isOfTopic(topicId))),
                 share.threads(),
                 share.memory(),
-                work.capacity().findingsThatFit(request.listedFindings()),
+                new ScanRequest.Listing(
+                    request.losses(),
+                    request.losses().scratch().get(),
+                    request.listedFindings(),
+                    share.mostGroups(),
+                    exhibits::read),
                 request.itemized(),
                 step -> progressOf(step, replicas)),
             work.chunkBytes(),
@@ -258,9 +265,7 @@ public final class PartitionJob {
       }
       ExaminedPartition examined = comparison.examined();
       compared.setCoverage(coverage);
-      work.capacity().keep(compared.findings().size(), compared.differingKeys().listed().size());
-      ExhibitReader exhibits =
-          new ExhibitReader(view, work.logDirs(), request.exhibitBytes(), failures);
+
       compared.setFindings(exhibits.named(compared.findings()));
       work.sequel().examined(compared, examined, share.memory(), witnesses);
       compared.addFindings(cleanersThatStandStill(examined));

@@ -12,8 +12,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.CitedFindings;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.report.Finding;
@@ -34,6 +37,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
   private final AheadOfLog ahead;
   private final NavigableMap<Long, Integer> leaders = new TreeMap<>();
   private final NavigableMap<Long, List<WrongRecords>> wrong = new TreeMap<>();
+  private final List<FurtherValues> further;
   private final Map<String, Group> groups = new TreeMap<>();
 
   private static final class Group {
@@ -74,6 +78,11 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                       .computeIfAbsent(records.firstOffset(), offset -> new ArrayList<>())
                       .add(records));
     }
+    further =
+        within(0, Long.MAX_VALUE)
+            .filter(records -> FurtherKeys.count(records.finding()) > 1)
+            .map(FurtherValues::new)
+            .toList();
   }
 
   @Override
@@ -87,15 +96,21 @@ final class PartitionReaders implements Consumer<GroupPosition> {
       return;
     }
     for (OffsetRange range : position.acknowledged()) {
-      within(range.first(), range.last() + 1)
-          .forEach(
-              records -> group.note(records, Passage.of(records, position, position, leaders)));
+      pass(group, range.first(), range.last() + 1, position, position);
     }
-    within(before == null ? 0 : before.offset(), position.offset())
-        .forEach(records -> group.note(records, Passage.of(records, before, position, leaders)));
+    pass(group, before == null ? 0 : before.offset(), position.offset(), before, position);
     group.last = position;
     if (ahead.why(position).isPresent()) {
       group.aheadOfLog = position;
+    }
+  }
+
+  private void pass(Group group, long from, long until, GroupPosition before, GroupPosition after) {
+    within(from, until)
+        .forEach(records -> group.note(records, Passage.of(records, before, after, leaders)));
+    for (FurtherValues values : further) {
+      values.note(
+          after.group(), from, until, records -> Passage.of(records, before, after, leaders));
     }
   }
 
@@ -132,7 +147,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                 group,
                 Standing.AHEAD_OF_LOG,
                 null,
-                lost,
+                CitedFindings.of(lost),
                 "committed "
                     + Passage.at(group.aheadOfLog)
                     + ", "
@@ -152,29 +167,54 @@ final class PartitionReaders implements Consumer<GroupPosition> {
   }
 
   private void addPassages(Group group, String replica, List<GroupStanding> all) {
-    within(0, Long.MAX_VALUE)
-        .filter(records -> records.finding().replica().equals(replica))
+    Stream.concat(
+            within(0, Long.MAX_VALUE)
+                .filter(records -> records.finding().replica().equals(replica))
+                .map(
+                    records -> new FurtherValues.Part(records, passage(group, records), List.of())),
+            further.stream()
+                .filter(values -> values.replica().equals(replica))
+                .flatMap(values -> values.partsOf(group.last, notYet(group, replica)).stream()))
+        .filter(
+            part ->
+                !group.isDeleted
+                    || part.passage().standing().compareTo(Standing.MAY_HAVE_READ) <= 0)
+        .sorted(Comparator.comparingLong(part -> part.first().firstOffset()))
         .collect(
             Collectors.groupingBy(
-                records -> passage(group, records).standing(), TreeMap::new, Collectors.toList()))
-        .forEach(
-            (standing, alike) -> {
-              Passage first = passage(group, alike.get(0));
-              if (!group.isDeleted || standing.compareTo(Standing.MAY_HAVE_READ) <= 0) {
-                all.add(
-                    standing(
-                        group,
-                        standing,
-                        replica,
-                        alike.stream().map(WrongRecords::finding).toList(),
-                        alike.get(0).inWords()
-                            + (alike.size() == 1 ? "" : " (and " + (alike.size() - 1) + " more)")
-                            + ": "
-                            + first.inWords(),
-                        null,
-                        first.commits()));
-              }
-            });
+                part -> part.passage().standing(), TreeMap::new, Collectors.toList()))
+        .values()
+        .forEach(alike -> all.add(standingTo(group, replica, alike)));
+  }
+
+  /**
+   * @param alike a part without members is the finding's own record
+   */
+  private static GroupStanding standingTo(
+      Group group, String replica, List<FurtherValues.Part> alike) {
+    List<String> own =
+        alike.stream()
+            .filter(part -> part.members().isEmpty())
+            .map(part -> part.first().finding().fingerprint())
+            .toList();
+    List<FurtherKeys.Member> members =
+        LazyList.concat(alike.stream().map(FurtherValues.Part::members).toList());
+    int more = own.size() + members.size() - 1;
+    Passage first = alike.get(0).passage();
+    return standing(
+        group,
+        first.standing(),
+        replica,
+        CitedFindings.of(
+            alike.stream().map(part -> part.first().finding().fingerprint()).distinct().toList(),
+            own,
+            members),
+        alike.get(0).first().inWords()
+            + (more == 0 ? "" : " (and " + more + " more)")
+            + ": "
+            + first.inWords(),
+        null,
+        first.commits());
   }
 
   private static Passage passage(Group group, WrongRecords records) {
@@ -184,15 +224,15 @@ final class PartitionReaders implements Consumer<GroupPosition> {
             && passage.standing() == Standing.SPARED
             && !passage.isAcknowledgement()
             && group.last.offset() <= records.firstOffset();
-    return passage == null || comesAgain
-        ? new Passage(
-            Standing.NOT_YET,
-            null,
-            group.last,
-            "to keep it unaffected, do not let "
-                + records.finding().replica()
-                + " become the leader")
-        : passage;
+    return passage == null || comesAgain ? notYet(group, records.finding().replica()) : passage;
+  }
+
+  private static Passage notYet(Group group, String replica) {
+    return new Passage(
+        Standing.NOT_YET,
+        null,
+        group.last,
+        "to keep it unaffected, do not let " + replica + " become the leader");
   }
 
   /** The findings about the transaction at which a replica's last stable offset is stuck. */
@@ -226,7 +266,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
             group,
             Standing.HELD_UP,
             replica.name(),
-            findings,
+            CitedFindings.of(findings),
             "committed %s; on %s its lag is %d to the last stable offset (%d) and %d to the high watermark"
                 .formatted(
                     Passage.at(group.last),
@@ -242,7 +282,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
       Group group,
       Standing standing,
       String replica,
-      List<Finding> findings,
+      List<String> fingerprints,
       String statement,
       GroupStanding.Lag lag,
       List<GroupPosition> commits) {
@@ -251,7 +291,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
         group.last.isShareGroup(),
         standing,
         replica,
-        findings.stream().map(Finding::fingerprint).toList(),
+        fingerprints,
         group.last.offset(),
         commits.get(commits.size() - 1).atMs(),
         statement,

@@ -126,6 +126,19 @@ record WrongRecords(
     return Objects.requireNonNullElse(entry.untilMs(), entry.fromMs());
   }
 
+  /** The value of another key of the same loss. */
+  WrongRecords at(long offset) {
+    return new WrongRecords(
+        finding,
+        nodeId,
+        List.of(new OffsetRange(offset, offset)),
+        sources,
+        wrongFromMs,
+        surelyWrongFromMs,
+        isByRecordTimestamps,
+        isReplicaStillBehind);
+  }
+
   long firstOffset() {
     return batches.get(0).first();
   }

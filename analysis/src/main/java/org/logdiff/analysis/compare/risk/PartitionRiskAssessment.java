@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
@@ -250,7 +251,7 @@ public final class PartitionRiskAssessment {
         held,
         findings,
         List.of(),
-        errors.size(),
+        Math.toIntExact(FurtherKeys.count(errors)),
         notes,
         errors,
         isCleaned()

@@ -3,16 +3,20 @@ package org.logdiff.analysis.compare.scan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.key.LongTable;
+import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.NotExamined;
@@ -21,7 +25,6 @@ import org.logdiff.analysis.transaction.DeletedBatches;
 import org.logdiff.analysis.transaction.EventTable;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
-import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
@@ -31,17 +34,26 @@ import org.logdiff.format.disk.ReadOnlyFile;
  * Segments that cleaners have replaced and brokers not yet deleted. They may still hold a tombstone
  * or an end marker that no log holds any more.
  */
-public final class DeletedSegments {
+public final class DeletedSegments implements AutoCloseable {
   private final List<Replica> replicas;
   private final EventTable events;
   private final List<NotExamined> notes;
   private final Map<Long, Found> markers = new TreeMap<>();
 
   /**
+   * By suspicious key: a tombstone's offset plus one, its file in {@link #files}, and its batch.
+   */
+  private final LongTable tombstones;
+
+  private final List<Map.Entry<Replica, Path>> files = new ArrayList<>();
+
+  /**
    * @param events batches of transactions in the logs
    * @param notes takes what cannot be read
    */
-  public DeletedSegments(List<Replica> replicas, EventTable events, List<NotExamined> notes) {
+  public DeletedSegments(
+      List<Replica> replicas, EventTable events, List<NotExamined> notes, PagePool memory) {
+    tombstones = new LongTable(memory, 4);
     this.replicas = replicas;
     this.events = events;
     this.notes = notes;
@@ -62,42 +74,90 @@ public final class DeletedSegments {
   }
 
   /**
-   * The last tombstone of a key above an offset in any deleted segment, but for those of
-   * transactions that were not committed, as far as deleted segments and logs have their ends.
+   * Finds the last tombstone of each suspicious key, but for those of transactions that were not
+   * committed, as far as deleted segments and logs have their ends.
    */
-  public Optional<Found> tombstone(Bytes key, long above) {
-    byte[] wanted = key.toArray();
-    RecordCursor records = new RecordCursor();
-    Map<Found, ProducerEvent> found = new LinkedHashMap<>();
-    List<ProducerEvent> ends = new ArrayList<>();
+  public void findTombstones(Suspects suspects) {
+    if (suspects.isEmpty()
+        || replicas.stream().allMatch(replica -> replica.deletedLogs().isEmpty())) {
+      return;
+    }
+    tombstones.add(suspects.size());
+    Map<Long, NavigableMap<Long, ProducerEvent>> ends = new HashMap<>();
     forEachBatch(
         (replica, file, batch) -> {
-          if (batch.isControl()) {
-            ends.add(ProducerEvents.eventOf(batch, 0));
-          }
-          if (batch.isControl()
-              || batch.lastOffset() <= above
-              || !records.open(batch.array(), batch.at())) {
-            return;
-          }
-          while (records.next()) {
-            if (records.offset() > above && !records.hasValue() && isKey(records, wanted)) {
-              found.put(
-                  found(replica, file, batch, records.offset(), "the tombstone"),
-                  batch.isTransactional() ? ProducerEvents.eventOf(batch, 0) : null);
-            }
+          if (batch.isControl() && ProducerEvents.eventOf(batch, 0).kind().isEnd()) {
+            ends.computeIfAbsent(batch.producerId(), id -> new TreeMap<>())
+                .putIfAbsent(batch.baseOffset(), ProducerEvents.eventOf(batch, 0));
           }
         });
-    return found.entrySet().stream()
-        .filter(entry -> entry.getValue() == null || isCommitted(entry.getValue(), ends))
-        .map(Map.Entry::getKey)
-        .max(Comparator.comparingLong(Found::offset));
+    RecordCursor records = new RecordCursor();
+    forEachBatch(
+        (replica, file, batch) -> {
+          if (files.isEmpty() || !files.get(files.size() - 1).getValue().equals(file)) {
+            files.add(Map.entry(replica, file));
+          }
+          if (!batch.isControl() && records.open(batch.array(), batch.at())) {
+            noteTombstones(
+                suspects,
+                batch,
+                records,
+                ends.getOrDefault(batch.producerId(), Collections.emptyNavigableMap()));
+          }
+        });
+  }
+
+  private void noteTombstones(
+      Suspects suspects,
+      SegmentCursor batch,
+      RecordCursor records,
+      NavigableMap<Long, ProducerEvent> ends) {
+    boolean counts = !batch.isTransactional();
+    while (records.next()) {
+      int key =
+          records.hasValue() || !records.hasKey()
+              ? -1
+              : suspects.numberOf(
+                  KeyHash.of(records.array(), records.keyAt(), records.keyLength()));
+      if (key >= 0 && records.offset() > tombstoneOffset(key)) {
+        counts = counts || isCommitted(ProducerEvents.eventOf(batch, 0), ends);
+        if (!counts) {
+          return;
+        }
+        tombstones.set(key, 0, records.offset() + 1);
+        tombstones.set(key, 1, files.size() - 1L);
+        tombstones.set(key, 2, batch.position());
+        tombstones.set(key, 3, batch.length());
+      }
+    }
+  }
+
+  /** The offset that {@link #findTombstones} has found for a suspicious key; -1 for none. */
+  public long tombstoneOffset(int key) {
+    return tombstones.size() == 0 ? -1 : tombstones.get(key, 0) - 1;
+  }
+
+  /** That tombstone, if it lies above an offset. */
+  public Optional<Found> tombstone(int key, long above) {
+    if (tombstoneOffset(key) <= above) {
+      return Optional.empty();
+    }
+    Map.Entry<Replica, Path> file = files.get(tombstones.getInt(key, 1));
+    return Optional.of(
+        found(
+            file.getKey(),
+            file.getValue(),
+            tombstones.get(key, 2),
+            tombstones.get(key, 3),
+            tombstoneOffset(key),
+            "the tombstone"));
   }
 
   /** Whether the producer's next full end marker is a COMMIT, and of an epoch that fits. */
-  private boolean isCommitted(ProducerEvent data, List<ProducerEvent> deletedEnds) {
+  private boolean isCommitted(ProducerEvent data, NavigableMap<Long, ProducerEvent> deletedEnds) {
     return Stream.concat(
-            deletedEnds.stream().filter(end -> endsLater(end, data)), nextEnd(data).stream())
+            Stream.ofNullable(deletedEnds.higherEntry(data.lastOffset())).map(Map.Entry::getValue),
+            nextEnd(data).stream())
         .min(Comparator.comparingLong(ProducerEvent::firstOffset))
         .filter(end -> end.kind() == ProducerEvent.Kind.COMMIT)
         .filter(end -> end.producerEpoch() - data.producerEpoch() <= 1)
@@ -131,7 +191,13 @@ public final class DeletedSegments {
               ends.add(event);
               markers.put(
                   event.firstOffset(),
-                  found(replica, file, batch, event.firstOffset(), "the marker"));
+                  found(
+                      replica,
+                      file,
+                      batch.position(),
+                      batch.length(),
+                      event.firstOffset(),
+                      "the marker"));
             }
           }
         });
@@ -173,7 +239,7 @@ public final class DeletedSegments {
   }
 
   private static Found found(
-      Replica replica, Path file, SegmentCursor batch, long offset, String what) {
+      Replica replica, Path file, long position, long length, long offset, String what) {
     return new Found(
         replica.name(),
         file,
@@ -181,20 +247,14 @@ public final class DeletedSegments {
         new Exhibit(
             replica.name(),
             file,
-            batch.position(),
-            batch.length(),
+            position,
+            length,
             offset,
             what + ", in a segment that awaits deletion"));
   }
 
-  private static boolean isKey(RecordCursor record, byte[] key) {
-    return record.hasKey()
-        && Arrays.equals(
-            record.array(),
-            record.keyAt(),
-            record.keyAt() + record.keyLength(),
-            key,
-            0,
-            key.length);
+  @Override
+  public void close() {
+    tombstones.close();
   }
 }

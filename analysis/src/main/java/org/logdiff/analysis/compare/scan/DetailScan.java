@@ -1,10 +1,9 @@
 package org.logdiff.analysis.compare.scan;
 
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.key.LongTable;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.Alignment;
 import org.logdiff.analysis.replica.walk.AlignmentListener;
@@ -23,11 +22,11 @@ public final class DetailScan implements AlignmentListener {
   /** Gaps told apart per chunk. */
   private static final int GAPS_KEPT = 1 << 18;
 
-  private final Map<KeyHash, Suspect> suspects;
+  private final KeyHistories histories;
   private final long lowestOffset;
   private final long[] ends;
 
-  public final Map<KeyHash, KeyHistory> histories = new HashMap<>();
+  final LongTable records;
 
   /**
    * Offsets without a record on any replica, those of empty batches included, but not those of
@@ -46,13 +45,11 @@ public final class DetailScan implements AlignmentListener {
   private long firstPresent = Long.MIN_VALUE;
   private long nextOffset = Long.MIN_VALUE;
 
-  /**
-   * @param lowestOffset gaps below do not matter
-   */
-  public DetailScan(Map<KeyHash, Suspect> suspects, long lowestOffset, List<ReplicaRange> ranges) {
+  public DetailScan(KeyHistories histories, List<ReplicaRange> ranges) {
     this.ends = ranges.stream().mapToLong(ReplicaRange::end).toArray();
-    this.suspects = suspects;
-    this.lowestOffset = lowestOffset;
+    this.histories = histories;
+    records = histories.newChunk();
+    lowestOffset = histories.suspects().lowestOffset();
   }
 
   @Override
@@ -99,25 +96,25 @@ public final class DetailScan implements AlignmentListener {
     }
     markerKeys.add(record, offset, mask);
     KeyHash hash = KeyHash.of(record.array(), record.keyAt(), record.keyLength());
-    Suspect suspect = suspects.get(hash);
-    if (suspect == null) {
+    int key = histories.suspects().numberOf(hash);
+    if (key < 0) {
       return;
     }
-    histories
-        .computeIfAbsent(hash, any -> new KeyHistory(suspect))
-        .add(
-            record.key().orElseThrow(),
-            new KeyRecord(
-                offset,
-                mask,
-                !record.hasValue(),
-                batch.isTransactional(),
-                batch.baseOffset(),
-                batch.producerId(),
-                batch.producerEpoch(),
-                record.sequence(),
-                record.timestamp(),
-                contentHash(batch, record)));
+    histories.add(
+        records,
+        key,
+        new KeyRecord(
+            offset,
+            mask,
+            !record.hasValue(),
+            batch.isTransactional(),
+            batch.baseOffset(),
+            batch.producerId(),
+            batch.producerEpoch(),
+            record.sequence(),
+            record.timestamp(),
+            contentHash(batch, record)),
+        record);
   }
 
   private static long contentHash(SegmentCursor batch, RecordCursor record) {

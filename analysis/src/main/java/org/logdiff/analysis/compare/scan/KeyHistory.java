@@ -1,50 +1,25 @@
 package org.logdiff.analysis.compare.scan;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.KeyState;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.format.Bytes;
 
 /** The records of one key under suspicion, on all replicas, by offset. */
 public final class KeyHistory {
-  /**
-   * A key that is written over and over has a long history; only its latest records matter, and
-   * each replica's last.
-   */
-  private static final int LATEST_KEPT = 64;
+  /** The key's number in {@link Suspects}. */
+  public final int number;
 
   public final KeyHash hash;
-  private Bytes key;
-  private final List<KeyRecord> records = new ArrayList<>();
-  private final long[] finalStates;
+  private final Bytes key;
+  private final List<KeyRecord> records;
 
-  public KeyHistory(Suspect suspect) {
-    hash = suspect.hash();
-    finalStates = suspect.states();
-  }
-
-  void add(Bytes itsKey, KeyRecord record) {
-    if (key == null) {
-      key = itsKey;
-    }
-    records.add(record);
-    if (records.size() > 2 * LATEST_KEPT) {
-      records.subList(0, LATEST_KEPT).removeIf(old -> !isFinalSomewhere(old));
-    }
-  }
-
-  private boolean isFinalSomewhere(KeyRecord record) {
-    return Arrays.stream(finalStates).anyMatch(state -> KeyState.offset(state) == record.offset());
-  }
-
-  public void addAll(KeyHistory later) {
-    for (KeyRecord record : later.records) {
-      add(later.key, record);
-    }
+  KeyHistory(int number, KeyHash hash, Bytes key, List<KeyRecord> records) {
+    this.number = number;
+    this.hash = hash;
+    this.key = key;
+    this.records = records;
   }
 
   public Bytes key() {

@@ -1,7 +1,9 @@
 package org.logdiff.analysis.compare.scan;
 
+import java.util.List;
 import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.report.OffsetRange;
 
 /**
  * Offsets at which no replica has a record: the places where a removed one can have been. Offsets
@@ -75,5 +77,10 @@ public final class RecordGaps {
    */
   public int listedPerKey() {
     return listedPerKey;
+  }
+
+  /** The last so many gaps below an offset. */
+  public List<OffsetRange> lastBelow(long offset, int most) {
+    return gaps.lastBelow(offset, most);
   }
 }

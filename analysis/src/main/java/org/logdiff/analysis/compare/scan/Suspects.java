@@ -1,102 +1,83 @@
 package org.logdiff.analysis.compare.scan;
 
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.stream.Stream;
 import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.key.KeyIndex;
 import org.logdiff.analysis.replica.key.KeyJudge;
 import org.logdiff.analysis.replica.key.KeyJudgement;
-import org.logdiff.analysis.replica.key.KeyNotes;
 import org.logdiff.analysis.replica.key.KeyState;
 import org.logdiff.analysis.replica.key.KeyTable;
+import org.logdiff.analysis.replica.key.LongTable;
+import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 
 /**
- * The keys under suspicion, those with the lowest offsets kept, the others counted. Which ones are
- * kept does not depend on the order in which they are met.
+ * The keys whose final states are not healthy at first sight, off the heap. After {@link #finish},
+ * they are numbered in the order of the lowest offset that is in question for each.
  */
-public final class Suspects implements KeyTable.Visitor {
+public final class Suspects implements AutoCloseable {
   /** The views that make a key suspicious. A further one ends at the last stable offset. */
   private static final int FINAL_VIEWS = 3;
 
+  private static final int HASH_HIGH = 0;
+  private static final int HASH_LOW = 1;
+  private static final int BLAMED = 2;
+  private static final int STATES = 3;
+
   private final List<ReplicaRange> ranges;
   private final KeyJudge judge;
+  private final PagePool memory;
   private final int replicaCount;
-  private final int limit;
-  private final PriorityQueue<Suspect> kept = new PriorityQueue<>(Collections.reverseOrder());
-  private long notKept;
+  private final int finalStates;
 
-  private int blamedByNotKeptMask;
-  private boolean differsBelowStableOffset;
+  /** In the order in which the keys were met. */
+  private final LongTable rows;
 
-  public Suspects(List<ReplicaRange> ranges, int limit) {
+  /** By a key's number: the offset in question, half of the hash, and the key's row. */
+  private final LongTable order;
+
+  private KeyIndex index;
+  private long lowestOffset = Long.MAX_VALUE;
+  private volatile boolean differsBelowStableOffset;
+
+  /**
+   * @param states of each key, as {@code KeyStateScan} gives them
+   */
+  public Suspects(List<ReplicaRange> ranges, int states, PagePool memory) {
     this.ranges = ranges;
-    this.judge = new KeyJudge(ranges);
-    this.replicaCount = ranges.size();
-    this.limit = limit;
+    this.memory = memory;
+    judge = new KeyJudge(ranges);
+    replicaCount = ranges.size();
+    finalStates = Math.min(states, FINAL_VIEWS * replicaCount);
+    rows = new LongTable(memory, STATES + finalStates);
+    order = new LongTable(memory, 3);
   }
 
-  /**
-   * Judges all keys of a table, with several threads.
-   *
-   * @throws IOException if this thread is interrupted
-   */
-  public void addAll(KeyTable table, int threads) throws IOException {
-    List<Suspects> parts = parts(threads);
-    table.forEach(parts);
-    addAll(parts);
+  /** One for each thread: they judge keys, and keep the suspicious ones. */
+  public List<KeyTable.Visitor> visitors(int threads) {
+    return Collections.nCopies(threads, this::judge);
   }
 
-  /**
-   * Judges all keys of some notes, with several threads.
-   *
-   * @param states of each key
-   * @throws IOException if this thread is interrupted
-   */
-  public void addAll(KeyNotes notes, int states, KeyNotes.StatesOfMet statesOfMet, int threads)
-      throws IOException {
-    List<Suspects> parts = parts(threads);
-    notes.forEach(states, statesOfMet, parts);
-    addAll(parts);
-  }
-
-  private List<Suspects> parts(int threads) {
-    return Stream.generate(() -> new Suspects(ranges, limit)).limit(threads).toList();
-  }
-
-  private void addAll(List<Suspects> parts) {
-    for (Suspects part : parts) {
-      notKept += part.notKept;
-      differsBelowStableOffset |= part.differsBelowStableOffset;
-      blamedByNotKeptMask |= part.blamedByNotKeptMask;
-      part.kept.forEach(this::keep);
-    }
-  }
-
-  @Override
-  public void key(KeyHash hash, long[] states) {
+  private void judge(KeyHash hash, long[] states) {
     if (KeyJudge.areEqual(states, 0, states.length)) {
       return;
     }
-    List<KeyJudgement> judgements = new ArrayList<>();
-    int finalStates = Math.min(states.length, FINAL_VIEWS * replicaCount);
+    long offset = Long.MAX_VALUE;
+    int blamed = 0;
     for (int from = 0; from < finalStates; from += replicaCount) {
-      judgements.addAll(judgeView(states, from));
+      for (KeyJudgement judgement : judgeView(states, from)) {
+        offset = Math.min(offset, judgement.offset());
+        blamed |= 1 << judgement.replica();
+      }
     }
     if (finalStates < states.length && !judgeView(states, finalStates).isEmpty()) {
       differsBelowStableOffset = true;
     }
-    if (judgements.isEmpty()) {
-      return;
+    if (blamed != 0) {
+      keep(hash, states, offset, blamed);
     }
-    long lowest = judgements.stream().mapToLong(KeyJudgement::offset).min().orElseThrow();
-    keep(new Suspect(hash, Arrays.copyOf(states, finalStates), judgements, lowest));
   }
 
   private List<KeyJudgement> judgeView(long[] states, int from) {
@@ -105,20 +86,38 @@ public final class Suspects implements KeyTable.Visitor {
         : judge.judge(Arrays.copyOfRange(states, from, from + replicaCount), this::hasParted);
   }
 
-  private void keep(Suspect suspect) {
-    kept.add(suspect);
-    if (kept.size() > limit) {
-      kept.poll()
-          .judgements()
-          .forEach(judgement -> blamedByNotKeptMask |= 1 << judgement.replica());
-      notKept++;
-    }
-  }
-
   /** Whether the states of one view are those of the view before. */
   private boolean isAsBefore(long[] states, int from) {
     return from > 0
         && Arrays.equals(states, from, from + replicaCount, states, from - replicaCount, from);
+  }
+
+  private boolean hasParted(int replica, long offset) {
+    return ranges.get(replica).partsAtEnd();
+  }
+
+  private synchronized void keep(KeyHash hash, long[] states, long offset, int blamed) {
+    int row = rows.addRow(hash.high(), hash.low(), blamed);
+    for (int i = 0; i < finalStates; i++) {
+      rows.set(row, STATES + i, states[i]);
+      if (!KeyState.isNone(states[i])) {
+        lowestOffset = Math.min(lowestOffset, KeyState.offset(states[i]));
+      }
+    }
+    order.addRow(offset, hash.high(), row);
+  }
+
+  /** Numbers the keys, after all were judged. */
+  public void finish() {
+    order.sort();
+    index = new KeyIndex(memory, size());
+    for (int key = 0; key < size(); key++) {
+      index.add(new KeyHash(rows.get(rowOf(key), HASH_HIGH), rows.get(rowOf(key), HASH_LOW)));
+    }
+  }
+
+  private int rowOf(int key) {
+    return order.getInt(key, 2);
   }
 
   /**
@@ -129,40 +128,54 @@ public final class Suspects implements KeyTable.Visitor {
     return differsBelowStableOffset;
   }
 
-  /** Suspects that were not kept. */
-  public long notKept() {
-    return notKept;
-  }
-
-  public boolean isBlamedByOneNotKept(int replica) {
-    return (blamedByNotKeptMask & 1 << replica) != 0;
+  public int size() {
+    return order.size();
   }
 
   public boolean isEmpty() {
-    return kept.isEmpty();
-  }
-
-  private boolean hasParted(int replica, long offset) {
-    return ranges.get(replica).partsAtEnd();
-  }
-
-  public List<Suspect> sorted() {
-    return kept.stream().sorted().toList();
+    return size() == 0;
   }
 
   /** The lowest offset of any final state of a suspect; MAX_VALUE without suspects. */
   public long lowestOffset() {
-    return kept.stream()
-        .flatMapToLong(suspect -> Arrays.stream(suspect.states()))
-        .filter(state -> !KeyState.isNone(state))
-        .map(KeyState::offset)
-        .min()
-        .orElse(Long.MAX_VALUE);
+    return lowestOffset;
   }
 
-  public Map<KeyHash, Suspect> byHash() {
-    Map<KeyHash, Suspect> all = new HashMap<>();
-    kept.forEach(suspect -> all.put(suspect.hash(), suspect));
-    return all;
+  /** -1 for a key that is not suspicious. */
+  int numberOf(KeyHash hash) {
+    return index.numberOf(hash);
+  }
+
+  public KeyHash hashOf(int key) {
+    return index.hashOf(key);
+  }
+
+  /** The lowest offset at which a value of the key is wrongly there, or wrongly gone. */
+  long offsetOf(int key) {
+    return order.get(key, 0);
+  }
+
+  /** As a mask: the replicas that the key's final states speak against. */
+  public int blamedBy(int key) {
+    return rows.getInt(rowOf(key), BLAMED);
+  }
+
+  /** Whether the record at an offset is the key's last on some replica, in some view. */
+  boolean isFinal(int key, long offset) {
+    for (int i = 0, row = rowOf(key); i < finalStates; i++) {
+      if (KeyState.offset(rows.get(row, STATES + i)) == offset) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void close() {
+    rows.close();
+    order.close();
+    if (index != null) {
+      index.close();
+    }
   }
 }

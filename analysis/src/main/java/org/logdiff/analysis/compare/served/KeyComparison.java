@@ -5,21 +5,20 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
-import java.util.PriorityQueue;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import org.logdiff.analysis.bulk.Block;
+import org.logdiff.analysis.bulk.ListWriter;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.HashRange;
+import org.logdiff.analysis.replica.key.KeyBytes;
 import org.logdiff.analysis.replica.key.KeyFilter;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.KeyTable;
 import org.logdiff.analysis.replica.key.KeyUpdates;
+import org.logdiff.analysis.replica.key.LongTable;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.key.TouchedKeys;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
@@ -37,27 +36,23 @@ import org.logdiff.format.batch.SegmentCursor;
  * rounds. The bytes of the listed keys are then read from the chunks that hold them.
  */
 public final class KeyComparison {
-  private static final Comparator<Difference> ORDER =
-      Comparator.comparingLong(Difference::offset)
-          .thenComparingLong(difference -> difference.key().high())
-          .thenComparingLong(difference -> difference.key().low());
+  /** The lowest offset at which a replica serves the key's latest value. */
+  private static final int OFFSET = 0;
+
+  private static final int HASH_HIGH = 1;
+  private static final int HASH_LOW = 2;
+  private static final int IS_READ_COMMITTED = 3;
+  private static final int VALUE_OFFSETS = 4;
 
   private final ScanRequest request;
   private final ParallelWalk walk;
   private final ConsumerViews views;
   private final boolean hasUnreadableRecords;
 
-  /** Those with the lowest offsets; the last is at the head. */
-  private final PriorityQueue<Difference> kept = new PriorityQueue<>(ORDER.reversed());
+  /** A row for each key that differs. */
+  private final LongTable differences;
 
   private final List<Chunk> chunks = new ArrayList<>();
-  private long notKept;
-
-  /**
-   * @param offset the lowest at which a replica serves the key's latest value
-   */
-  private record Difference(
-      KeyHash key, long offset, List<Long> valueOffsets, boolean isReadCommitted) {}
 
   /** The offsets of the first and the last record that is served from a chunk of the walk. */
   private record Chunk(long first, long last) {}
@@ -67,6 +62,7 @@ public final class KeyComparison {
     this.request = request;
     this.walk = walk;
     views = new ConsumerViews(request.replicas(), ranges, events);
+    differences = new LongTable(request.memory(), VALUE_OFFSETS + views.replicas());
     hasUnreadableRecords = ranges.stream().anyMatch(range -> !range.unknown().isEmpty());
   }
 
@@ -74,7 +70,9 @@ public final class KeyComparison {
    * @throws IOException if the disk fails or a file shrinks while it is read
    */
   public DifferingKeys run() throws IOException {
-    KeyTable table = new KeyTable(request.memory());
+    KeyTable table =
+        new KeyTable(
+            request.memory(), request.replicas().stream().mapToLong(Replica::sizeBytes).sum());
     try {
       Deque<HashRange> rounds = new ArrayDeque<>(List.of(HashRange.ALL));
       while (!rounds.isEmpty()) {
@@ -82,10 +80,12 @@ public final class KeyComparison {
         compare(table);
         rounds.addAll(table.postponed());
       }
+      table.close();
+      return new DifferingKeys(listed(), 0, hasUnreadableRecords);
     } finally {
       table.close();
+      differences.close();
     }
-    return new DifferingKeys(listed(), notKept, hasUnreadableRecords);
   }
 
   private void compare(KeyTable table) throws IOException {
@@ -109,44 +109,63 @@ public final class KeyComparison {
       return;
     }
     int first = isReadCommitted ? 0 : views.replicas();
-    List<Long> offsets =
-        Arrays.stream(states, first, first + views.replicas())
-            .mapToObj(state -> ConsumerViews.isValue(state) ? ConsumerViews.offset(state) : -1)
-            .toList();
-    long lowest = offsets.stream().filter(offset -> offset >= 0).min(Long::compare).orElseThrow();
-    kept.add(new Difference(key, lowest, offsets, isReadCommitted));
-    if (kept.size() > request.mostKeys()) {
-      kept.poll();
-      notKept++;
+    int row = differences.addRow(Long.MAX_VALUE, key.high(), key.low(), isReadCommitted ? 1 : 0);
+    for (int r = 0; r < views.replicas(); r++) {
+      long state = states[first + r];
+      long offset = ConsumerViews.isValue(state) ? ConsumerViews.offset(state) : -1;
+      differences.set(row, VALUE_OFFSETS + r, offset);
+      if (offset >= 0 && offset < differences.get(row, OFFSET)) {
+        differences.set(row, OFFSET, offset);
+      }
     }
   }
 
   private List<DifferingKeys.Key> listed() throws IOException {
-    NavigableSet<Long> offsets = new TreeSet<>();
-    kept.forEach(difference -> offsets.add(difference.offset()));
+    differences.sort();
     BitSet holding = new BitSet();
     for (int i = 0; i < chunks.size(); i++) {
-      holding.set(i, hasOneIn(offsets, chunks.get(i).first(), chunks.get(i).last()));
+      holding.set(i, hasOneIn(chunks.get(i).first(), chunks.get(i).last()));
     }
-    Map<KeyHash, Bytes> bytes = new ConcurrentHashMap<>();
-    if (!holding.isEmpty()) {
-      walk.walkSome(holding, () -> new KeyBytes(offsets, bytes), scan -> {}, progress());
-    }
-    List<DifferingKeys.Key> listed = new ArrayList<>();
-    for (Difference each : kept.stream().sorted(ORDER).toList()) {
-      Bytes key = bytes.get(each.key());
-      if (key == null) {
-        throw new IOException("the record at offset " + each.offset() + " changed while reading");
+    ListWriter<DifferingKeys.Key> listed =
+        new ListWriter<>(request.listing().scratch(), KeyComparison::write, KeyComparison::read);
+    try (KeyBytes bytes = new KeyBytes(request.memory(), differences.size())) {
+      if (!holding.isEmpty()) {
+        walk.walkSome(holding, () -> new DifferingRecords(bytes), scan -> {}, progress());
       }
-      listed.add(
-          new DifferingKeys.Key(new KeyEvidence(key), each.valueOffsets(), each.isReadCommitted()));
+      for (int row = 0; row < differences.size(); row++) {
+        listed.add(keyIn(row, bytes.get(row)));
+      }
     }
-    return listed;
+    return listed.toList();
   }
 
-  private static boolean hasOneIn(NavigableSet<Long> offsets, long first, long last) {
-    Long next = offsets.ceiling(first);
-    return next != null && next <= last;
+  private DifferingKeys.Key keyIn(int row, Bytes key) throws IOException {
+    if (key == null) {
+      throw new IOException(
+          "the record at offset " + differences.get(row, OFFSET) + " changed while reading");
+    }
+    Long[] offsets = new Long[views.replicas()];
+    Arrays.setAll(offsets, r -> differences.get(row, VALUE_OFFSETS + r));
+    return new DifferingKeys.Key(
+        new KeyEvidence(key), List.of(offsets), differences.get(row, IS_READ_COMMITTED) == 1);
+  }
+
+  private static void write(DifferingKeys.Key key, Block out) {
+    out.putLong(key.valueOffsets().size());
+    key.valueOffsets().forEach(out::putLong);
+    out.putBytes(key.key().bytes()).putLong(key.isReadCommitted() ? 1 : 0);
+  }
+
+  private static DifferingKeys.Key read(Block in) {
+    Long[] offsets = new Long[in.getInt()];
+    Arrays.setAll(offsets, r -> in.getLong());
+    return new DifferingKeys.Key(
+        new KeyEvidence(in.getBytes()), List.of(offsets), in.getLong() == 1);
+  }
+
+  private boolean hasOneIn(long first, long last) {
+    int row = differences.firstAtOrAbove(first);
+    return row < differences.size() && differences.get(row, OFFSET) <= last;
   }
 
   private LongConsumer progress() {
@@ -214,26 +233,43 @@ public final class KeyComparison {
     }
   }
 
-  /** Reads the keys of the records at some offsets. */
-  private final class KeyBytes extends ServedScan {
-    private final NavigableSet<Long> offsets;
-    private final Map<KeyHash, Bytes> into;
+  /** Reads the bytes of the keys that differ. */
+  private final class DifferingRecords extends ServedScan {
+    private final KeyBytes into;
 
-    KeyBytes(NavigableSet<Long> offsets, Map<KeyHash, Bytes> into) {
+    /** The first row at or above the offset that was served last. */
+    private int next;
+
+    private long lastOffset = Long.MAX_VALUE;
+
+    DifferingRecords(KeyBytes into) {
       super(KeyComparison.this.views);
-      this.offsets = offsets;
       this.into = into;
     }
 
     @Override
     boolean wants(int serving, SegmentCursor batch) {
-      return hasOneIn(offsets, batch.baseOffset(), batch.lastOffset());
+      return hasOneIn(batch.baseOffset(), batch.lastOffset());
     }
 
     @Override
     void served(RecordCursor record, int serving, int holder) {
-      if (offsets.contains(record.offset())) {
-        into.put(keyOf(record), record.key().orElseThrow());
+      if (record.offset() < lastOffset) {
+        next = differences.firstAtOrAbove(record.offset());
+      }
+      lastOffset = record.offset();
+      while (next < differences.size() && differences.get(next, OFFSET) < lastOffset) {
+        next++;
+      }
+      // Logs that have diverged can have different keys at one offset.
+      for (int row = next;
+          row < differences.size() && differences.get(row, OFFSET) == lastOffset;
+          row++) {
+        KeyHash key = keyOf(record);
+        if (key.high() == differences.get(row, HASH_HIGH)
+            && key.low() == differences.get(row, HASH_LOW)) {
+          into.put(row, record);
+        }
       }
     }
   }

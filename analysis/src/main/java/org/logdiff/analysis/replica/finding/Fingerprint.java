@@ -6,9 +6,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.BrokerId;
 import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.key.LongTable;
+import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.report.FindingKind;
 
 /**
@@ -17,6 +20,7 @@ import org.logdiff.analysis.report.FindingKind;
  */
 public final class Fingerprint {
   private static final int BYTES = 12;
+  private static final int SORTED_ON_HEAP = 10_000;
 
   private static final List<FindingKind> LOST_MARKERS =
       List.of(
@@ -43,13 +47,8 @@ public final class Fingerprint {
             node,
             key == null ? "-" : Long.toHexString(key.high()) + Long.toHexString(key.low()),
             Long.toString(offset));
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest, 0, BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return HexFormat.of()
+        .formatHex(digest("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)), 0, BYTES);
   }
 
   /**
@@ -85,5 +84,52 @@ public final class Fingerprint {
                 .map(each -> of(each, partition, topicId, node, null, firstOffset)),
             Stream.of(ofStuck(partition, topicId, node, firstOffset)))
         .toList();
+  }
+
+  /**
+   * Stands for just these fingerprints, in any order: the beginning of {@link
+   * java.util.UUID#nameUUIDFromBytes} of their sorted digits.
+   */
+  public static String ofGroup(List<String> members) {
+    if (members.size() == 1) {
+      return members.get(0);
+    }
+    MessageDigest md5 = digest("MD5");
+    forEachSorted(members, member -> md5.update(member.getBytes(StandardCharsets.UTF_8)));
+    byte[] uuid = md5.digest();
+    uuid[6] = (byte) ((uuid[6] & 0x0f) | 0x30); // the version
+    uuid[8] = (byte) ((uuid[8] & 0x3f) | 0x80); // the variant
+    return HexFormat.of().formatHex(uuid, 0, BYTES);
+  }
+
+  private static void forEachSorted(List<String> fingerprints, Consumer<String> action) {
+    if (fingerprints.size() <= SORTED_ON_HEAP) {
+      fingerprints.stream().sorted().forEach(action);
+      return;
+    }
+    try (LongTable halves = new LongTable(PagePool.unlimited(), 2)) {
+      for (String each : fingerprints) {
+        halves.addRow(
+            HexFormat.fromHexDigitsToLong(each, 0, BYTES),
+            HexFormat.fromHexDigitsToLong(each, BYTES, 2 * BYTES));
+      }
+      halves.sort();
+      for (int row = 0; row < halves.size(); row++) {
+        action.accept(
+            HexFormat.of().toHexDigits(halves.get(row, 0), BYTES)
+                + HexFormat.of().toHexDigits(halves.get(row, 1), BYTES));
+      }
+    }
+  }
+
+  /**
+   * @param algorithm one that every JDK has
+   */
+  public static MessageDigest digest(String algorithm) {
+    try {
+      return MessageDigest.getInstance(algorithm);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has " + algorithm, e);
+    }
   }
 }

@@ -3,6 +3,7 @@ package org.logdiff.analysis.replica.key;
 import com.dynatrace.hash4j.hashing.HashValue128;
 import com.dynatrace.hash4j.hashing.Hasher128;
 import com.dynatrace.hash4j.hashing.Hashing;
+import org.logdiff.format.Bytes;
 
 /** Identity of a key: a 128-bit hash. What is reported is read back from the evidence. */
 public record KeyHash(long high, long low) {
@@ -18,5 +19,9 @@ public record KeyHash(long high, long low) {
     long high = hash.getMostSignificantBits();
     long low = hash.getLeastSignificantBits();
     return (high | low) == 0 ? OF_EMPTY : new KeyHash(high, low);
+  }
+
+  public static KeyHash of(Bytes key) {
+    return of(key.toArray(), 0, key.length());
   }
 }

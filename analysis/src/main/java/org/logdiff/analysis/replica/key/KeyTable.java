@@ -29,9 +29,18 @@ public final class KeyTable {
 
   /** A table without states, for all keys. */
   public KeyTable(PagePool pool) {
+    this(pool, pool.budgetBytes());
+  }
+
+  /**
+   * @param expectedBytes about how large it can get. Each stripe that has a key takes a page
+   */
+  public KeyTable(PagePool pool, long expectedBytes) {
     this.pool = pool;
     range = HashRange.ALL;
-    long wanted = Long.highestOneBit(Math.max(1, 2 * pool.budgetBytes() / MOST_STRIPE_BYTES));
+    long wanted =
+        Long.highestOneBit(
+            Math.max(1, 2 * Math.min(expectedBytes, pool.budgetBytes()) / MOST_STRIPE_BYTES));
     int count = (int) Math.max(FEWEST_STRIPES, Math.min(MOST_STRIPES, wanted));
     stripeShift = Long.SIZE - Integer.numberOfTrailingZeros(count);
     stripes = new KeyStripe[count];

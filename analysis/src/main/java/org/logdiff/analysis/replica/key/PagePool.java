@@ -43,6 +43,11 @@ public final class PagePool {
     free = whole.free;
   }
 
+  /** For tables that are needed whole, outside a comparison. */
+  public static PagePool unlimited() {
+    return new PagePool(Long.MAX_VALUE);
+  }
+
   /** One of several equal parts of the budget, for those who work side by side. */
   public PagePool part(int parts) {
     return new PagePool(this, parts);

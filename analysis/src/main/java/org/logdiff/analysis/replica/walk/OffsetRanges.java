@@ -173,7 +173,10 @@ public final class OffsetRanges {
    */
   public Candidates candidates(long from, long to, int most) {
     List<OffsetRange> ranges = within(from, to, most);
-    boolean isLimited = within(from, to, most + 1).size() > most;
+    boolean isLimited =
+        ranges.size() == most
+            && firstEndingAtOrAbove(from) + most < count
+            && first(firstEndingAtOrAbove(from) + most) <= to;
     return new Candidates(ranges, isLimited || isWidened(from, to));
   }
 
@@ -201,5 +204,14 @@ public final class OffsetRanges {
 
   public List<OffsetRange> toList() {
     return within(Long.MIN_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE);
+  }
+
+  /** The last so many ranges that begin below an offset, as far as they lie below it. */
+  public List<OffsetRange> lastBelow(long offset, int most) {
+    int until = firstEndingAtOrAbove(offset);
+    if (until < count && first(until) < offset) {
+      until++;
+    }
+    return until == 0 ? List.of() : within(first(Math.max(0, until - most)), offset - 1, most);
   }
 }

@@ -88,7 +88,8 @@ final class FindingsByCause {
       proofs++;
       article.write(group.get(0), number(group.get(0)));
       if (group.size() > 1) {
-        similar(html, article, keys, group.subList(1, group.size()));
+        similar(
+            html, article, keys, group.subList(1, group.size()), PlacedFinding.count(group) - 1);
       }
     }
     html.endLine();
@@ -106,10 +107,10 @@ final class FindingsByCause {
   }
 
   private void similar(
-      HtmlWriter html, FindingArticle article, KeyLine keys, List<PlacedFinding> others)
+      HtmlWriter html, FindingArticle article, KeyLine keys, List<PlacedFinding> others, long count)
       throws IOException {
     html.begin("details", "class", "similar")
-        .element("summary", Phrases.count(others.size(), "similar finding", "similar findings"));
+        .element("summary", Phrases.count(count, "similar finding", "similar findings"));
     List<PlacedFinding> listed =
         others.stream().filter(placed -> numbers.containsKey(placed.finding())).toList();
     int proven = provesAll ? Math.max(0, Math.min(listed.size(), MOST_PROOFS - proofs)) : 0;
@@ -125,10 +126,10 @@ final class FindingsByCause {
       html.endLine();
       html.note("For the proof of one of these, write the page with --finding FINGERPRINT.");
     }
-    if (listed.size() < others.size()) {
+    if (listed.size() < count) {
       html.note(
-          Phrases.count(others.size() - listed.size(), "more finding is", "more findings are")
-              + " not listed; the JSON has all.");
+          Phrases.count(count - listed.size(), "more finding is", "more findings are")
+              + " not listed; --json lists them, and --keys their keys.");
     }
     html.endLine();
   }

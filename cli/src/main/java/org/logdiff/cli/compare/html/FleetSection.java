@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -71,6 +72,6 @@ final class FleetSection {
   }
 
   private static long errors(List<Finding> findings) {
-    return findings.stream().filter(finding -> finding.severity() == Severity.ERROR).count();
+    return FurtherKeys.count(findings, Severity.ERROR);
   }
 }

@@ -3,6 +3,7 @@ package org.logdiff.cli.compare.html;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.summary.PartitionSummary;
@@ -84,7 +85,7 @@ final class PartitionHtml {
     for (int number : shown.numbers().stream().sorted().toList()) {
       html.text(" ").element("a", "#" + number, "href", "#" + FindingArticle.id(number));
     }
-    int others = summary.report().findings().size() - shown.findings().size();
+    long others = FurtherKeys.count(summary.report().findings()) - shown.findings().size();
     html.text(others > 0 ? " and " + others + " more like them" : "").endLine();
     for (String sentence : summary.findingsLeftOut()) {
       html.note(sentence);

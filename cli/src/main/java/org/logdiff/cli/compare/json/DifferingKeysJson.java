@@ -1,6 +1,7 @@
 package org.logdiff.cli.compare.json;
 
 import java.util.List;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
@@ -18,7 +19,7 @@ record DifferingKeysJson(List<Entry> listed, long notListed, boolean hasUnreadab
 
   static DifferingKeysJson of(DifferingKeys keys, KeyDisclosure disclosure) {
     return new DifferingKeysJson(
-        keys.listed().stream().map(key -> Entry.of(key, disclosure)).toList(),
+        LazyList.map(keys.listed(), key -> Entry.of(key, disclosure)),
         keys.notListed(),
         keys.hasUnreadableRecords());
   }

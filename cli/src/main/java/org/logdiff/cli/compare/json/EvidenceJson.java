@@ -3,6 +3,7 @@ package org.logdiff.cli.compare.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
@@ -49,6 +50,7 @@ record EvidenceJson(
       RunJson run,
       RequestJson request,
       KeyDisclosure keys,
+      int mostKeys,
       SessionJson session,
       StateSummaryJson state) {
     ComparisonReport report = result.report();
@@ -68,9 +70,9 @@ record EvidenceJson(
         report.replicasNotCompared(),
         MetadataVersionJson.of(report),
         TopicJson.of(report.partitions()),
-        report.partitions().stream()
-            .map(p -> PartitionJson.of(p, result.partition(p.partition()), keys))
-            .toList(),
+        LazyList.map(
+            report.partitions(),
+            p -> PartitionJson.of(p, result.partition(p.partition()), keys, mostKeys)),
         PlanJson.of(result.plan(), keys),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),

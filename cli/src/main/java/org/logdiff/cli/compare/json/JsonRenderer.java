@@ -3,6 +3,7 @@ package org.logdiff.cli.compare.json;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.Optional;
+import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -19,6 +20,7 @@ public final class JsonRenderer {
   private final RequestJson request;
   private final KeyDisclosure keys;
   private final BrokerNames brokerNames;
+  private int mostKeys = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
 
   /** For a report that does not say what was requested. */
   public JsonRenderer(ToolJson tool, RunJson run, KeyDisclosure keys, BrokerNames brokerNames) {
@@ -38,6 +40,12 @@ public final class JsonRenderer {
     this.brokerNames = brokerNames;
   }
 
+  /** Lists the findings of so many keys of each partition. */
+  public JsonRenderer listing(int maxKeys) {
+    mostKeys = maxKeys;
+    return this;
+  }
+
   public void render(Result<ComparisonReport> result, Writer out) throws IOException {
     render(result, Optional.empty(), out);
   }
@@ -47,13 +55,27 @@ public final class JsonRenderer {
       throws IOException {
     StateSummaryJson summary = state.map(StateSummaryJson::of).orElse(null);
     JsonDocument.write(
-        EvidenceJson.of(result, tool, run, request, keys, null, summary), brokerNames, out);
+        EvidenceJson.of(result, tool, run, request, keys, mostKeys, null, summary),
+        brokerNames,
+        out);
   }
 
   /** With what somebody has seen and noted in a shell. */
   public void render(Result<ComparisonReport> result, SessionJson session, Writer out)
       throws IOException {
     JsonDocument.write(
-        EvidenceJson.of(result, tool, run, request, keys, session, null), brokerNames, out);
+        EvidenceJson.of(result, tool, run, request, keys, mostKeys, session, null),
+        brokerNames,
+        out);
+  }
+
+  /** The short document of {@code --incident}. */
+  public void renderIncident(
+      Result<ComparisonReport> result, Optional<ShownState> state, Writer out) throws IOException {
+    JsonDocument.write(
+        IncidentJson.of(
+            result, tool, run, request, keys, state.map(StateSummaryJson::of).orElse(null)),
+        brokerNames,
+        out);
   }
 }

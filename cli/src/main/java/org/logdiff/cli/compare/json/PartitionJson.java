@@ -3,12 +3,13 @@ package org.logdiff.cli.compare.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.report.Brief;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
@@ -76,17 +77,20 @@ record PartitionJson(
       String summary,
       String groupFingerprint,
       List<String> fingerprints) {
-    static GroupJson of(FindingGroup group) {
+    static GroupJson of(ListedFindings.Group listed) {
+      FindingGroup group = listed.group();
       return new GroupJson(
           group.first().kind().id(),
           group.first().replica(),
           group.summary(),
           group.fingerprint(),
-          group.findings().stream().map(Finding::fingerprint).toList());
+          listed.fingerprints());
     }
   }
 
-  static PartitionJson of(PartitionReport report, PartitionResult result, KeyDisclosure keys) {
+  static PartitionJson of(
+      PartitionReport report, PartitionResult result, KeyDisclosure keys, int mostKeys) {
+    ListedFindings listed = new ListedFindings(report.findings(), mostKeys);
     Optional<Brief> brief = ReleasedRecords.brief(result);
     Optional<TimelineEntry> since = brief.map(Brief::since);
     return new PartitionJson(
@@ -100,8 +104,8 @@ record PartitionJson(
             .toList(),
         report.transactions().listed().stream().map(TouchedTransactionJson::of).toList(),
         report.transactions().notListed(),
-        report.findings().stream().map(f -> FindingJson.of(f, keys)).toList(),
-        report.findingsNotListed(),
+        LazyList.map(listed.findings(), f -> FindingJson.of(f, keys)),
+        report.findingsNotListed() + listed.notListed(),
         report.findingsKnown(),
         report.background().readers() == null
             ? null
@@ -117,9 +121,10 @@ record PartitionJson(
         since.map(TimelineEntry::fromMs).orElse(null),
         since.map(TimelineEntry::statement).orElse(null),
         brief.map(Brief::now).orElse(null),
-        FindingGroup.of(report.findings()).stream().map(GroupJson::of).toList(),
+        listed.groups().stream().map(GroupJson::of).toList(),
         report.background().impacts().stream().map(impact -> ImpactJson.of(impact, keys)).toList(),
-        DifferingKeysJson.of(report.background().differingKeys(), keys),
+        DifferingKeysJson.of(
+            ListedFindings.first(report.background().differingKeys(), mostKeys), keys),
         report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList(),
         PlacementJson.of(report.background().placement()),
         new PartitionSummary(report, result).consequence().orElse(null));

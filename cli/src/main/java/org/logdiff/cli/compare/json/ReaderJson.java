@@ -1,6 +1,7 @@
 package org.logdiff.cli.compare.json;
 
 import java.util.List;
+import org.logdiff.analysis.assess.CitedFindings;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.ExhibitJson;
@@ -25,7 +26,7 @@ record ReaderJson(
         reader.isShareGroup() ? "share" : "consumer",
         Names.of(reader.standing()).replace('_', '-'),
         reader.replica(),
-        reader.fingerprints(),
+        CitedFindings.listed(reader.fingerprints()),
         reader.position(),
         lag == null ? null : lag.toLastStableOffset(),
         lag == null ? null : lag.toHighWatermark(),

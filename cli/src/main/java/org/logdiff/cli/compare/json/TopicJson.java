@@ -1,6 +1,7 @@
 package org.logdiff.cli.compare.json;
 
 import java.util.List;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.TopicSummary;
@@ -34,6 +35,6 @@ record TopicJson(
   }
 
   private static int count(TopicSummary topic, Severity severity) {
-    return (int) topic.findings().stream().filter(f -> f.severity() == severity).count();
+    return (int) FurtherKeys.count(topic.findings(), severity);
   }
 }

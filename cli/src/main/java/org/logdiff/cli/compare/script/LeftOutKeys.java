@@ -1,13 +1,18 @@
 package org.logdiff.cli.compare.script;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.KeyLists;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -20,26 +25,42 @@ final class LeftOutKeys {
   private static final String IS_INTERNAL = "only Kafka itself may write to that topic";
 
   private final Assessment partition;
-  private final DifferingKeys differing;
-  private final Map<Bytes, String> reasons = new LinkedHashMap<>();
+  private final Map<String, List<Bytes>> byReason = new LinkedHashMap<>();
 
   /**
    * @param deleted the findings whose keys get a tombstone
    */
   LeftOutKeys(Assessment partition, DifferingKeys differing, List<Finding> deleted) {
     this.partition = partition;
-    this.differing = differing;
-    for (Finding finding : partition.findings()) {
-      if (finding.kind() == FindingKind.LOST_TOMBSTONE && finding.key() != null) {
-        reasons.putIfAbsent(finding.key().bytes(), whyNot(finding));
-      }
-    }
+    Set<Bytes> examples =
+        deleted.stream()
+            .map(finding -> finding.key().bytes())
+            .collect(Collectors.toCollection(HashSet::new));
+    List<Finding> lost =
+        partition.findings().stream()
+            .filter(
+                finding -> finding.kind() == FindingKind.LOST_TOMBSTONE && finding.key() != null)
+            .toList();
+    lost.stream()
+        .filter(finding -> examples.add(finding.key().bytes()))
+        .collect(Collectors.groupingBy(this::whyNot, LinkedHashMap::new, Collectors.toList()))
+        .forEach((why, findings) -> add(why, FurtherKeys.keys(findings)));
     String otherwise =
         partition.isInternal()
             ? IS_INTERNAL
             : "the replicas differ there, but the evidence does not show a lost tombstone";
-    differing.listed().forEach(each -> reasons.putIfAbsent(each.key().bytes(), otherwise));
-    deleted.forEach(finding -> reasons.remove(finding.key().bytes()));
+    add(
+        otherwise,
+        KeyLists.without(
+            LazyList.map(differing.listed(), each -> each.key().bytes()),
+            key -> key,
+            FurtherKeys.keys(lost)));
+  }
+
+  private void add(String reason, List<Bytes> keys) {
+    if (!keys.isEmpty()) {
+      byReason.merge(reason, keys, (some, more) -> LazyList.concat(List.of(some, more)));
+    }
   }
 
   private String whyNot(Finding finding) {
@@ -54,30 +75,25 @@ final class LeftOutKeys {
   /** A sentence for each reason. */
   List<String> omissions() {
     List<String> omissions = new ArrayList<>();
-    reasons.values().stream()
-        .collect(Collectors.groupingBy(why -> why, TreeMap::new, Collectors.counting()))
+    new TreeMap<>(byReason)
         .forEach(
-            (why, count) ->
+            (why, keys) ->
                 omissions.add(
                     "%s of %s, since %s. See the plan in the comments of this script."
                         .formatted(
-                            Phrases.count(count, "key", "keys"), partition.partition(), why)));
+                            Phrases.count(keys.size(), "key", "keys"),
+                            partition.partition(),
+                            why)));
     if (partition.hasUnlistedFindings()) {
       omissions.add(PlanScript.unlisted(partition));
-    } else if (differing.notListed() > 0) {
-      omissions.add(
-          "%s of %s on which the replicas differ, beyond the limit of the list. Raise --max-keys."
-              .formatted(
-                  Phrases.count(differing.notListed(), "more key", "more keys"),
-                  partition.partition()));
     }
     return omissions;
   }
 
   /** A line for each key. */
   List<String> lines() {
-    return reasons.keySet().stream()
-        .map(key -> "  " + partition.partition() + " " + KeyArgument.of(key))
-        .toList();
+    return LazyList.map(
+        LazyList.concat(List.copyOf(byReason.values())),
+        key -> "  " + partition.partition() + " " + KeyArgument.of(key));
   }
 }

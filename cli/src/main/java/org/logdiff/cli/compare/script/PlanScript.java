@@ -225,7 +225,7 @@ public final class PlanScript {
   static String unlisted(Assessment partition) {
     return "the keys of "
         + partition.partition()
-        + " beyond --max-keys. Compare again with a higher --max-keys.";
+        + " for which the heap had no room. Compare again with a larger heap.";
   }
 
   /** Those that are partitions of a topic, which Kafka's tools can be asked about. */

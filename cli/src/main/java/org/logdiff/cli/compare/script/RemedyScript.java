@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Result;
@@ -43,7 +44,7 @@ public final class RemedyScript {
     List<Assessment> partitions = new ArrayList<>();
     Tombstones tombstones = new Tombstones();
     List<String> omissions = new ArrayList<>();
-    List<String> keysLeftOut = new ArrayList<>();
+    List<List<String>> keysLeftOut = new ArrayList<>();
     for (PartitionReport compared : report.partitions()) {
       if (compared.findings().isEmpty()) {
         continue;
@@ -55,7 +56,7 @@ public final class RemedyScript {
       LeftOutKeys leftOut =
           new LeftOutKeys(partition, compared.background().differingKeys(), deleted);
       omissions.addAll(leftOut.omissions());
-      keysLeftOut.addAll(leftOut.lines());
+      keysLeftOut.add(leftOut.lines());
     }
     omissions.addAll(tombstones.omissions());
 
@@ -76,9 +77,9 @@ public final class RemedyScript {
     for (String omission : omissions) {
       script.comment("Left out: " + omission);
     }
-    if (!keysLeftOut.isEmpty()) {
+    if (!keysLeftOut.stream().allMatch(List::isEmpty)) {
       script.comment("These are the keys that are left out, as logdiff key takes them:");
-      script.comment(keysLeftOut);
+      script.comment(LazyList.concat(keysLeftOut));
     }
     if (tombstones.rows().isEmpty()) {
       tombstones.comment(script);

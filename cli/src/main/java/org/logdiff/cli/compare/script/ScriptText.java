@@ -11,10 +11,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Wrapping;
 
@@ -109,10 +110,10 @@ final class ScriptText {
     identity(
         compared.stream().map(Assessment::clusterId).filter(Objects::nonNull).findFirst(),
         partitions.stream().map(each -> topicRow(each.topic(), each.topicId())).distinct().toList(),
-        partitions.stream()
-            .flatMap(each -> each.facts().knownFindings().stream())
-            .map(Finding::fingerprint)
-            .toList());
+        LazyList.concat(
+            partitions.stream()
+                .map(each -> FurtherKeys.muting(each.facts().knownFindings(), each.findings()))
+                .toList()));
   }
 
   /**
@@ -135,12 +136,12 @@ final class ScriptText {
   /** A function that prints these rows. */
   void table(String name, Collection<String> rows) throws IOException {
     line(name + "() {");
-    rows("cat", List.copyOf(rows));
+    rows("cat", rows);
     line("}");
   }
 
   /** A command with rows on its standard input. No row may have a line break. */
-  void rows(String command, List<String> rows) throws IOException {
+  void rows(String command, Collection<String> rows) throws IOException {
     line("  " + command + " <<'" + END + "'");
     for (String row : rows) {
       line(row);

@@ -3,6 +3,7 @@ package org.logdiff.cli.compare.script;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -10,6 +11,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.deletion.Partitioner;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.key.WellFormedText;
@@ -19,15 +22,15 @@ import org.logdiff.format.Bytes;
 /** The keys that a script deletes with Kafka's console producer, and those that it cannot. */
 final class Tombstones {
   private final List<Assessment> partitions = new ArrayList<>();
-  private final List<String> rows = new ArrayList<>();
-  private final List<String> binary = new ArrayList<>();
+  private final List<List<String>> rows = new ArrayList<>();
+  private final List<List<String>> binary = new ArrayList<>();
   private final List<String> omissions = new ArrayList<>();
 
   /**
    * @param findings whose keys the assessment allows to be deleted
    */
   void add(Assessment partition, List<Finding> findings) {
-    List<Bytes> keys = findings.stream().map(each -> each.key().bytes()).distinct().toList();
+    List<Bytes> keys = FurtherKeys.keys(findings);
     if (keys.isEmpty()) {
       return;
     }
@@ -48,33 +51,39 @@ final class Tombstones {
             .filter(Objects::nonNull)
             .min(Long::compare)
             .orElse(0L);
-    int before = binary.size();
-    for (Bytes key : keys) {
-      Optional<String> line = lineOf(key);
-      if (line.isEmpty()) {
-        binary.add("  " + name + " " + Base64.getEncoder().encodeToString(key.toArray()));
-        continue;
-      }
-      rows.add(
-          String.join(
-              "\t",
-              partition.topic(),
-              name.substring(name.lastIndexOf('-') + 1),
-              Long.toString(since),
-              Long.toString(Partitioner.JAVA.hash(key)),
-              line.get(),
-              asProperty(line.get())));
+    BitSet areText = new BitSet();
+    BitSet areBinary = new BitSet();
+    for (int i = 0; i < keys.size(); i++) {
+      (lineOf(keys.get(i)).isPresent() ? areText : areBinary).set(i);
     }
-    if (binary.size() - before < keys.size()) {
+    if (!areText.isEmpty()) {
       partitions.add(partition);
+      rows.add(LazyList.map(LazyList.select(keys, areText), key -> row(partition, since, key)));
     }
-    if (binary.size() > before) {
+    if (!areBinary.isEmpty()) {
+      binary.add(
+          LazyList.map(
+              LazyList.select(keys, areBinary),
+              key -> "  " + name + " " + Base64.getEncoder().encodeToString(key.toArray())));
       omissions.add(
-          Phrases.count(binary.size() - before, "key", "keys")
+          Phrases.count(areBinary.cardinality(), "key", "keys")
               + " of "
               + name
               + " that the console producer cannot write as text. Rebuild the replica, or see the comments in this script.");
     }
+  }
+
+  private static String row(Assessment partition, long since, Bytes key) {
+    String name = partition.partition();
+    String line = lineOf(key).orElseThrow();
+    return String.join(
+        "\t",
+        partition.topic(),
+        name.substring(name.lastIndexOf('-') + 1),
+        Long.toString(since),
+        Long.toString(Partitioner.JAVA.hash(key)),
+        line,
+        asProperty(line));
   }
 
   static boolean hasHashedKeys(Assessment partition) {
@@ -112,7 +121,7 @@ final class Tombstones {
 
   /** As write_tombstones of tombstones.sh takes them. */
   List<String> rows() {
-    return rows;
+    return LazyList.concat(rows);
   }
 
   List<String> omissions() {
@@ -123,7 +132,7 @@ final class Tombstones {
     if (!binary.isEmpty()) {
       script.comment(
           "These keys are no lines of text, and stand here in base64. Write each with a null value into its partition, with the application's own producer:");
-      script.comment(binary);
+      script.comment(LazyList.concat(binary));
     }
     if (!rows.isEmpty()) {
       script.comment(

@@ -78,7 +78,7 @@ public record Loss(List<PlacedFinding> findings) {
 
   /** How many tombstones or markers are missing. */
   public long count() {
-    return findings.size();
+    return PlacedFinding.count(findings);
   }
 
   /** False if there are more than {@link #count}. The other facts then cover only those counted. */
@@ -152,7 +152,8 @@ public record Loss(List<PlacedFinding> findings) {
       return new Keys(
           all().map(Finding::key).filter(Objects::nonNull).limit(Keys.MOST_EXAMPLES).toList(),
           count(),
-          isCountExact());
+          isCountExact(),
+          null);
     }
     List<Keys> known =
         all().map(finding -> finding.detail().loss().keys()).filter(Objects::nonNull).toList();
@@ -170,7 +171,8 @@ public record Loss(List<PlacedFinding> findings) {
         known.size() == count()
             && isCountExact()
             && known.stream()
-                .allMatch(each -> each.isCountExact() && each.count() == each.examples().size()));
+                .allMatch(each -> each.isCountExact() && each.count() == each.examples().size()),
+        null);
   }
 
   /** The gravest effect on consumers while the replica is the leader. */

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.GroupStanding;
@@ -59,8 +60,16 @@ final class PartitionText {
       if (group.isMany() && !showsAll) {
         findings.render(group);
       } else {
-        for (Finding finding : group.findings()) {
+        List<Finding> listed = ListedFindings.allOf(group.findings());
+        for (Finding finding : listed) {
           findings.render(finding);
+        }
+        if (listed.size() < group.count()) {
+          page.blank();
+          page.paragraph(
+              0,
+              Phrases.count(group.count() - listed.size(), "more finding is", "more findings are")
+                  + " beyond --max-keys. --keys lists all keys.");
         }
       }
     }

@@ -24,6 +24,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.MemoryBudget;
@@ -50,6 +51,7 @@ public final class FetchedEvidence implements AutoCloseable {
   private static final List<String> OUTPUT_OPTIONS =
       List.of(
           "--json",
+          "--incident",
           "--report",
           "--metrics",
           "--junit",
@@ -360,7 +362,8 @@ public final class FetchedEvidence implements AutoCloseable {
             threads,
             new MemoryBudget().convert(MemoryBudget.AUTO),
             ComparisonRequest.DEFAULT_LISTED_FINDINGS)
-        .withItemized(false);
+        .withItemized(false)
+        .withLosses(ScratchFile.forLosses(false));
   }
 
   @Override

@@ -2,11 +2,10 @@ package org.logdiff.cli.key.history;
 
 import java.io.IOException;
 import java.util.Collection;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.List;
+import org.logdiff.analysis.assess.KeyLists;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.DifferingKeys;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.format.Bytes;
@@ -34,26 +33,11 @@ public final class AffectedKeys {
    *
    * @param gaps is told why they may be incomplete
    */
-  static Set<Bytes> of(PartitionReport partition, Collection<String> gaps) {
+  static List<Bytes> of(PartitionReport partition, Collection<String> gaps) {
     DifferingKeys differing = partition.background().differingKeys();
-    Set<Bytes> keys = new LinkedHashSet<>();
-    differing.listed().forEach(each -> keys.add(each.key().bytes()));
-    for (Finding finding : partition.findings()) {
-      if (finding.key() != null) {
-        keys.add(finding.key().bytes());
-      }
-    }
-    if (differing.notListed() > 0) {
-      gaps.add(
-          "the replicas of %s differ in %d keys, of which only the first %d are listed; raise --max-keys, and if that is not enough, the heap (LOGDIFF_OPTS=-Xmx4g)"
-              .formatted(
-                  partition.partition(),
-                  differing.listed().size() + differing.notListed(),
-                  differing.listed().size()));
-    }
     if (differing.hasUnreadableRecords()) {
       gaps.add("some records of " + partition.partition() + " are damaged or cannot be read");
     }
-    return keys;
+    return KeyLists.affected(partition);
   }
 }

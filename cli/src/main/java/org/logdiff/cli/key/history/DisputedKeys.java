@@ -4,26 +4,33 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.bulk.Block;
+import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.key.KeyIndex;
+import org.logdiff.analysis.replica.key.LongTable;
+import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.disk.EvidenceView;
@@ -37,7 +44,8 @@ public final class DisputedKeys {
 
   /** Whether {@link #write} may have to read a partition's replicas. */
   public static boolean mayBeIn(PartitionReport partition) {
-    return !AffectedKeys.of(partition, new ArrayList<>()).isEmpty();
+    return !partition.background().differingKeys().listed().isEmpty()
+        || !FurtherKeys.keys(partition.findings()).isEmpty();
   }
 
   /**
@@ -87,37 +95,83 @@ public final class DisputedKeys {
       gaps.add(partition.partition() + " is left out: slim copies hold no values; give full ones");
       return 0;
     }
-    Set<Bytes> keys = AffectedKeys.of(partition, gaps);
+    List<Bytes> keys = AffectedKeys.of(partition, gaps);
     if (keys.isEmpty()) {
       return 0;
     }
-    List<Map<Bytes, KeyHistory.Version>> latest = new ArrayList<>();
-    replicas.forEach(replica -> latest.add(latest(view, replica, keys, gaps)));
-    long count = 0;
-    for (Bytes key : keys) {
-      List<Optional<KeyHistory.Version>> versions =
-          latest.stream().map(own -> Optional.ofNullable(own.get(key))).toList();
-      // A tombstone is as good as no record.
-      if (versions.stream().map(own -> own.flatMap(KeyHistory.Version::value)).distinct().count()
-          > 1) {
-        out.append(line(partition, names, key, versions).toString()).append('\n');
-        count++;
+    PagePool memory = PagePool.unlimited();
+    Scratch scratch = ScratchFile.next();
+    try (KeyIndex index = new KeyIndex(memory, keys.size());
+        LongTable latest = new LongTable(memory, replicas.size())) {
+      keys.forEach(key -> index.add(KeyHash.of(key)));
+      latest.add(keys.size()); // for each replica: the address of the key's last record, plus one
+      for (int r = 0; r < replicas.size(); r++) {
+        int column = r;
+        readServed(
+            view,
+            replicas.get(r),
+            index,
+            (key, version) -> latest.set(key, column, scratch.put(encoded(version)) + 1),
+            gaps);
       }
+      long count = 0;
+      for (Bytes key : keys) {
+        int row = index.numberOf(KeyHash.of(key));
+        List<Optional<KeyHistory.Version>> versions =
+            IntStream.range(0, replicas.size())
+                .mapToObj(
+                    r ->
+                        Optional.of(latest.get(row, r) - 1)
+                            .filter(address -> address >= 0)
+                            .map(scratch::get)
+                            .map(DisputedKeys::decoded))
+                .toList();
+        // A tombstone is as good as no record.
+        if (versions.stream().map(own -> own.flatMap(KeyHistory.Version::value)).distinct().count()
+            > 1) {
+          out.append(line(partition, names, key, versions).toString()).append('\n');
+          count++;
+        }
+      }
+      return count;
     }
-    return count;
   }
 
-  /** Of each key, the last record that this replica takes neither for aborted nor for open. */
-  private static Map<Bytes, KeyHistory.Version> latest(
-      EvidenceView view, ReplicaSummary replica, Set<Bytes> keys, Collection<String> gaps) {
-    Map<Bytes, KeyHistory.Version> latest = new HashMap<>();
+  private static byte[] encoded(KeyHistory.Version version) {
+    Block out =
+        new Block()
+            .putLong(version.offset())
+            .putLong(version.timestampMs())
+            .putLong(version.value().isPresent() ? 1 : 0);
+    version.value().ifPresent(out::putBytes);
+    return out.putText(version.outcome().name()).drain();
+  }
+
+  private static KeyHistory.Version decoded(byte[] bytes) {
+    Block in = new Block(bytes);
+    return new KeyHistory.Version(
+        in.getLong(),
+        in.getLong(),
+        in.getLong() == 1 ? Optional.of(in.getBytes()) : Optional.empty(),
+        Explained.Outcome.valueOf(in.getText()));
+  }
+
+  /**
+   * Passes on the records of some keys that this replica takes neither for aborted nor for open.
+   */
+  private static void readServed(
+      EvidenceView view,
+      ReplicaSummary replica,
+      KeyIndex keys,
+      BiConsumer<Integer, KeyHistory.Version> into,
+      Collection<String> gaps) {
     ReplicaRecords.read(
         view,
         replica.directory(),
         ReplicaRecords.of(
             replica.logStartOffset() == null ? Long.MIN_VALUE : replica.logStartOffset(),
             Long.MAX_VALUE,
-            Optional.of(KeyFilter.of(keys::contains)),
+            Optional.of(KeyFilter.of(key -> keys.numberOf(KeyHash.of(key)) >= 0)),
             OptionalLong.empty()),
         true,
         found -> {
@@ -125,14 +179,13 @@ public final class DisputedKeys {
               found.explained().map(Explained::outcome).orElse(Explained.Outcome.NONE);
           if (outcome == Explained.Outcome.NONE || outcome == Explained.Outcome.COMMITTED) {
             var record = found.record();
-            latest.put(
-                record.key().orElseThrow(),
+            into.accept(
+                keys.numberOf(KeyHash.of(record.key().orElseThrow())),
                 new KeyHistory.Version(
                     record.offset(), record.timestamp(), record.value(), outcome));
           }
         },
         gaps);
-    return latest;
   }
 
   private static ObjectNode line(

@@ -3,6 +3,8 @@ package org.logdiff.cli.output.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import org.logdiff.analysis.assess.ListedFindings;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
@@ -34,6 +36,11 @@ public record FindingJson(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LogLineJson> logLines,
     PictureJson picture,
     FaultJson fault) {
+  /** Of some findings, and of the stored ones that they stand for. */
+  public static List<FindingJson> ofAll(List<Finding> findings, KeyDisclosure keys) {
+    return LazyList.map(ListedFindings.allOf(findings), each -> of(each, keys));
+  }
+
   public static FindingJson of(Finding finding, KeyDisclosure keys) {
     return new FindingJson(
         finding.kind().id(),

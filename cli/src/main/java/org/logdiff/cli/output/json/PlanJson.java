@@ -7,6 +7,7 @@ import java.util.Map;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
@@ -139,7 +140,7 @@ public record PlanJson(
               ? target.leaders().assigned()
               : target.leaders().order(),
           target.files(),
-          isOfKeys ? target.keys().stream().map(key -> KeyJson.of(key, keys)).toList() : List.of(),
+          isOfKeys ? LazyList.map(target.keys(), key -> KeyJson.of(key, keys)) : List.of(),
           action.type() == ClusterAction.COMMIT_TRANSACTION
               ? target.startOffsets()
               : isOfOffsets ? target.offsets() : List.of(),

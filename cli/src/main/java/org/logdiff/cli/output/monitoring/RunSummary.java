@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckedLogDir;
 import org.logdiff.analysis.check.CheckedPartition;
@@ -174,7 +175,9 @@ public record RunSummary(
         name,
         hasError ? Result.FAILED : open.isEmpty() ? Result.OK : Result.UNDETERMINED,
         findings.stream()
-            .collect(Collectors.groupingBy(finding -> finding.kind().id(), Collectors.counting())),
+            .collect(
+                Collectors.groupingBy(
+                    finding -> finding.kind().id(), Collectors.summingLong(FurtherKeys::count))),
         Stream.concat(FindingGroup.of(findings).stream().map(JUnitReport::line), open.stream())
             .toList());
   }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.CitedFindings;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.PartitionFacts;
@@ -316,7 +317,7 @@ public final class Redaction {
         impact.kind(),
         of(impact.replica()),
         impact.isLeader(),
-        impact.fingerprints().stream().map(this::fingerprint).toList(),
+        CitedFindings.map(impact.fingerprints(), this::fingerprint),
         impact.statement(),
         impact.offset(),
         impact.expectedOffset(),
@@ -329,7 +330,7 @@ public final class Redaction {
         reader.isShareGroup(),
         reader.standing(),
         of(reader.replica()),
-        reader.fingerprints().stream().map(this::fingerprint).toList(),
+        CitedFindings.map(reader.fingerprints(), this::fingerprint),
         reader.position(),
         reader.atMs(),
         of(reader.statement()),
@@ -467,7 +468,7 @@ public final class Redaction {
                         entry.isAbsence()))
             .toList(),
         finding.fault(),
-        of(finding.detail()));
+        of(finding.detail()).with(finding.detail().further().map(this::fingerprint, this::of)));
   }
 
   private Detail of(Detail plain) {
@@ -536,6 +537,11 @@ public final class Redaction {
   }
 
   private String fingerprint(String plain) {
+    return fingerprint(salt, plain);
+  }
+
+  /** The fingerprint that a redacted report shows. */
+  public static String fingerprint(Salt salt, String plain) {
     return salt.digest(plain).substring(0, FINGERPRINT_DIGITS);
   }
 }

@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -67,9 +68,8 @@ public final class Causes {
 
   /** The number of findings that are errors. */
   public long errors() {
-    return findings.stream()
-        .filter(placed -> placed.finding().severity() == Severity.ERROR)
-        .count();
+    return FurtherKeys.count(
+        findings.stream().map(PlacedFinding::finding).toList(), Severity.ERROR);
   }
 
   /** The findings of each cause, the most urgent cause first. */
@@ -181,7 +181,10 @@ public final class Causes {
 
   private static String counted(List<PlacedFinding> findings) {
     Map<FindingKind, Integer> counts = new LinkedHashMap<>();
-    findings.forEach(placed -> counts.merge(placed.finding().kind(), 1, Integer::sum));
+    findings.forEach(
+        placed ->
+            counts.merge(
+                placed.finding().kind(), FurtherKeys.count(placed.finding()), Integer::sum));
     return counts.entrySet().stream()
         .map(
             count -> {

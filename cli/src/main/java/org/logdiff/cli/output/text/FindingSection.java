@@ -85,7 +85,7 @@ public final class FindingSection {
         2,
         "- ",
         "and "
-            + (group.findings().size() - FindingGroup.FEW)
+            + (group.count() - FindingGroup.FEW)
             + " more: --all and --json list each. The proof of the first follows.");
     page.paragraph(2, "Fingerprint: " + group.fingerprint());
     body(group.first());

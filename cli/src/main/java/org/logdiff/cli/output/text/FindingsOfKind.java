@@ -125,7 +125,11 @@ final class FindingsOfKind implements Cause {
             .collect(Collectors.toCollection(ArrayList::new));
     if (findings.size() > shown) {
       points.set(
-          shown - 1, points.get(shown - 1) + " (" + (findings.size() - shown) + " more like it.)");
+          shown - 1,
+          points.get(shown - 1)
+              + " ("
+              + (PlacedFinding.count(findings) - shown)
+              + " more like it.)");
     }
     return new Paragraph(
         Phrases.style(first.severity()),

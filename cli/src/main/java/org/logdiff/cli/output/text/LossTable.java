@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
@@ -96,10 +97,10 @@ public final class LossTable {
   private String topics() {
     List<Map.Entry<String, List<PlacedFinding>>> topics =
         new ArrayList<>(grouped(LossTable::topic).entrySet());
-    topics.sort(Comparator.comparingInt(topic -> -topic.getValue().size()));
+    topics.sort(Comparator.comparingLong(topic -> -PlacedFinding.count(topic.getValue())));
     List<String> named = new ArrayList<>();
     for (var topic : topics.subList(0, Math.min(topics.size(), MOST_NAMED))) {
-      int count = topic.getValue().size();
+      long count = PlacedFinding.count(topic.getValue());
       named.add(
           "%s (%s%s)"
               .formatted(
@@ -136,18 +137,20 @@ public final class LossTable {
     if (own.stream()
         .flatMap(finding -> choices.apply(finding).stream())
         .anyMatch(choice -> choice.startsWith("tombstone"))) {
-      return atLeast + Phrases.count(own.size(), "tombstone or marker", "tombstones or markers");
+      return atLeast
+          + Phrases.count(FurtherKeys.count(own), "tombstone or marker", "tombstones or markers");
     }
     long tombstones =
         own.stream()
             .filter(finding -> KindTable.of(finding.kind()).lack() == Lack.TOMBSTONE)
-            .count();
+            .mapToLong(FurtherKeys::count)
+            .sum();
     List<String> counts = new ArrayList<>();
     if (tombstones > 0) {
       counts.add(Phrases.count(tombstones, "tombstone", "tombstones"));
     }
-    if (tombstones < own.size()) {
-      counts.add(Phrases.count(own.size() - tombstones, "marker", "markers"));
+    if (tombstones < FurtherKeys.count(own)) {
+      counts.add(Phrases.count(FurtherKeys.count(own) - tombstones, "marker", "markers"));
     }
     return atLeast + String.join(", ", counts);
   }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
@@ -240,9 +241,10 @@ final class MissedRecords implements Cause {
   private String counts() {
     Map<String, Long> byName = new LinkedHashMap<>();
     findings.stream()
-        .map(placed -> placed.finding().kind())
-        .sorted()
-        .forEach(kind -> byName.merge(name(kind), 1L, Long::sum));
+        .map(PlacedFinding::finding)
+        .sorted(Comparator.comparing(Finding::kind))
+        .forEach(
+            each -> byName.merge(name(each.kind()), (long) FurtherKeys.count(each), Long::sum));
     List<String> counts = new ArrayList<>();
     byName.forEach(
         (name, count) ->
@@ -255,7 +257,7 @@ final class MissedRecords implements Cause {
         findings.stream().anyMatch(placed -> MissedKinds.choice(placed.finding()).isPresent());
     return (areUnlistedAmong(findings) ? "at least " : "")
         + (isInDoubt
-            ? Phrases.count(findings.size(), "record", "records")
+            ? Phrases.count(PlacedFinding.count(findings), "record", "records")
                 + " (most likely "
                 + Words.and(counts)
                 + ")"

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Picture;
@@ -147,7 +148,7 @@ public final class Phrases {
   }
 
   private static String tally(List<Finding> findings, Severity severity) {
-    long number = findings.stream().filter(f -> f.severity() == severity).count();
+    long number = FurtherKeys.count(findings, severity);
     String one = name(severity);
     return number == 0 ? "" : count(number, one, one + "s");
   }

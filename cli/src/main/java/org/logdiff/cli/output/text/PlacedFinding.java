@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
@@ -40,6 +41,11 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
         .filter(Objects::nonNull)
         .distinct()
         .toList();
+  }
+
+  /** With the findings that the examples stand for. */
+  public static long count(List<PlacedFinding> findings) {
+    return FurtherKeys.count(findings.stream().map(PlacedFinding::finding).toList());
   }
 
   /** Whether a replica lacks a tombstone or a transaction marker, or is about to miss one. */

@@ -1,0 +1,52 @@
+package org.logdiff.analysis.bulk;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * How a comparison treats a loss of many keys. No verdict, plan or count depends on these options.
+ *
+ * @param scratch returns the space for the keys of one partition
+ * @param storesFindings whether each listed key gets its whole finding. Otherwise only a few
+ *     examples of each loss do, which is much faster
+ * @param choices each chooses findings by their fingerprints, as {@code --known} does. A chosen
+ *     finding is never the example of one that is not chosen, nor the reverse
+ * @param fewKeys up to so many suspicious keys, each key of a partition is an example
+ */
+public record LossOptions(
+    Supplier<Scratch> scratch,
+    boolean storesFindings,
+    List<Predicate<String>> choices,
+    int fewKeys) {
+  /** The library's: each listed key has its finding, in direct memory. */
+  public static final LossOptions DEFAULT =
+      new LossOptions(MemoryScratch::new, true, List.of(), 32);
+
+  public LossOptions in(Supplier<Scratch> space) {
+    return new LossOptions(space, storesFindings, choices, fewKeys);
+  }
+
+  public LossOptions storingFindings(boolean stores) {
+    return new LossOptions(scratch, stores, choices, fewKeys);
+  }
+
+  /**
+   * @param redaction returns the fingerprint that a redacted report shows
+   */
+  public LossOptions settingApart(Set<String> fingerprints, UnaryOperator<String> redaction) {
+    if (fingerprints.isEmpty()) {
+      return this;
+    }
+    Predicate<String> chosen =
+        each -> fingerprints.contains(each) || fingerprints.contains(redaction.apply(each));
+    return new LossOptions(
+        scratch,
+        storesFindings,
+        Stream.concat(choices.stream(), Stream.of(chosen)).toList(),
+        fewKeys);
+  }
+}

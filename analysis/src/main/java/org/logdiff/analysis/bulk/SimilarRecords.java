@@ -1,0 +1,166 @@
+package org.logdiff.analysis.bulk;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import org.logdiff.format.Bytes;
+
+/**
+ * Stores records that resemble a model, each as its differences from that model. The bytes are read
+ * only by this object, so they are no file format, and a new component needs no change here.
+ */
+public final class SimilarRecords<T extends Record> {
+  private enum Tag {
+    AS_MODEL,
+    LONG,
+    INT,
+    TEXT,
+    BYTES,
+    OPTIONAL,
+    OPTIONAL_LONG,
+    LIST,
+    RECORD,
+    CONSTANT
+  }
+
+  private static final List<Tag> TAGS = List.of(Tag.values());
+
+  private record Layout(Constructor<?> constructor, List<Method> accessors) {}
+
+  private static final ClassValue<Layout> LAYOUTS =
+      new ClassValue<>() {
+        @Override
+        protected Layout computeValue(Class<?> type) {
+          List<RecordComponent> components = List.of(type.getRecordComponents());
+          try {
+            return new Layout(
+                type.getConstructor(
+                    components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new)),
+                components.stream().map(RecordComponent::getAccessor).toList());
+          } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(type + " is not public", e);
+          }
+        }
+      };
+
+  private final Scratch scratch;
+  private final Class<T> type;
+  private final T model;
+
+  /** Values of which there are few, such as enum constants, classes and the paths of segments. */
+  private final List<Object> constants = new ArrayList<>();
+
+  private final Map<Object, Integer> indexes = new HashMap<>();
+
+  public SimilarRecords(Scratch scratch, Class<T> type, T model) {
+    this.scratch = scratch;
+    this.type = type;
+    this.model = model;
+  }
+
+  /** Returns the record's address. For one thread, and before any record is read. */
+  public long put(T record) {
+    Block out = new Block();
+    write(record, model, out);
+    return scratch.put(out.drain());
+  }
+
+  public T get(long address) {
+    return type.cast(read(model, new Block(scratch.get(address))));
+  }
+
+  private void write(Object value, Object like, Block out) {
+    if (Objects.equals(value, like)) {
+      tag(Tag.AS_MODEL, out);
+    } else if (value instanceof Long number) {
+      tag(Tag.LONG, out).putLong(number);
+    } else if (value instanceof Integer number) {
+      tag(Tag.INT, out).putLong(number);
+    } else if (value instanceof String text) {
+      tag(Tag.TEXT, out).putText(text);
+    } else if (value instanceof Bytes bytes) {
+      tag(Tag.BYTES, out).putBytes(bytes);
+    } else if (value instanceof Optional<?> optional) {
+      write(optional.orElse(null), content(like), tag(Tag.OPTIONAL, out));
+    } else if (value instanceof OptionalLong optional && optional.isPresent()) {
+      tag(Tag.OPTIONAL_LONG, out).putLong(optional.getAsLong());
+    } else if (value instanceof List<?> list) {
+      tag(Tag.LIST, out).putLong(list.size());
+      for (int i = 0; i < list.size(); i++) {
+        write(list.get(i), element(like, i), out);
+      }
+    } else if (value instanceof Record) {
+      tag(Tag.RECORD, out).putLong(indexOf(value.getClass()));
+      for (Method accessor : LAYOUTS.get(value.getClass()).accessors()) {
+        write(component(value, accessor), component(like, accessor), out);
+      }
+    } else {
+      tag(Tag.CONSTANT, out).putLong(indexOf(value));
+    }
+  }
+
+  private Object read(Object like, Block in) {
+    return switch (TAGS.get(in.getInt())) {
+      case AS_MODEL -> like;
+      case LONG -> Long.valueOf(in.getLong());
+      case INT -> Integer.valueOf(in.getInt());
+      case TEXT -> in.getText();
+      case BYTES -> in.getBytes();
+      case OPTIONAL -> Optional.ofNullable(read(content(like), in));
+      case OPTIONAL_LONG -> OptionalLong.of(in.getLong());
+      case LIST ->
+          IntStream.range(0, in.getInt()).mapToObj(i -> read(element(like, i), in)).toList();
+      case RECORD -> readRecord(like, in);
+      case CONSTANT -> constants.get(in.getInt());
+    };
+  }
+
+  private Object readRecord(Object like, Block in) {
+    Layout layout = LAYOUTS.get((Class<?>) constants.get(in.getInt()));
+    Object[] components = new Object[layout.accessors().size()];
+    Arrays.setAll(components, i -> read(component(like, layout.accessors().get(i)), in));
+    try {
+      return layout.constructor().newInstance(components);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot call " + layout.constructor(), e);
+    }
+  }
+
+  private static Block tag(Tag tag, Block out) {
+    return out.putLong(tag.ordinal());
+  }
+
+  private int indexOf(Object constant) {
+    return indexes.computeIfAbsent(
+        constant,
+        added -> {
+          constants.add(added);
+          return constants.size() - 1;
+        });
+  }
+
+  private static Object content(Object value) {
+    return value instanceof Optional<?> optional ? optional.orElse(null) : null;
+  }
+
+  private static Object element(Object value, int index) {
+    return value instanceof List<?> list && index < list.size() ? list.get(index) : null;
+  }
+
+  private static Object component(Object value, Method accessor) {
+    try {
+      return accessor.getDeclaringClass().isInstance(value) ? accessor.invoke(value) : null;
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot call " + accessor, e);
+    }
+  }
+}

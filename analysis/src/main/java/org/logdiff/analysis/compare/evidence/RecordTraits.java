@@ -1,0 +1,296 @@
+package org.logdiff.analysis.compare.evidence;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.compare.scan.RecordGaps;
+import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.RecentAnswers;
+import org.logdiff.analysis.transaction.TransactionEnd;
+import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.format.index.AbortedTxn;
+import org.logdiff.format.snapshot.ProducerEntry;
+
+/**
+ * Everything that the diagnosis can ask about a record, apart from its exact offset. A rule that
+ * asks for more must add its question here, which {@code LossLawTest} checks.
+ */
+final class RecordTraits {
+  /** The rules ask for room for a tombstone, an ABORT and a COMMIT at most. */
+  private static final int GAPS_ASKED_FOR = 3;
+
+  private final List<Replica> replicas;
+  private final List<ReplicaRange> ranges;
+  private final PartitionTransactions transactions;
+
+  /** The offsets at which a log begins, ends, or is hidden by damage. */
+  private final long[] rangeBounds;
+
+  /** Those, and the offsets of elections and restarts, with the last gaps below each. */
+  private final long[] zoneBounds;
+
+  private final long[] abortedFirstOffsets;
+  private final Map<Long, List<ProducerEntry>> openInSnapshots;
+  private final Map<List<Long>, Object> recentTransactions = new HashMap<>();
+  private final RecentAnswers<Map.Entry<TransactionPart, Boolean>, Object> recentParts =
+      new RecentAnswers<>(asked -> traitsOf(asked.getKey(), asked.getValue()));
+
+  /** By replica and segment: the offset after the last batch, or 0 until that is asked for. */
+  private final long[][] segmentEnds;
+
+  private final BatchLocator locator = new BatchLocator();
+
+  /**
+   * @param transaction null without one, a {@link Committed}, or else its producer and first offset
+   * @param betweenSegments each replica and segment after whose last batch the record is missing
+   */
+  record Traits(
+      int holders,
+      boolean isTombstone,
+      Object transaction,
+      int zone,
+      List<Integer> betweenSegments) {}
+
+  /**
+   * A transaction whose COMMIT nothing disputes. All numbers are masks of replicas.
+   *
+   * @param abortedLater where a later ABORT of the producer can have ended a tombstone's
+   *     transaction
+   */
+  private record Committed(int holders, int withMarker, int endingWithCommit, int abortedLater) {}
+
+  RecordTraits(PartitionContext context, PartitionTransactions transactions, RecordGaps gaps) {
+    replicas = context.replicas();
+    ranges = context.ranges();
+    this.transactions = transactions;
+    rangeBounds = ranges.stream().flatMapToLong(RecordTraits::bounds).sorted().distinct().toArray();
+    zoneBounds =
+        Stream.of(
+                LongStream.of(rangeBounds),
+                LongStream.of(context.lastStableOffsets()),
+                replicas.stream().flatMapToLong(RecordTraits::events),
+                loggedBounds(context),
+                segmentsAround(rangeBounds))
+            .flatMapToLong(each -> each)
+            .flatMap(
+                bound ->
+                    LongStream.concat(
+                        LongStream.of(bound),
+                        gaps.lastBelow(bound, GAPS_ASKED_FOR).stream()
+                            .mapToLong(OffsetRange::first)))
+            .sorted()
+            .distinct()
+            .toArray();
+    abortedFirstOffsets =
+        replicas.stream()
+            .flatMap(replica -> replica.abortedEntries().stream())
+            .mapToLong(AbortedTxn::firstOffset)
+            .sorted()
+            .toArray();
+    openInSnapshots =
+        replicas.stream()
+            .flatMap(replica -> replica.snapshots().stream())
+            .flatMap(snapshot -> snapshot.state().producerEntries().stream())
+            .filter(ProducerEntry::hasOpenTransaction)
+            .collect(Collectors.groupingBy(ProducerEntry::producerId));
+    segmentEnds =
+        replicas.stream()
+            .map(replica -> new long[replica.segments().size()])
+            .toArray(long[][]::new);
+  }
+
+  private static LongStream bounds(ReplicaRange range) {
+    return LongStream.concat(
+        LongStream.of(range.start(), range.end()),
+        range.unknown().stream()
+            .flatMapToLong(
+                hidden -> LongStream.of(hidden.first(), hidden.last(), hidden.last() + 1)));
+  }
+
+  private static LongStream loggedBounds(PartitionContext context) {
+    return IntStream.range(0, context.replicas().size())
+        .boxed()
+        .flatMap(r -> context.loggedAbsences(r).stream())
+        .flatMap(lines -> lines.dated().stream())
+        .flatMapToLong(absence -> LongStream.of(absence.firstOffset(), absence.endOffset()))
+        .filter(offset -> offset > 0 && offset < Long.MAX_VALUE);
+  }
+
+  private static LongStream events(Replica replica) {
+    return Stream.of(
+            replica.cleanedTo().stream(),
+            replica.leaderEpochs().entries().stream().mapToLong(LeaderEpochs.Entry::startOffset),
+            replica.snapshots().stream()
+                .mapToLong(Replica.SnapshotAt::offset)
+                .filter(offset -> !replica.isSegmentBase(offset)))
+        .flatMapToLong(each -> each);
+  }
+
+  /** A value that only a damaged segment has is doubted, wherever it lies in that segment. */
+  private LongStream segmentsAround(long[] offsets) {
+    return IntStream.range(0, replicas.size())
+        .filter(r -> !ranges.get(r).unknown().isEmpty())
+        .mapToObj(replicas::get)
+        .flatMapToLong(
+            replica ->
+                LongStream.of(offsets)
+                    .mapToInt(replica::segmentOf)
+                    .flatMap(
+                        segment ->
+                            IntStream.range(
+                                Math.max(0, segment - 1),
+                                Math.min(replica.segments().size(), segment + 2)))
+                    .mapToLong(segment -> replica.segments().get(segment).baseOffset()));
+  }
+
+  /**
+   * A key's records without those that cannot matter, the latest first. A record cannot matter if
+   * the next one supersedes it on each replica that has it, whatever became of any transaction.
+   */
+  List<KeyRecord> relevant(List<KeyRecord> history) {
+    if (history.size() <= 1) {
+      return history;
+    }
+    List<KeyRecord> kept = new ArrayList<>();
+    for (int i = history.size() - 1; i >= 0; i--) {
+      if (kept.isEmpty() || !isSuperseded(history.get(i), kept.get(kept.size() - 1))) {
+        kept.add(history.get(i));
+      }
+    }
+    return kept;
+  }
+
+  private boolean isSuperseded(KeyRecord record, KeyRecord next) {
+    return (record.mask() & ~next.mask()) == 0
+        && (!record.isTombstone() || next.isTombstone())
+        && record.isTransactional() == next.isTransactional()
+        && rank(rangeBounds, record.offset()) == rank(rangeBounds, next.offset())
+        && (!record.isTransactional()
+            || (transactionOf(record) instanceof Committed
+                && transactionOf(next) instanceof Committed));
+  }
+
+  Traits of(KeyRecord record) throws IOException {
+    List<Integer> betweenSegments = new ArrayList<>(0);
+    for (int r = 0; r < replicas.size(); r++) {
+      if (!record.isOn(r) && !record.isTombstone() && ranges.get(r).covers(record.offset())) {
+        int segment = replicas.get(r).segmentOf(record.offset());
+        if (record.offset() >= endOf(r, segment)) {
+          betweenSegments.addAll(List.of(r, segment));
+        }
+      }
+    }
+    return new Traits(
+        record.mask(),
+        record.isTombstone(),
+        record.isTransactional() ? transactionOf(record) : null,
+        zoneOf(record.offset()),
+        betweenSegments);
+  }
+
+  int zoneOf(long offset) {
+    return rank(zoneBounds, offset);
+  }
+
+  /** How many of the bounds are at or below an offset. */
+  private static int rank(long[] bounds, long offset) {
+    return Math.abs(Arrays.binarySearch(bounds, offset) + 1);
+  }
+
+  private long endOf(int r, int segment) throws IOException {
+    List<Segment> segments = replicas.get(r).segments();
+    if (segment + 1 == segments.size()) {
+      return Long.MAX_VALUE;
+    }
+    if (segmentEnds[r][segment] == 0) {
+      long baseOffset = segments.get(segment).baseOffset();
+      long low = baseOffset;
+      long high = segments.get(segment + 1).baseOffset();
+      while (low < high) {
+        long middle = (low + high) >>> 1;
+        Optional<BatchLocator.Located> batch =
+            locator.firstEndingAtOrAbove(replicas.get(r), middle);
+        if (batch.isPresent() && batch.get().segment().baseOffset() == baseOffset) {
+          low = batch.get().header().lastOffset() + 1;
+        } else {
+          high = middle;
+        }
+      }
+      segmentEnds[r][segment] = low == 0 ? -1 : low;
+    }
+    return segmentEnds[r][segment];
+  }
+
+  private Object transactionOf(KeyRecord record) {
+    if (recentTransactions.size() > Short.MAX_VALUE) {
+      recentTransactions.clear();
+    }
+    return recentTransactions.computeIfAbsent(
+        List.of(record.batchBaseOffset(), record.producerId(), record.isTombstone() ? 1L : 0L),
+        batch ->
+            transactions
+                .ledger()
+                .partOf(record.producerId(), record.batchBaseOffset())
+                .<Object>map(part -> recentParts.to(Map.entry(part, record.isTombstone())))
+                .orElse(List.of()));
+  }
+
+  private Object traitsOf(TransactionPart part, boolean isOfTombstone) {
+    return isUndisputed(part)
+        ? committed(part, isOfTombstone)
+        : List.of(part.producerId(), part.firstOffset());
+  }
+
+  private boolean isUndisputed(TransactionPart part) {
+    return transactions.of(part.producerId(), part.firstOffset()) == Outcomes.Outcome.COMMITTED
+        && !transactions.isKept(part)
+        && part.data().stream()
+            .noneMatch(data -> hasAbortedEntry(data.firstOffset(), data.lastOffset()))
+        && openInSnapshots.getOrDefault(part.producerId(), List.of()).stream()
+            .noneMatch(
+                open ->
+                    open.currentTxnFirstOffset() <= part.lastOffset()
+                        && open.lastOffset() >= part.lastOffset());
+  }
+
+  private boolean hasAbortedEntry(long first, long last) {
+    int found = Arrays.binarySearch(abortedFirstOffsets, first);
+    return found >= 0
+        || (~found < abortedFirstOffsets.length && abortedFirstOffsets[~found] <= last);
+  }
+
+  private Committed committed(TransactionPart part, boolean isOfTombstone) {
+    Optional<TransactionEnd> end = transactions.endOf(part);
+    long endOffset = end.map(TransactionEnd::offset).orElse(part.lastOffset());
+    int endingWithCommit = 0;
+    int abortedLater = 0;
+    for (int r = 0; r < replicas.size(); r++) {
+      if (transactions.endsOtherwise(r, part, false)) {
+        endingWithCommit |= 1 << r;
+      } else if (isOfTombstone
+          && transactions.ledger().possibleAbortOn(r, part, endOffset).isPresent()) {
+        abortedLater |= 1 << r;
+      }
+    }
+    return new Committed(
+        part.holders(),
+        end.map(TransactionEnd::fullMask).orElse(0),
+        endingWithCommit,
+        abortedLater);
+  }
+}

@@ -1,0 +1,195 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.bulk.Block;
+import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.bulk.ListWriter;
+import org.logdiff.analysis.bulk.SimilarRecords;
+import org.logdiff.analysis.compare.evidence.KeyGroups;
+import org.logdiff.analysis.compare.evidence.KeyProgress;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.compare.evidence.ScanRequest;
+import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.key.LongTable;
+import org.logdiff.analysis.report.Fault;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.format.Bytes;
+
+/** Writes the keys of a loss that are not its examples to scratch space. */
+final class FurtherFindings {
+  private static final long NONE = -1;
+
+  private final PartitionContext context;
+  private final KeyGroups groups;
+  private final ScanRequest request;
+  private final Maker maker;
+  private final boolean isKept;
+  private final Map<String, FurtherKeys> byExample = new HashMap<>();
+
+  /** Makes the findings that name one suspicious key. */
+  interface Maker {
+    List<Finding> of(int key) throws IOException;
+  }
+
+  /**
+   * All of a finding that the assessment and the plan depend on, apart from its key and offsets.
+   *
+   * @param record the index of the finding's value among the key's relevant records
+   * @param node as fingerprints name the replica
+   */
+  record Form(
+      FindingKind kind,
+      String partition,
+      String topicId,
+      String node,
+      int record,
+      List<Object> judgement) {
+    String fingerprint(KeyHash key, long valueOffset) {
+      return Fingerprint.of(kind, partition, topicId, node, key, valueOffset);
+    }
+  }
+
+  /**
+   * @param address of the stored finding, or {@link #NONE}
+   */
+  private record Row(Bytes key, long valueOffset, long address, long findingOffset) {
+    void write(Block out) {
+      out.putBytes(key).putLong(valueOffset).putLong(address).putLong(findingOffset);
+    }
+
+    static Row read(Block in) {
+      return new Row(in.getBytes(), in.getLong(), in.getLong(), in.getLong());
+    }
+
+    FurtherKeys.Member asMember(Form form, SimilarRecords<Finding> stored) {
+      return new FurtherKeys.Member(
+          key,
+          valueOffset,
+          () -> form.fingerprint(KeyHash.of(key), valueOffset),
+          address == NONE
+              ? null
+              : new FurtherKeys.Stored(
+                  findingOffset == NONE ? null : findingOffset, () -> stored.get(address)));
+    }
+  }
+
+  /**
+   * @param isKept false for a draft that only shows what an answer of the operator would decide
+   */
+  FurtherFindings(PartitionEvidence evidence, ScanRequest request, Maker maker, boolean isKept) {
+    context = evidence.context();
+    groups = evidence.details().orElseThrow().groups();
+    this.request = request;
+    this.maker = maker;
+    this.isKept = isKept;
+  }
+
+  List<Form> formsOf(int key) throws IOException {
+    return maker.of(key).stream().map(finding -> formOf(finding, key)).toList();
+  }
+
+  private Form formOf(Finding finding, int key) {
+    String node =
+        PartitionContext.nodeOf(
+            context.replicas().stream()
+                .filter(each -> each.name().equals(finding.replica()))
+                .findFirst()
+                .orElse(null));
+    int record =
+        groups.relevantRecords(key).stream()
+            .map(KeyRecord::offset)
+            .toList()
+            .indexOf(FindingOffsets.of(finding));
+    return new Form(
+        finding.kind(),
+        context.partition(),
+        context.topicId(),
+        node,
+        record,
+        List.of(
+            FindingGroup.cause(finding),
+            finding.confidence(),
+            finding.detail().facts(),
+            Optional.ofNullable(finding.fault()).map(Fault::event)));
+  }
+
+  /** As a mask: which of a key's findings the options set apart. */
+  long setApart(List<Form> forms, int key) {
+    long mask = 0;
+    for (Predicate<String> choice : request.listing().options().choices()) {
+      for (Form form : forms) {
+        mask = mask << 1 | (isKept && choice.test(fingerprint(form, key)) ? 1 : 0);
+      }
+    }
+    return mask;
+  }
+
+  private String fingerprint(Form form, int key) {
+    return form.fingerprint(groups.histories().suspects().hashOf(key), valueOffset(form, key));
+  }
+
+  private long valueOffset(Form form, int key) {
+    return groups.relevantRecords(key).get(form.record).offset();
+  }
+
+  /** Stores one finding of each of some keys, for the example's finding of the same form. */
+  void store(Form form, int example, IntStream keys) throws IOException {
+    if (!isKept) {
+      return;
+    }
+    ScanRequest.Listing listing = request.listing();
+    int storedKeys = listing.options().storesFindings() ? listing.mostKeys() : 0;
+    SimilarRecords<Finding> stored =
+        new SimilarRecords<>(
+            listing.scratch(),
+            Finding.class,
+            storedKeys == 0 ? null : finding(form, example).orElseThrow());
+    ListWriter<Row> rows = new ListWriter<>(listing.scratch(), Row::write, Row::read);
+    try (LongTable byOffset = new LongTable(request.memory(), 2)) {
+      keys.forEach(key -> byOffset.addRow(valueOffset(form, key), key));
+      byOffset.sort();
+      KeyProgress progress =
+          new KeyProgress(request, "listing the keys of a loss", byOffset.size());
+      for (int row = 0; row < byOffset.size(); row++) {
+        int key = byOffset.getInt(row, 1);
+        Optional<Finding> whole = key < storedKeys ? finding(form, key) : Optional.empty();
+        rows.add(
+            new Row(
+                groups.histories().bytesOf(key),
+                byOffset.get(row, 0),
+                whole.map(stored::put).orElse(NONE),
+                whole.map(Finding::offset).orElse(NONE)));
+        progress.advance(1);
+      }
+    }
+    byExample.put(
+        fingerprint(form, example),
+        new FurtherKeys(LazyList.map(rows.toList(), row -> row.asMember(form, stored))));
+  }
+
+  private Optional<Finding> finding(Form form, int key) throws IOException {
+    String fingerprint = fingerprint(form, key);
+    return maker.of(key).stream()
+        .filter(each -> each.fingerprint().equals(fingerprint))
+        .findFirst()
+        .map(request.listing().withExhibits());
+  }
+
+  /** An example's finding with the findings that it stands for. */
+  Finding addedTo(Finding finding) {
+    FurtherKeys further = byExample.get(finding.fingerprint());
+    return further == null ? finding : finding.withDetail(finding.detail().with(further));
+  }
+}

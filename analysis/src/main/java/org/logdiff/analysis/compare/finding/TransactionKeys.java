@@ -1,0 +1,146 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.KeyListDigest;
+import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.replica.key.LongTable;
+import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.Alignment;
+import org.logdiff.analysis.replica.walk.ParallelWalk;
+import org.logdiff.analysis.replica.walk.QuietScan;
+import org.logdiff.analysis.replica.walk.ReplicaCursor;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.batch.SegmentCursor;
+
+/** Counts the distinct keys that any replica still has of some transactions, in one pass. */
+final class TransactionKeys implements AutoCloseable {
+  /**
+   * @param offsets from the transaction's first record to its last
+   */
+  record Data(long producerId, OffsetRange offsets) {}
+
+  private final List<Data> transactions;
+  private final Map<Long, List<Integer>> byProducer;
+
+  /** For each record: 16 bytes of its key's SHA-256, and its transaction's index. */
+  private final LongTable hashes;
+
+  private final Map<Integer, Set<Bytes>> examples = new HashMap<>();
+
+  TransactionKeys(List<Data> transactions, PagePool memory) {
+    this.transactions = transactions;
+    byProducer =
+        IntStream.range(0, transactions.size())
+            .boxed()
+            .collect(Collectors.groupingBy(i -> transactions.get(i).producerId));
+    hashes = new LongTable(memory, 3);
+  }
+
+  Map<Data, LossDetail.Keys> read(
+      ParallelWalk walk, List<ReplicaRange> ranges, LongConsumer progress) throws IOException {
+    long[] from = new long[ranges.size()];
+    Arrays.fill(
+        from, transactions.stream().mapToLong(each -> each.offsets.first()).min().orElseThrow());
+    walk.walkFrom(
+        from,
+        Scan::new,
+        scan ->
+            scan.first.forEach(
+                (index, keys) -> keys.forEach(key -> addExample(examples, index, () -> key))),
+        progress);
+    hashes.sort();
+    long[] counts = new long[transactions.size()];
+    List<KeyListDigest> digests = transactions.stream().map(any -> new KeyListDigest()).toList();
+    for (int row = 0; row < hashes.size(); row++) {
+      if (row == 0 || differs(row, 0) || differs(row, 1) || differs(row, 2)) {
+        counts[hashes.getInt(row, 2)]++;
+        digests.get(hashes.getInt(row, 2)).add(hashes.get(row, 0), hashes.get(row, 1));
+      }
+    }
+    Map<Data, LossDetail.Keys> keys = new HashMap<>();
+    for (int i = 0; i < counts.length; i++) {
+      OffsetRange offsets = transactions.get(i).offsets;
+      boolean areAll =
+          ranges.stream().noneMatch(range -> range.mayHide(offsets.first(), offsets.last()));
+      keys.put(
+          transactions.get(i),
+          new LossDetail.Keys(
+              examples.getOrDefault(i, Set.of()).stream().map(KeyEvidence::new).toList(),
+              counts[i],
+              areAll,
+              areAll ? digests.get(i).toString() : null));
+    }
+    return keys;
+  }
+
+  private boolean differs(int row, int column) {
+    return hashes.get(row, column) != hashes.get(row - 1, column);
+  }
+
+  private static void addExample(
+      Map<Integer, Set<Bytes>> into, int transaction, Supplier<Bytes> key) {
+    Set<Bytes> own = into.computeIfAbsent(transaction, any -> new LinkedHashSet<>());
+    if (own.size() < LossDetail.Keys.MOST_EXAMPLES) {
+      own.add(key.get());
+    }
+  }
+
+  private final class Scan extends QuietScan {
+    private final Map<Integer, Set<Bytes>> first = new HashMap<>();
+    private final MessageDigest sha256 = Fingerprint.digest("SHA-256");
+
+    @Override
+    public boolean wantsRecordsOf(int mask, ReplicaCursor cursor, Alignment alignment) {
+      SegmentCursor batch = cursor.span();
+      return batch.recordsCount() > 0
+          && candidates(batch).stream()
+              .map(transactions::get)
+              .anyMatch(
+                  each ->
+                      each.offsets.first() <= batch.lastOffset()
+                          && batch.baseOffset() <= each.offsets.last());
+    }
+
+    private List<Integer> candidates(SegmentCursor batch) {
+      return batch.isControl() ? List.of() : byProducer.getOrDefault(batch.producerId(), List.of());
+    }
+
+    @Override
+    public void record(long offset, int mask, boolean areEqualBytes, Alignment alignment) {
+      ReplicaCursor cursor = alignment.cursor(Alignment.lowestOf(mask));
+      RecordCursor record = cursor.records();
+      for (int index : candidates(cursor.span())) {
+        if (record.hasKey() && transactions.get(index).offsets.contains(offset)) {
+          addExample(first, index, () -> record.key().orElseThrow());
+          sha256.update(record.array(), record.keyAt(), record.keyLength());
+          ByteBuffer hash = ByteBuffer.wrap(sha256.digest());
+          synchronized (hashes) {
+            hashes.addRow(hash.getLong(), hash.getLong(), index);
+          }
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    hashes.close();
+  }
+}

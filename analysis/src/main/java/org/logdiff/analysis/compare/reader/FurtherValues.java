@@ -1,0 +1,132 @@
+package org.logdiff.analysis.compare.reader;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.replica.key.LongTable;
+import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.report.GroupStanding.Standing;
+import org.logdiff.analysis.witness.GroupPosition;
+
+/**
+ * The wrong values that one finding is the example of, and how each consumer group has passed them.
+ */
+final class FurtherValues {
+  private final WrongRecords example;
+  private final List<FurtherKeys.Member> members;
+  private final long firstOffset;
+  private final long lastOffset;
+  private final Map<String, Passed> byGroup = new HashMap<>();
+
+  /** Read only if a group has committed an offset between the first and the last. */
+  private LongTable offsets;
+
+  /**
+   * Values that a group stands to in one way: the first of them, how it was passed, and all of
+   * them.
+   */
+  record Part(WrongRecords first, Passage passage, List<FurtherKeys.Member> members) {}
+
+  /** The sets have indexes of values. A value can have been passed several times. */
+  private static final class Passed {
+    final Map<Standing, BitSet> values = new EnumMap<>(Standing.class);
+    final Map<Standing, Map.Entry<Integer, Passage>> lowest = new EnumMap<>(Standing.class);
+    final BitSet acknowledged = new BitSet();
+
+    void note(int from, int until, Passage passage) {
+      // An acknowledgement tells the time; a share group's start offset only follows it later.
+      BitSet ignored = passage.isAcknowledgement() ? new BitSet() : acknowledged;
+      for (int at = ignored.nextClearBit(from); at < until; ) {
+        int next = ignored.nextSetBit(at);
+        int end = next < 0 ? until : Math.min(until, next);
+        values.computeIfAbsent(passage.standing(), any -> new BitSet()).set(at, end);
+        lowest.merge(
+            passage.standing(),
+            Map.entry(at, passage),
+            (known, other) -> known.getKey() <= other.getKey() ? known : other);
+        at = ignored.nextClearBit(end);
+      }
+      if (passage.isAcknowledgement()) {
+        acknowledged.set(from, until);
+      }
+    }
+  }
+
+  FurtherValues(WrongRecords example) {
+    this.example = example;
+    members = FurtherKeys.of(example.finding());
+    firstOffset = members.get(0).valueOffset();
+    lastOffset = members.get(members.size() - 1).valueOffset();
+  }
+
+  String replica() {
+    return example.finding().replica();
+  }
+
+  /** Notes that a group has passed the offsets from one until another, which is exclusive. */
+  void note(
+      String group, long fromOffset, long untilOffset, Function<WrongRecords, Passage> passage) {
+    int from = indexOf(fromOffset);
+    int until = indexOf(untilOffset);
+    if (from < until) {
+      Passed passed = byGroup.computeIfAbsent(group, any -> new Passed());
+      // The committed offset can prove more about the last value than about those before it.
+      passed.note(from, until - 1, passage.apply(at(from)));
+      passed.note(until - 1, until, passage.apply(at(until - 1)));
+    }
+  }
+
+  /**
+   * Each value is in the part of its gravest passage.
+   *
+   * @param notYet for the values that the group has not reached, or will reach again
+   */
+  List<Part> partsOf(GroupPosition last, Passage notYet) {
+    Passed passed = byGroup.getOrDefault(last.group(), new Passed());
+    BitSet left = new BitSet();
+    left.set(0, members.size());
+    BitSet behind = (BitSet) passed.acknowledged.clone();
+    behind.set(0, indexOf(last.offset()));
+    List<Part> parts = new ArrayList<>();
+    passed.values.forEach(
+        (standing, values) -> {
+          BitSet own = (BitSet) values.clone();
+          own.and(left);
+          if (standing == Standing.SPARED) {
+            own.and(behind);
+          }
+          left.andNot(own);
+          add(own, passed.lowest.get(standing).getValue(), parts);
+        });
+    add(left, notYet, parts);
+    return parts;
+  }
+
+  private void add(BitSet values, Passage passage, List<Part> parts) {
+    if (!values.isEmpty()) {
+      parts.add(new Part(at(values.nextSetBit(0)), passage, LazyList.select(members, values)));
+    }
+  }
+
+  private WrongRecords at(int index) {
+    return example.at(offsets == null ? members.get(index).valueOffset() : offsets.get(index, 0));
+  }
+
+  /** Of the first value at or above an offset. */
+  private int indexOf(long offset) {
+    if (offset <= firstOffset || offset > lastOffset) {
+      return offset <= firstOffset ? 0 : members.size();
+    }
+    if (offsets == null) {
+      offsets = new LongTable(new PagePool((long) Long.BYTES * members.size()), 1);
+      members.forEach(member -> offsets.addRow(member.valueOffset()));
+    }
+    return offsets.firstAtOrAbove(offset);
+  }
+}

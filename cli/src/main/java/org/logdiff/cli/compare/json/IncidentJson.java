@@ -1,0 +1,131 @@
+package org.logdiff.cli.compare.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.DifferingKeys;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.compare.summary.ComparisonSummary;
+import org.logdiff.cli.compare.summary.PartitionSummary;
+import org.logdiff.cli.output.json.BrokerName;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.json.NotExaminedJson;
+import org.logdiff.cli.output.json.RunJson;
+import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
+
+/**
+ * The short document for an incident report, as docs/schema/logdiff-incident-1.schema.json
+ * describes it.
+ */
+public record IncidentJson(
+    String schema,
+    ToolJson tool,
+    RunJson run,
+    @JsonInclude(JsonInclude.Include.NON_NULL) RequestJson request,
+    @JsonProperty("isRedacted") boolean isRedacted,
+    String verdict,
+    long replicasNotCompared,
+    List<LossJson> losses,
+    List<ActionJson> plan,
+    List<ComparedJson> partitions,
+    List<String> healthyPartitions,
+    List<String> failures,
+    List<NotExaminedJson> notExamined,
+    @JsonInclude(JsonInclude.Include.NON_NULL) StateSummaryJson state) {
+  public static final String SCHEMA = "logdiff-incident/1";
+
+  record ActionJson(
+      String type,
+      String effect,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @BrokerName String broker,
+      List<String> partitions,
+      String title) {
+    static ActionJson of(Action action) {
+      return new ActionJson(
+          action.type().id(),
+          Names.hyphenated(action.type().effect()),
+          action.broker() == null ? null : action.broker().name(),
+          action.targets().stream()
+              .filter(target -> !target.assessment().isLogDir())
+              .map(Target::partition)
+              .distinct()
+              .toList(),
+          PlanWords.of(action).title());
+    }
+  }
+
+  record ComparedJson(
+      String partition,
+      String topicId,
+      String verdict,
+      List<DirectoryJson> replicas,
+      long differingKeys,
+      int findingsKnown,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String premises,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NotExaminedJson> notExamined) {
+    static ComparedJson of(PartitionReport report) {
+      DifferingKeys differing = report.background().differingKeys();
+      return new ComparedJson(
+          report.partition(),
+          report.topicId(),
+          Names.of(report.verdict()),
+          report.replicas().stream()
+              .map(each -> new DirectoryJson(each.name(), each.nodeId(), each.directory()))
+              .toList(),
+          differing.listed().size() + differing.notListed(),
+          report.findingsKnown(),
+          report.background().premises().inWords(),
+          report.notExamined().stream().map(NotExaminedJson::of).toList());
+    }
+  }
+
+  record DirectoryJson(@BrokerName String name, Integer nodeId, Path directory) {}
+
+  static IncidentJson of(
+      Result<ComparisonReport> result,
+      ToolJson tool,
+      RunJson run,
+      RequestJson request,
+      KeyDisclosure keys,
+      StateSummaryJson state) {
+    ComparisonReport report = result.report();
+    ComparisonSummary summary = new ComparisonSummary(result);
+    Map<Boolean, List<PartitionReport>> byHealth =
+        summary.partitions().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    each ->
+                        each.isHealthy()
+                            && each.report().findingsKnown() == 0
+                            && each.report().notExamined().isEmpty(),
+                    Collectors.mapping(PartitionSummary::report, Collectors.toList())));
+    return new IncidentJson(
+        SCHEMA,
+        tool,
+        run,
+        request,
+        keys.salt().isPresent(),
+        Names.of(report.verdict()),
+        report.replicasNotCompared(),
+        summary.gravestFirst().stream()
+            .map(PartitionSummary::report)
+            .flatMap(
+                each -> LossJson.allOf(each, result.partition(each.partition()).assessment(), keys))
+            .toList(),
+        result.plan().actions().stream().map(ActionJson::of).toList(),
+        byHealth.get(false).stream().map(ComparedJson::of).toList(),
+        byHealth.get(true).stream().map(PartitionReport::partition).toList(),
+        report.failures(),
+        report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        state);
+  }
+}

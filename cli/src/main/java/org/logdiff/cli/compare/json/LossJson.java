@@ -1,0 +1,197 @@
+package org.logdiff.cli.compare.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.KeyListDigest;
+import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.GroupStanding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.cli.compare.summary.Loss;
+import org.logdiff.cli.output.json.BrokerName;
+import org.logdiff.cli.output.json.KeyJson;
+import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.format.Bytes;
+
+/**
+ * One entry of an {@link IncidentJson}: the findings of one cause on one replica of a partition.
+ */
+record LossJson(
+    String partition,
+    String id,
+    String severity,
+    String fingerprint,
+    String summary,
+    long count,
+    @BrokerName String replica,
+    @BrokerName List<String> wrong,
+    @BrokerName List<String> correct,
+    String confidence,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> otherCauses,
+    List<OutageJson> outages,
+    List<Long> offsets,
+    List<Long> likeliestOffsets,
+    List<Long> producerIds,
+    List<String> transactionalIds,
+    Long keys,
+    String keysDigest,
+    List<GroupJson> groups,
+    List<ExampleJson> examples) {
+  /** Up to so many findings without a key get an entry each, although they have one cause. */
+  private static final int SINGLE_ENTRIES = 10;
+
+  record OutageJson(String from, String until) {
+    static OutageJson of(TimelineEntry absence) {
+      return new OutageJson(
+          Instant.ofEpochMilli(absence.fromMs()).toString(),
+          absence.untilMs() == null ? null : Instant.ofEpochMilli(absence.untilMs()).toString());
+    }
+  }
+
+  record GroupJson(String group, String standing) {}
+
+  record ExampleJson(
+      KeyJson key, List<String> reasoning, List<String> assumptions, List<PlaceJson> exhibits) {
+    static ExampleJson of(Finding finding, KeyDisclosure keys) {
+      return new ExampleJson(
+          KeyJson.of(finding.key(), keys),
+          finding.reasoning().stream()
+              .map(step -> step.statement() + " [" + Names.of(step.confidence()) + "]")
+              .toList(),
+          finding.assumptions(),
+          finding.exhibits().stream().map(PlaceJson::of).toList());
+    }
+  }
+
+  record PlaceJson(
+      @BrokerName String replica,
+      Path file,
+      long position,
+      long length,
+      String shows,
+      String sha256) {
+    static PlaceJson of(Exhibit exhibit) {
+      return new PlaceJson(
+          exhibit.replica(),
+          exhibit.file(),
+          exhibit.position(),
+          exhibit.length(),
+          exhibit.shows(),
+          exhibit.content() == null ? null : exhibit.content().sha256());
+    }
+  }
+
+  static Stream<LossJson> allOf(PartitionReport report, Assessment assessment, KeyDisclosure keys) {
+    return FindingGroup.of(report.findings()).stream()
+        .flatMap(
+            group ->
+                group.first().key() != null || group.count() > SINGLE_ENTRIES
+                    ? Stream.of(group)
+                    : group.findings().stream().map(each -> new FindingGroup(List.of(each))))
+        .map(group -> of(group, report, assessment, keys));
+  }
+
+  private static LossJson of(
+      FindingGroup group, PartitionReport report, Assessment assessment, KeyDisclosure disclosure) {
+    List<Finding> findings = group.findings();
+    Finding first = group.first();
+    Loss loss = new Loss(PlacedFinding.of(report.partition(), findings, assessment));
+    Optional<LossDetail.Keys> keys = keysOf(group);
+    return new LossJson(
+        report.partition(),
+        first.kind().id(),
+        Names.of(first.severity()),
+        group.fingerprint(),
+        group.summary(),
+        group.count(),
+        first.replica(),
+        assessment.names(ReplicaState.WRONG),
+        assessment.correctNames(),
+        Names.of(
+            findings.stream()
+                .map(Finding::confidence)
+                .max(Comparator.naturalOrder())
+                .orElseThrow()),
+        otherCauses(first),
+        first.timeline().stream().filter(TimelineEntry::isAbsence).map(OutageJson::of).toList(),
+        loss.offsets().map(offsets -> Names.of(offsets.span())).orElse(null),
+        loss.likeliestOffsets().map(Names::of).orElse(null),
+        findings.stream().map(Finding::producerId).filter(Objects::nonNull).distinct().toList(),
+        findings.stream()
+            .map(each -> each.detail().loss().transactionalId())
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList(),
+        keys.map(LossDetail.Keys::count).orElse(null),
+        keys.map(LossDetail.Keys::digest)
+            .map(digest -> disclosure.salt().map(salt -> salt.digest(digest)).orElse(digest))
+            .orElse(null),
+        groups(findings, report.background().readers()),
+        findings.stream()
+            .limit(FindingGroup.FEW)
+            .map(each -> ExampleJson.of(each, disclosure))
+            .toList());
+  }
+
+  private static List<String> otherCauses(Finding finding) {
+    return finding.readings().stream()
+        .filter(cause -> cause.kind() != finding.kind() || cause.replica() != null)
+        .map(cause -> cause.kind().id() + (cause.replica() == null ? "" : " on " + cause.replica()))
+        .distinct()
+        .toList();
+  }
+
+  /** A key counts once for each lost marker whose transaction wrote it. */
+  private static Optional<LossDetail.Keys> keysOf(FindingGroup group) {
+    if (group.first().key() != null) {
+      List<Bytes> all = FurtherKeys.keys(group.findings());
+      return Optional.of(new LossDetail.Keys(List.of(), all.size(), true, KeyListDigest.of(all)));
+    }
+    List<LossDetail.Keys> each =
+        group.findings().stream().map(finding -> finding.detail().loss().keys()).toList();
+    return each.stream().anyMatch(keys -> keys == null || !keys.isCountExact())
+        ? Optional.empty()
+        : each.stream()
+            .reduce(
+                (one, other) ->
+                    new LossDetail.Keys(
+                        List.of(),
+                        one.count() + other.count(),
+                        true,
+                        KeyListDigest.sum(one.digest(), other.digest())));
+  }
+
+  /** Each group once, with its gravest standing; null if no committed offsets were read. */
+  private static List<GroupJson> groups(List<Finding> findings, List<GroupStanding> readers) {
+    Set<String> fingerprints =
+        findings.stream().map(Finding::fingerprint).collect(Collectors.toSet());
+    Set<String> named = new HashSet<>();
+    return readers == null
+        ? null
+        : readers.stream()
+            .filter(
+                reader ->
+                    !Collections.disjoint(fingerprints, reader.fingerprints())
+                        && named.add(reader.group()))
+            .map(reader -> new GroupJson(reader.group(), Names.hyphenated(reader.standing())))
+            .toList();
+  }
+}
