@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 
 /** A command that is printed without the plan is printed without its checks. */
 class AdviceInOnePlaceTest {
+  /** "mv new" only puts the copied repair script in place. */
   private static final Pattern COMMAND =
-      Pattern.compile("\"[^\"\n]*(kafka-[a-z-]+\\.sh --bootstrap|BACKUP_DIR|\\bmv )");
+      Pattern.compile("\"[^\"\n]*(kafka-[a-z-]+\\.sh --bootstrap|BACKUP_DIR|\\bmv (?!new ))");
 
   @Test
   void onlyThePlanAndTheScriptsHaveCommandsThatChangeACluster() throws IOException {

@@ -193,7 +193,7 @@ class ManyFindingsTest {
     }
   }
 
-  private static void append(ByteArrayOutputStream log, long offset, String key) {
+  static void append(ByteArrayOutputStream log, long offset, String key) {
     ByteBuffer batch =
         MemoryRecords.withRecords(
                 offset,

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.logdiff.analysis.cleaner.fate.Forecasts;
 import org.logdiff.format.Internal;
 
 /**
@@ -117,5 +118,17 @@ public final class CleanerReplay {
         cleanedTo,
         groups,
         Optional.empty());
+  }
+
+  /**
+   * Forecasts single records, without a whole pass.
+   *
+   * @throws IOException if the medium fails
+   * @hidden returns a type that is not exported
+   */
+  @SuppressWarnings("exports")
+  public static Forecasts forecasts(LogState log, CleanerConfig config, long nowMs)
+      throws IOException {
+    return new RecordForecasts(log, config, nowMs);
   }
 }

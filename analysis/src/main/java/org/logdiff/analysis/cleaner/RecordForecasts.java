@@ -12,10 +12,10 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.fate.Fate;
 import org.logdiff.analysis.cleaner.fate.Forecast;
+import org.logdiff.analysis.cleaner.fate.Forecasts;
 import org.logdiff.analysis.cleaner.fate.RecordType;
 import org.logdiff.analysis.cleaner.fate.Ruling;
 import org.logdiff.format.Bytes;
-import org.logdiff.format.Internal;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
@@ -25,9 +25,7 @@ import org.logdiff.format.batch.SegmentCursor;
  * BatchCase}, {@link RecordCase}). It builds no offset map, so its memory does not grow with the
  * log.
  */
-@Internal
-@SuppressWarnings("exports")
-public final class RecordForecasts {
+final class RecordForecasts implements Forecasts {
   private final LogState log;
   private final LogState rolled;
   private final CleanerConfig config;
@@ -39,7 +37,7 @@ public final class RecordForecasts {
   /**
    * @throws IOException if the medium fails
    */
-  public RecordForecasts(LogState log, CleanerConfig config, long nowMs) throws IOException {
+  RecordForecasts(LogState log, CleanerConfig config, long nowMs) throws IOException {
     this.log = log;
     this.config = config;
     this.nowMs = nowMs;
@@ -47,11 +45,7 @@ public final class RecordForecasts {
     reach = CleaningRange.of(rolled, CleanerConfig.DEFAULTS, nowMs);
   }
 
-  /**
-   * The forecast for each offset. The dirty part of the log is read once, if any of them has a key.
-   *
-   * @throws IOException if the medium fails
-   */
+  @Override
   public Map<Long, Forecast> of(SortedSet<Long> offsets, LongConsumer bytesRead)
       throws IOException {
     Map<Long, Forecast> forecasts = new HashMap<>();
@@ -81,7 +75,7 @@ public final class RecordForecasts {
     return forecasts;
   }
 
-  /** Whether an open transaction prevents every pass, even after a roll. */
+  @Override
   public boolean isBlocked() {
     return reach.stop() == CleaningRange.Stop.LAST_STABLE_OFFSET && !reach.choice().isPass();
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** What the model knows of coordinators, absences and recoveries. */
 class ApplicationsTest {
   private static final HistoryOptions OPTIONS =
-      HistoryOptions.small().withTransactions().withLives(Life.values());
+      HistoryOptions.small().withTransactions().withLives(Life.ofRandomSteps());
 
   private static List<String> coordinatorNotes(String text) {
     return history(text).witness().coordinatorNotes().get(1).stream()

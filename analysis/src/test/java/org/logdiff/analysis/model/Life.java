@@ -1,5 +1,7 @@
 package org.logdiff.analysis.model;
 
+import java.util.EnumSet;
+
 /** What happens to real clusters besides outages and cleaning. */
 public enum Life {
   /** Replicas are made anew from others: rebuilt, on a new disk, or by other brokers. */
@@ -48,5 +50,10 @@ public enum Life {
    * rolling restart each week and an outage of some days in the last month. One in four had an
    * earlier one.
    */
-  ORDINARY
+  ORDINARY;
+
+  /** All that add random steps. The others prescribe the course of a history. */
+  public static Life[] ofRandomSteps() {
+    return EnumSet.complementOf(EnumSet.of(HIDDEN_RETENTION, ORDINARY)).toArray(Life[]::new);
+  }
 }

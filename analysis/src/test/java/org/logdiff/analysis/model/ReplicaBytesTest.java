@@ -18,7 +18,8 @@ class ReplicaBytesTest {
   void areThoseThatKafkasClassesWrite() throws IOException {
     List<History> histories =
         new ArrayList<>(List.of(History.history("k=1 ".repeat(200) + "| kill 2")));
-    HistoryOptions options = HistoryOptions.small().withTransactions().withLives(Life.values());
+    HistoryOptions options =
+        HistoryOptions.small().withTransactions().withLives(Life.ofRandomSteps());
     for (long seed = 0; seed < 30; seed++) {
       histories.add(HistoryGenerator.generate(options, seed));
     }

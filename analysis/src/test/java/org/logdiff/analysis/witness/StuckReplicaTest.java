@@ -179,7 +179,7 @@ class StuckReplicaTest {
   void lastStableOffsetsThatDifferAreNeverPassedOver() {
     AtomicInteger differing = new AtomicInteger();
     Histories.forEach(
-        HistoryOptions.small().withTransactions().withLives(Life.values()),
+        HistoryOptions.small().withTransactions().withLives(Life.ofRandomSteps()),
         0,
         HISTORIES,
         history -> {

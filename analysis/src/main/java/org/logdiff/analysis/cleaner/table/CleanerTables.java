@@ -12,14 +12,15 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.cleaner.CleanerConfig;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.cleaner.CleanerReplay;
 import org.logdiff.analysis.cleaner.CleaningRange;
 import org.logdiff.analysis.cleaner.LogState;
 import org.logdiff.analysis.cleaner.LogStateReader;
-import org.logdiff.analysis.cleaner.RecordForecasts;
 import org.logdiff.analysis.cleaner.fate.Forecast;
+import org.logdiff.analysis.cleaner.fate.Forecasts;
 import org.logdiff.analysis.cleaner.obstacle.CleanerSettings;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.cleaner.table.CleanerTable.NextPass;
@@ -125,7 +126,7 @@ public final class CleanerTables {
         CleanerConfig config = CleanerConfig.of(settings);
         LogState stored = LogStateReader.read(replica, config, request.atMs());
         LogState log = request.supposesPass() ? LogStateReader.supposingPass(stored) : stored;
-        RecordForecasts cleaner = new RecordForecasts(log, config, request.atMs());
+        Forecasts cleaner = CleanerReplay.forecasts(log, config, request.atMs());
         NextPass next = nextPass(log, settings, cleaner.isBlocked(), request.atMs());
         columns.add(column(shown.replicas().get(i).name(), replica, log, settings, next));
         forecasts.add(cleaner.of(offsets, bytesRead));
@@ -135,6 +136,7 @@ public final class CleanerTables {
         request.offset().isEmpty()
             && !losses.isEmpty()
             && (shown.findingsNotListed() > 0
+                || FurtherKeys.count(findings) > findings.size()
                 || findings.stream().map(ShownLoss::identity).distinct().count() > losses.size());
     return new CleanerTable(
         shown.partition(),

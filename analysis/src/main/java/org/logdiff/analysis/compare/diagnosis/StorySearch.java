@@ -141,7 +141,7 @@ public final class StorySearch {
               ofVanishedKey(difference, inSync >= 0 && difference.judgement().row() == KeyCase.D);
         };
     if (stories.stream().allMatch(story -> story.cause() instanceof Story.Lost)
-        && difference.holders().allMatch(r -> isInDamagedSegment(r, difference.offset()))) {
+        && isOnlyInDamagedSegments(difference)) {
       stories =
           difference.losers().stream()
               .map(loser -> new Story(loser, ORDINARY, Story.Harmless.ONLY_IN_DAMAGED_SEGMENT))
@@ -154,6 +154,10 @@ public final class StorySearch {
    * A segment file that was copied from another log can have batches that fit between its
    * neighbours. Its other batches then lie outside its offsets, or overlap the next segment.
    */
+  private boolean isOnlyInDamagedSegments(Difference difference) {
+    return difference.holders().allMatch(r -> isInDamagedSegment(r, difference.offset()));
+  }
+
   private boolean isInDamagedSegment(int holder, long offset) {
     Replica replica = context.replicas().get(holder);
     int segment = replica.segmentOf(offset);
@@ -268,6 +272,7 @@ public final class StorySearch {
             .holders()
             .noneMatch(details.outages().above(difference.offset())::isShownInSync)
         || aborts.mayBeUnseen(difference)
+        || isOnlyInDamagedSegments(difference)
         || tombstones.gone(difference).filter(Story.TombstoneGone.class::isInstance).isEmpty()) {
       return losses;
     }
