@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.NotExamined;
@@ -46,6 +47,7 @@ final class ComparedPartitions {
                 .build()
                 .withDirectories(directories)
                 .withItemized(false)
+                .withLosses(LossOptions.DEFAULT.storingFindings(false))
                 .withBrokerNames(names));
     for (ClusterComparison.Outcome outcome :
         cluster.compare(cluster.partitions(), progress).partitions()) {

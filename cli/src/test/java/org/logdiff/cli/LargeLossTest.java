@@ -140,6 +140,12 @@ class LargeLossTest {
     run(0, "verify-evidence", document(), cluster, "--redact", secret);
   }
 
+  @Test
+  void aKeyThatIsNoExampleGetsItsFinding() {
+    String text = run(1, "key", "key-300", cluster, "-t", "foo").replaceAll("\\s+", " ");
+    assertTrue(text.contains("lost-tombstone on broker 2"), text);
+  }
+
   private Path document() {
     return results.resolve("incident.json");
   }

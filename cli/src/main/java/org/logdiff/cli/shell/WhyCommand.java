@@ -11,6 +11,7 @@ import org.logdiff.analysis.CleaningReplay;
 import org.logdiff.analysis.CleaningRequest;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.cleaner.table.CleanerTables;
@@ -94,12 +95,13 @@ final class WhyCommand extends SessionCommand {
     if (report.isEmpty() || !tables.hasOwnFiles(report.get())) {
       return false;
     }
+    PartitionReport listed = ListedFindings.in(report.get(), request.listedFindings());
     CleanerTable table;
     try (ProgressLine progress = session().console().progress()) {
       table =
           tables.of(
-              report.get(),
-              report.get(),
+              listed,
+              listed,
               new TableRequest(session().settings().atMs(), false, OptionalLong.of(asked), 0),
               progress);
     }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.deletion.KeyCause;
 import org.logdiff.analysis.inspect.Explained;
@@ -71,7 +72,7 @@ public final class ComparisonWords {
     for (PlacedFinding loss : losses) {
       answer.detail(
           (loss.isOnlyProbable() ? "Most likely, " : "")
-              + loss.finding().summary()
+              + summary(loss.finding(), history)
               + "."
               + (loss.finding().key() == null
                   ? " The history below has the outcome that each replica serves."
@@ -96,13 +97,23 @@ public final class ComparisonWords {
             + " --plan");
   }
 
+  /** The sentence of an example has the offsets of another key. */
+  private static String summary(Finding finding, KeyHistory history) {
+    return finding.key() == null || finding.key().bytes().equals(history.key())
+        ? finding.summary()
+        : "this key is one of many with the finding "
+            + finding.kind().id()
+            + " on "
+            + finding.replica();
+  }
+
   private static String are(List<String> brokers) {
     return Words.and(brokers) + (brokers.size() == 1 ? " is" : " are");
   }
 
   private static boolean concerns(Finding finding, KeyHistory history) {
     if (finding.key() != null) {
-      return finding.key().bytes().equals(history.key());
+      return FurtherKeys.keys(List.of(finding)).contains(history.key());
     }
     boolean isNamed =
         Stream.ofNullable(finding.detail().loss().keys())

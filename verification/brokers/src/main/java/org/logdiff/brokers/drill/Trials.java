@@ -10,6 +10,7 @@ import org.logdiff.brokers.capture.BrokerLogsTrial;
 import org.logdiff.brokers.capture.CommitTrial;
 import org.logdiff.brokers.capture.FullDisk;
 import org.logdiff.brokers.capture.LargeClusterTrial;
+import org.logdiff.brokers.capture.LargeOutageTrial;
 import org.logdiff.brokers.capture.MaintenanceTrial;
 import org.logdiff.brokers.capture.ManyPartitionsTrial;
 import org.logdiff.brokers.capture.OversizedBatch;
@@ -117,6 +118,11 @@ final class Trials {
               "SCALE SMALL_VOLUME",
               "compares 2,000 partitions and 20 GiB, times SCALE, with little scratch space and memory",
               LargeClusterTrial::main),
+          new Trial(
+              "large-outage",
+              "[KEYS]",
+              "checks the key list of half a million lost tombstones against consumers, and repairs them",
+              LargeOutageTrial::main),
           new Trial(
               "oversized-batch",
               "",
