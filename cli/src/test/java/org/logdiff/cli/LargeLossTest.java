@@ -142,8 +142,8 @@ class LargeLossTest {
 
   @Test
   void aKeyThatIsNoExampleGetsItsFinding() {
-    String text = run(1, "key", "key-300", cluster, "-t", "foo").replaceAll("\\s+", " ");
-    assertTrue(text.contains("lost-tombstone on broker 2"), text);
+    String text = run(0, "key", "key-300", cluster, "-t", "foo").replaceAll("\\s+", " ");
+    assertTrue(text.contains("has the finding lost-tombstone for this key"), text);
   }
 
   private Path document() {

@@ -343,7 +343,10 @@ class ClusterFetchTest {
     }
   }
 
-  /** {@code LoginProblems} reads Kafka's settings and exceptions, which cannot send a request. */
+  /**
+   * {@code LoginProblems} and {@code Certificates} read Kafka's settings and exceptions, which
+   * cannot send a request.
+   */
   @Test
   void oneClassUsesKafkasClient() {
     JavaClasses live =
@@ -352,14 +355,14 @@ class ClusterFetchTest {
             .importPackages("org.logdiff.live");
     noClasses()
         .that()
-        .haveNameNotMatching(".*\\.(KafkaWire|KafkaBulkWire|LoginProblems)(\\$.*)?")
+        .haveNameNotMatching(".*\\.(KafkaWire|KafkaBulkWire|LoginProblems|Certificates)(\\$.*)?")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.kafka..")
         .check(live);
     noClasses()
         .that()
-        .haveSimpleName("LoginProblems")
+        .haveNameMatching(".*\\.(LoginProblems|Certificates)(\\$.*)?")
         .should()
         .dependOnClassesThat()
         .haveNameMatching("org\\.apache\\.kafka\\.(?!common\\.(config|errors)\\.).*")

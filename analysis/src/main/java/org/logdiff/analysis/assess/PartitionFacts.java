@@ -112,9 +112,7 @@ public record PartitionFacts(
         report.verdict(),
         new OfComparison(
             background.clusterId(),
-            // Keys that were not even judged come with a note.
-            report.findingsNotListed() > 0
-                && report.notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen),
+            hasUnjudgedKeys(report),
             report.notExamined(),
             background.coverage(),
             report.evidence().stream().flatMap(each -> each.configuration().stream()).toList(),
@@ -240,5 +238,13 @@ public record PartitionFacts(
         comparison,
         otherCommand,
         copies);
+  }
+
+  /** The library's form of a report also counts its {@link FurtherKeys} as not listed. */
+  private static boolean hasUnjudgedKeys(PartitionReport report) {
+    long further = FurtherKeys.count(report.findings()) - report.findings().size();
+    return report.findingsNotListed() > 0
+        && (report.findingsNotListed() != further
+            || report.notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen));
   }
 }

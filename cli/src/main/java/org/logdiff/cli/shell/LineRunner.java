@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.cli.console.Interruption;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.output.json.ToolJson;
@@ -128,7 +129,7 @@ final class LineRunner {
       if (defaults.listsTransactionsHere(words)) {
         new Comparisons(session).warnOfLostMarkers();
       }
-    } catch (NotHere e) {
+    } catch (NotHere | Interruption.Interrupted e) {
       session.console().complain(e.getMessage());
       return SessionCommand.NOT_DONE;
     }

@@ -115,8 +115,7 @@ class PublishedSchemaTest {
   void anotherNameIsRefused() {
     TestConsole test = new TestConsole();
     assertEquals(2, Program.run(test.console, "schema", "nonsense"));
-    assertTrue(
-        test.err().contains("there are: evidence, check, inspection, transactions"), test.err());
+    assertTrue(test.err().contains("there are: evidence, incident, check, inspection"), test.err());
   }
 
   /** Everything closed: no field may be missing from the schema. */

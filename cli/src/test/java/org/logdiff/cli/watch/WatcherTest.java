@@ -362,7 +362,7 @@ class WatcherTest implements Runs {
   void theFileOfKnownFindingsIsReadAgain() throws Exception {
     Path known = Files.writeString(folder.resolve("known"), "# nothing yet\n");
     startWithLoss("--known=" + known);
-    Files.writeString(known, cluster.compare().out());
+    Files.writeString(known, cluster.compare("--verbose").out());
     watcher.round();
     assertEquals(0, value(ERRORS));
     assertVerdict(

@@ -441,9 +441,9 @@ public final class Outages {
           == Presence.AWAY;
     }
 
-    /** Whether the metadata log, the text logs or the observations rule it out for a replica. */
+    /** Whether the metadata log or the text logs rule it out for a replica. */
     public boolean isShownInSync(int replica) {
-      return byMetadata(replica).equals(Optional.of(Presence.IN_SYNC)) || isSeenInSync(replica);
+      return byMetadata(replica).equals(Optional.of(Presence.IN_SYNC));
     }
 
     /** Whether the operator's list of outages rules it out for a replica. */

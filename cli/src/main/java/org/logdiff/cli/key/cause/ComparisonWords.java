@@ -101,10 +101,10 @@ public final class ComparisonWords {
   private static String summary(Finding finding, KeyHistory history) {
     return finding.key() == null || finding.key().bytes().equals(history.key())
         ? finding.summary()
-        : "this key is one of many with the finding "
+        : finding.replica()
+            + " has the finding "
             + finding.kind().id()
-            + " on "
-            + finding.replica();
+            + " for this key, and for many others";
   }
 
   private static String are(List<String> brokers) {

@@ -228,7 +228,7 @@ class HtmlReportTest {
     assertEquals(2, page.getElementsByTagName("article").getLength());
     String text = page.getDocumentElement().getTextContent();
     assertTrue(text.contains("428 similar findings"));
-    assertTrue(text.contains("229 more findings are not listed; the JSON has all."));
+    assertTrue(text.contains("229 more findings are not listed; --json lists them"));
   }
 
   /** Folding loses no finding: each has its fingerprint on the page, with or without its proof. */

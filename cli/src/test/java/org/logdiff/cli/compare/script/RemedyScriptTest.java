@@ -232,7 +232,7 @@ class RemedyScriptTest {
     run().ends(1, "only Kafka itself may write");
     assertEquals(List.of(), cluster.calls);
     prepare("foo", 5, keys("user-17"));
-    run().ends(1, "beyond --max-keys", "1 deletion written");
+    run().ends(1, "the heap had no room", "1 deletion written");
   }
 
   @Test

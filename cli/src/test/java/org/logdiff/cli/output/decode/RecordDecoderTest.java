@@ -156,7 +156,8 @@ class RecordDecoderTest {
     assertEquals(json, decode(decoder(files), payment, Part.VALUE).json());
     Files.move(file, files.resolve("13-payment.proto"));
     assertEquals(
-        Decoded.of(json.get(), "Protobuf shop.Payment, schema id 13"),
+        Decoded.of(json.get(), "Protobuf shop.Payment, schema id 13")
+            .ofType(Optional.of("shop.Payment")),
         decode(decoder(files), payment, Part.VALUE));
     Files.delete(files.resolve("money.proto"));
     Decoded partly = decode(decoder(files), payment, Part.VALUE);
@@ -276,7 +277,9 @@ class RecordDecoderTest {
                 {"deleted": false, "id": 1, "schema": "{\\"fields\\":[{\\"name\\":\\"a\\",\\"type\\":\\"int\\"}],\
                 \\"name\\":\\"R\\",\\"type\\":\\"record\\"}", "references": null, "subject": "foo-value", "version": 1}
                 """)));
-    assertEquals(Decoded.of("{\"a\":1}", "Avro, schema id 1"), decode(decoder(), "00 00000001 02"));
+    assertEquals(
+        Decoded.of("{\"a\":1}", "Avro, schema id 1").ofType(Optional.of("R")),
+        decode(decoder(), "00 00000001 02"));
   }
 
   @Test
@@ -487,7 +490,8 @@ class RecordDecoderTest {
     Files.writeString(files.resolve("notes.txt"), "");
     JsonNode order = Serialized.records("orders").get(0);
     assertEquals(
-        Decoded.of(order.at("/value/json").asText(), "Avro, schema id 4"),
+        Decoded.of(order.at("/value/json").asText(), "Avro, schema id 4")
+            .ofType(Optional.of("shop.Order")),
         decode(decoder(files), order, Part.VALUE));
     assertTrue(
         warnings.get(0).contains("does not use " + files.resolve("notes.txt")), warnings::toString);

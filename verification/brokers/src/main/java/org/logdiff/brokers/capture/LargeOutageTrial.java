@@ -93,7 +93,7 @@ public final class LargeOutageTrial {
     long lost = topics.stream().mapToLong(topic -> deleted.get(0, topic.keys).cardinality()).sum();
     String count = lost + " tombstones";
     logdiff("risk kafka1 kafka2 kafka3", count);
-    logdiff("start kafka2 --beside kafka1 --beside kafka3", count);
+    logdiff("start kafka2 --beside kafka1 --beside kafka3", (lost - 2) + " more like it");
     stage.start(2);
     for (TopicPartition partition : partitions()) {
       stage.awaitIsr(partition, 1, 2, 3);
@@ -101,9 +101,11 @@ public final class LargeOutageTrial {
     Set<String> wrong = wrongKeys(2);
     expect(lost, (long) wrong.size(), "keys that broker 2 serves wrongly");
     expect(0, wrongKeys(3).size() + wrongKeys(1).size(), "keys that the others serve wrongly");
-    logdiff("kafka1 kafka2 kafka3 -k --keys files.txt --incident incident.json", count);
     logdiff(
-        "--bootstrap-server \"$BOOTSTRAP_SERVER\" --state state.json -k --keys fetched.txt --plan-script plan.sh",
+        "kafka1 kafka2 kafka3 -k --keys files.txt --incident incident.json --plan-script plan.sh",
+        count);
+    logdiff(
+        "--bootstrap-server \"$BOOTSTRAP_SERVER\" --state state.json --away 2 --no-unclean-election -k --keys fetched.txt",
         count);
     for (String list : List.of("files.txt", "fetched.txt")) {
       expect(
