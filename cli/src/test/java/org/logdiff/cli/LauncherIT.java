@@ -90,7 +90,7 @@ class LauncherIT {
   }
 
   @Test
-  void theDistributionHasWhatUsersRunAndOneSample() throws IOException {
+  void theDistributionHasWhatUsersRunAndASampleOfEachProblem() throws IOException {
     List<String> files =
         List.of(
             "bin/logdiff",
@@ -110,7 +110,13 @@ class LauncherIT {
         List.of(distribution.resolve("bin/logdiff"), distribution.resolve("bin/logdiff.cmd")),
         list(distribution.resolve("bin")));
     try (Stream<Path> samples = Files.list(distribution.resolve("samples/captured"))) {
-      assertEquals(List.of(distribution.resolve(SAMPLE)), samples.toList());
+      assertEquals(
+          List.of(
+              "lost-abort-marker-librdkafka",
+              "lost-commit-marker-gravestone-tv2-killed",
+              "lost-tombstone",
+              "stuck-lso-tv2-killed"),
+          samples.map(each -> each.getFileName().toString()).sorted().toList());
     }
   }
 
@@ -504,7 +510,7 @@ class LauncherIT {
   private static void assertFindsTheLoss(Outcome outcome) {
     assertEquals("", outcome.err());
     assertEquals(1, outcome.status());
-    assertTrue(outcome.out().contains("missed a tombstone"), outcome.out());
+    assertTrue(outcome.out().contains("keeps the value at 1"), outcome.out());
   }
 
   @Test

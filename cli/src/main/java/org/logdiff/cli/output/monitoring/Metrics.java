@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
@@ -109,7 +110,7 @@ public final class Metrics {
                 names.stored(finding.replica()),
                 finding.kind().id(),
                 finding.severity()),
-            1L,
+            (long) FurtherKeys.count(finding),
             Long::sum);
       }
     }
