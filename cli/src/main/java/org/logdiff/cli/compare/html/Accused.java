@@ -23,7 +23,10 @@ record Accused(Map<String, List<OffsetRange>> byReplica) {
     Map<String, List<OffsetRange>> byReplica = new HashMap<>();
     for (Finding finding : findings) {
       Picture picture = finding.picture();
-      int column = picture == null ? -1 : picture.replicas().indexOf(finding.replica());
+      int column =
+          picture == null || finding.replica() == null
+              ? -1
+              : picture.replicas().indexOf(finding.replica());
       if (column < 0) {
         continue;
       }

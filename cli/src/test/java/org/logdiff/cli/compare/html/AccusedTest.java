@@ -1,0 +1,23 @@
+package org.logdiff.cli.compare.html;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Picture;
+
+class AccusedTest {
+  @Test
+  void aDisputedValueMarksNoReplica() {
+    Finding disputed =
+        new FindingBuilder(
+                FindingKind.DISPUTED_VALUE, "0".repeat(24), null, "the replicas disagree")
+            .picture(new Picture(List.of("broker 1", "broker 2"), List.of()))
+            .build();
+    assertEquals(Map.of(), Accused.of(List.of(disputed)).byReplica());
+  }
+}
