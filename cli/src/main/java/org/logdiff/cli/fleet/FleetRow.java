@@ -1,6 +1,5 @@
 package org.logdiff.cli.fleet;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,7 +52,7 @@ public record FleetRow(
       Long sinceMs,
       String summary,
       String broker,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Loss loss) {
+      Loss loss) {
 
     /** With the findings that it stands for. */
     int count() {
