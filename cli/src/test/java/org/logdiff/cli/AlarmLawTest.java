@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.brokers.capture.ProtocolMock;
+import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.WatchedCluster.Run;
 import org.logdiff.samples.Effort;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.brokers.capture.ProtocolMock;
+import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.WatchedCluster.Run;
 
 /** The comparison with {@code --state}, against a mock of the protocol. */

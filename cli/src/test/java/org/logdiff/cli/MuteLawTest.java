@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.brokers.capture.ProtocolMock;
+import org.logdiff.brokers.mock.ProtocolMock;
 
 /**
  * A muted lost marker stays muted while the cluster forgets the marker's type, whether its own

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.brokers.capture.ProtocolMock;
+import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.live.ClientSettings;
 import org.logdiff.live.ClusterObserver;
 import org.logdiff.live.Observation;

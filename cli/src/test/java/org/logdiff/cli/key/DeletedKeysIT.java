@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.logdiff.brokers.capture.KafkaTools;
+import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.server.KafkaRelease;
 import org.logdiff.brokers.server.Server;
 import org.logdiff.cli.Program;

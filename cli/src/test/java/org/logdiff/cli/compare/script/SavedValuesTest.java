@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
-import org.logdiff.brokers.capture.ProtocolMock;
+import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.Reports;
 import org.logdiff.cli.TestConsole;

@@ -7,7 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.cluster.DataFiles;
+import org.logdiff.brokers.scenario.MessageFormatsBefore011;
+import org.logdiff.brokers.scenario.Scenario;
+import org.logdiff.brokers.scenario.Scenarios;
 import org.logdiff.brokers.server.Server;
+import org.logdiff.brokers.stage.Stage;
+import org.logdiff.brokers.stage.Truth;
 import org.logdiff.samples.Samples;
 
 /**
@@ -80,7 +87,7 @@ public final class CaptureSamples {
       done = true;
     } finally {
       if (done) {
-        SampleStore.delete(work);
+        DataFiles.delete(work);
       } else {
         System.err.println("left for inspection: " + work);
       }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.brokers.cluster.DataFiles;
 import org.logdiff.brokers.server.KafkaRelease;
 
 /** Kafka's own {@code DumpLogSegments}, run in a process of its own on a copy. */

@@ -3,12 +3,17 @@ package org.logdiff.brokers.capture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.cluster.DataFiles;
+import org.logdiff.brokers.cluster.EvidenceCopy;
+import org.logdiff.brokers.scenario.Scenario;
 import org.logdiff.brokers.server.Server;
+import org.logdiff.brokers.stage.ReplicaView;
+import org.logdiff.brokers.stage.Stage;
+import org.logdiff.brokers.stage.Truth;
 
 /** Writes one sample: evidence, dumps, views, truth, manifest. */
 public final class SampleStore {
@@ -48,7 +53,7 @@ public final class SampleStore {
     TruthJson.write(sample.resolve("truth.json"), scenario, cluster, truth);
     Manifest.write(sample, scenario.name(), cluster.release(), evidence.sizesBeforeCut());
     Path target = captured.resolve(scenario.name());
-    delete(target);
+    DataFiles.delete(target);
     EvidenceCopy.copyTree(sample, target);
   }
 
@@ -90,17 +95,5 @@ public final class SampleStore {
         .replace("\t", "\\t")
         .replace("\n", "\\n")
         .replace("\r", "\\r");
-  }
-
-  /** Deletes a directory with all that is in it, if it exists. */
-  public static void delete(Path directory) throws IOException {
-    if (!Files.exists(directory)) {
-      return;
-    }
-    try (Stream<Path> walk = Files.walk(directory)) {
-      for (Path path : walk.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
   }
 }

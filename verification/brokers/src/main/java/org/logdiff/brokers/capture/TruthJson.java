@@ -7,6 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.scenario.Scenario;
+import org.logdiff.brokers.stage.ReplicaView;
+import org.logdiff.brokers.stage.Truth;
 
 /** {@code truth.json}: the truth for programs. */
 final class TruthJson {

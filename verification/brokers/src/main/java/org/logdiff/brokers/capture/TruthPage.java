@@ -7,7 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.logdiff.brokers.cluster.DataFiles;
+import org.logdiff.brokers.cluster.ReplicaLog;
+import org.logdiff.brokers.scenario.Scenario;
 import org.logdiff.brokers.server.KafkaRelease;
+import org.logdiff.brokers.stage.ReplicaView;
+import org.logdiff.brokers.stage.Stage;
+import org.logdiff.brokers.stage.Truth;
 
 /** {@code TRUTH.md}: the truth for people. */
 final class TruthPage {

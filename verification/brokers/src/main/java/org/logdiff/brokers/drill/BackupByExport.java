@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
-import org.logdiff.brokers.capture.EvidenceCopy;
+import org.logdiff.brokers.cluster.EvidenceCopy;
 import org.logdiff.brokers.drill.Ledger.Fate;
 import org.logdiff.brokers.server.Server;
 

@@ -3,7 +3,7 @@ package org.logdiff.brokers.drill;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import org.logdiff.brokers.capture.FolderStorage;
+import org.logdiff.brokers.cluster.FolderStorage;
 import org.logdiff.brokers.server.Server;
 
 /** The settings of a drill's brokers. They differ from Kafka's defaults to be small and quick. */

@@ -29,7 +29,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.logdiff.brokers.capture.Waiting;
+import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.server.ClassArchives;
 import org.logdiff.brokers.server.Server;
 

@@ -6,7 +6,7 @@ import static org.logdiff.brokers.drill.PreparedClusters.PROFILES;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.logdiff.brokers.capture.SampleStore;
+import org.logdiff.brokers.cluster.DataFiles;
 import org.logdiff.brokers.server.Server;
 
 /** One of three disks is taken out of {@code log.dirs}, or is replaced by an empty one. */
@@ -29,7 +29,7 @@ final class DiskGone implements Mishap {
             .filter(partition -> !partition.equals(INVOICES) && !partition.equals(PROFILES))
             .ifPresent(partition -> scene.ledger.destroy(partition, 0, Long.MAX_VALUE));
       }
-      SampleStore.delete(disk);
+      DataFiles.delete(disk);
       Files.createDirectory(disk);
       if (!scene.cluster.setup.zooKeeper()) {
         broker.format(Cluster.ID);

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.logdiff.brokers.capture.EvidenceCopy;
+import org.logdiff.brokers.cluster.EvidenceCopy;
 import org.logdiff.brokers.server.ClassArchives;
 import org.logdiff.brokers.server.Server;
 

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.logdiff.brokers.capture.SampleStore;
+import org.logdiff.brokers.cluster.DataFiles;
 import org.logdiff.brokers.server.ClassArchives;
 
 /**
@@ -72,7 +72,7 @@ public final class Drills {
   private boolean run(Drill drill, PreparedClusters prepared, ClassArchives archives)
       throws IOException, InterruptedException {
     Path own = directory.resolve("runs").resolve(drill.toString());
-    SampleStore.delete(own);
+    DataFiles.delete(own);
     long startedMs = System.currentTimeMillis();
     Verdict verdict = drill.run(own, launcher, prepared, archives);
     long seconds = (System.currentTimeMillis() - startedMs) / 1000;
@@ -96,7 +96,7 @@ public final class Drills {
   private static void keepOnlyTranscript(Path own) throws IOException {
     for (Path entry : LogFiles.list(own)) {
       if (!entry.endsWith(Terminal.TRANSCRIPT)) {
-        SampleStore.delete(entry);
+        DataFiles.delete(entry);
       }
     }
   }

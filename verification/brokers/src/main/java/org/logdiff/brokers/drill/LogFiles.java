@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.TopicPartition;
-import org.logdiff.brokers.capture.DataFiles;
+import org.logdiff.brokers.cluster.DataFiles;
 import org.logdiff.brokers.server.Server;
 
 /** Finds a broker's directories, segments and batches, for mishaps to act on. */

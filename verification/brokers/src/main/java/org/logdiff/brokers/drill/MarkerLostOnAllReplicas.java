@@ -5,7 +5,7 @@ import static org.logdiff.brokers.drill.PreparedClusters.PROFILES;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.logdiff.brokers.capture.EvidenceCopy;
+import org.logdiff.brokers.cluster.EvidenceCopy;
 import org.logdiff.brokers.server.Server;
 
 /**

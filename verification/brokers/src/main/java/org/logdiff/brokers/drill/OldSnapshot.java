@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
-import org.logdiff.brokers.capture.EvidenceCopy;
-import org.logdiff.brokers.capture.SampleStore;
+import org.logdiff.brokers.cluster.DataFiles;
+import org.logdiff.brokers.cluster.EvidenceCopy;
 
 /** The broker's volume is restored from a snapshot that is older than one of its topics. */
 final class OldSnapshot implements Mishap {
@@ -27,7 +27,7 @@ final class OldSnapshot implements Mishap {
 
   @Override
   public void whileStopped(Scene scene) throws Exception {
-    SampleStore.delete(scene.cluster.broker.home());
+    DataFiles.delete(scene.cluster.broker.home());
     Files.move(snapshot(scene), scene.cluster.broker.home());
     scene.ledger.destroy(REFUNDS, 0, Long.MAX_VALUE);
   }

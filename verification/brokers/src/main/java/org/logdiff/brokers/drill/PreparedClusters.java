@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
-import org.logdiff.brokers.capture.EvidenceCopy;
-import org.logdiff.brokers.capture.SampleStore;
+import org.logdiff.brokers.cluster.DataFiles;
+import org.logdiff.brokers.cluster.EvidenceCopy;
 import org.logdiff.brokers.drill.Ledger.Fate;
 import org.logdiff.brokers.server.ClassArchives;
 import org.logdiff.brokers.server.Server;
@@ -61,7 +61,7 @@ final class PreparedClusters {
     Path source = directory.resolve(setup + (hasPeer ? "-two-brokers" : ""));
     synchronized (locks.computeIfAbsent(source, any -> new Object())) {
       if (!Files.exists(source.resolve(LEDGER))) {
-        SampleStore.delete(source);
+        DataFiles.delete(source);
         try (Cluster cluster =
             new Cluster(setup, hasPeer, Files.createDirectories(source), archives)) {
           prepare(cluster).write(source.resolve(LEDGER));

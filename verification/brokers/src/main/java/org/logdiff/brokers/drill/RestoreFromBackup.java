@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
-import org.logdiff.brokers.capture.SampleStore;
+import org.logdiff.brokers.cluster.DataFiles;
 
 /**
  * A topic is backed up with {@code collect --whole}. Later it is deleted, its files are gone, and
@@ -31,7 +31,7 @@ final class RestoreFromBackup implements Mishap {
     int partitions = cluster.delete(topic).size();
     for (Path directory : LogFiles.entries(cluster.broker)) {
       if (directory.toString().endsWith("-delete")) {
-        SampleStore.delete(directory);
+        DataFiles.delete(directory);
       }
     }
     cluster.create(topic, partitions, List.of(cluster.broker), "");

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.logdiff.brokers.capture.KafkaTools;
+import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.server.ClassArchives;
 
 /**

@@ -2,25 +2,25 @@ package org.logdiff.brokers.drill;
 
 import java.util.List;
 import java.util.Optional;
-import org.logdiff.brokers.capture.AbortTrial;
-import org.logdiff.brokers.capture.AccidentTrial;
-import org.logdiff.brokers.capture.AlarmTrial;
-import org.logdiff.brokers.capture.ApplicationTrial;
-import org.logdiff.brokers.capture.BrokerLogsTrial;
-import org.logdiff.brokers.capture.CommitTrial;
-import org.logdiff.brokers.capture.FullDisk;
-import org.logdiff.brokers.capture.LargeClusterTrial;
-import org.logdiff.brokers.capture.LargeOutageTrial;
-import org.logdiff.brokers.capture.MaintenanceTrial;
-import org.logdiff.brokers.capture.ManyPartitionsTrial;
-import org.logdiff.brokers.capture.OversizedBatch;
-import org.logdiff.brokers.capture.RepairTrial;
-import org.logdiff.brokers.capture.SecuredRepairTrial;
-import org.logdiff.brokers.capture.StateTrial;
-import org.logdiff.brokers.capture.TransactionTrial;
-import org.logdiff.brokers.capture.WatchTrial;
-import org.logdiff.brokers.capture.WholeQuorums;
-import org.logdiff.brokers.capture.WholeStarts;
+import org.logdiff.brokers.trial.AbortTrial;
+import org.logdiff.brokers.trial.AccidentTrial;
+import org.logdiff.brokers.trial.AlarmTrial;
+import org.logdiff.brokers.trial.ApplicationTrial;
+import org.logdiff.brokers.trial.BrokerLogsTrial;
+import org.logdiff.brokers.trial.CommitTrial;
+import org.logdiff.brokers.trial.FullDisk;
+import org.logdiff.brokers.trial.LargeClusterTrial;
+import org.logdiff.brokers.trial.LargeOutageTrial;
+import org.logdiff.brokers.trial.MaintenanceTrial;
+import org.logdiff.brokers.trial.ManyPartitionsTrial;
+import org.logdiff.brokers.trial.OversizedBatch;
+import org.logdiff.brokers.trial.RepairTrial;
+import org.logdiff.brokers.trial.SecuredRepairTrial;
+import org.logdiff.brokers.trial.StateTrial;
+import org.logdiff.brokers.trial.TransactionTrial;
+import org.logdiff.brokers.trial.WatchTrial;
+import org.logdiff.brokers.trial.WholeQuorums;
+import org.logdiff.brokers.trial.WholeStarts;
 
 /** Longer runs on clusters of their own, which check more than the records. */
 final class Trials {

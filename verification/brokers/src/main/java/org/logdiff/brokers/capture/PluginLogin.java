@@ -1,6 +1,0 @@
-package org.logdiff.brokers.capture;
-
-import org.apache.kafka.common.security.plain.PlainLoginModule;
-
-/** A login module that logdiff does not ship, and finds only with {@code --class-path}. */
-public final class PluginLogin extends PlainLoginModule {}

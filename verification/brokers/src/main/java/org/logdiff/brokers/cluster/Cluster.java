@@ -1,0 +1,199 @@
+package org.logdiff.brokers.cluster;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.logdiff.brokers.server.ClassArchives;
+import org.logdiff.brokers.server.KafkaRelease;
+import org.logdiff.brokers.server.Server;
+
+/**
+ * One controller, or ZooKeeper, and three brokers on the loopback interface, each a process of its
+ * own.
+ */
+public final class Cluster implements AutoCloseable {
+  public static final int CONTROLLER = 100;
+  public static final List<Integer> BROKERS = List.of(1, 2, 3);
+  public static final String LOG4J_FILE = "log4j2.properties";
+
+  private static final String LOOPBACK = "127.0.0.1";
+
+  private final Path workDirectory;
+  private final ClusterSettings settings;
+  private final KafkaRelease release;
+  private final String formattedId = Uuid.randomUuid().toString();
+  private final Map<Integer, Server> nodes = new TreeMap<>();
+
+  public Cluster(Path workDirectory, ClusterSettings settings) throws IOException {
+    this.workDirectory = workDirectory;
+    this.settings = settings;
+    release = settings.release();
+    writeLog4j();
+    ClassArchives archives = new ClassArchives(null);
+    for (int id : Stream.concat(BROKERS.stream(), Stream.of(CONTROLLER)).toList()) {
+      boolean isZooKeeper = release.needsZooKeeper() && id == CONTROLLER;
+      String name = isZooKeeper ? Server.ZOOKEEPER : "kafka" + id;
+      nodes.put(id, new Server(id, name, workDirectory, release, archives));
+    }
+    for (Server node : nodes.values()) {
+      node.settings.putAll(
+          node.name().equals(Server.ZOOKEEPER) ? zooKeeper() : settingsOf(node.id));
+      node.settings.put(node.homeSetting(), node.home().toString());
+      node.jvmOptions.add("-Dlog4j2.configurationFile=" + workDirectory.resolve(LOG4J_FILE));
+    }
+  }
+
+  /** As a broker has stored it; a cluster with ZooKeeper gets its id at the first start. */
+  public String clusterId() throws IOException {
+    Properties stored = new Properties();
+    try (InputStream in =
+        Files.newInputStream(brokers().get(0).home().resolve("meta.properties"))) {
+      stored.load(in);
+    }
+    return stored.getProperty("cluster.id");
+  }
+
+  public KafkaRelease release() {
+    return release;
+  }
+
+  public ClusterSettings settings() {
+    return settings;
+  }
+
+  public Server node(int id) {
+    return nodes.get(id);
+  }
+
+  /** Where copies are kept that were taken between the beginning and the end. */
+  public Path stages() {
+    return workDirectory.resolve("stages");
+  }
+
+  /** Where files are put that belong neither to a node nor to the sample. */
+  public Path aside() {
+    return workDirectory.resolve("aside");
+  }
+
+  public List<Server> brokers() {
+    return BROKERS.stream().map(nodes::get).toList();
+  }
+
+  public List<Server> allNodes() {
+    return List.copyOf(nodes.values());
+  }
+
+  public String zooKeeperConnect() {
+    return address(CONTROLLER);
+  }
+
+  public String controllerAddress() {
+    return address(CONTROLLER);
+  }
+
+  public String bootstrapServers() {
+    return BROKERS.stream().map(this::address).collect(Collectors.joining(","));
+  }
+
+  public void formatAndStart() throws IOException, InterruptedException {
+    for (Server node : nodes.values()) {
+      if (!release.needsZooKeeper()) {
+        node.format(
+            formattedId, "--feature", "transaction.version=" + settings.transactionVersion());
+      }
+    }
+    // A broker gives up if ZooKeeper does not answer.
+    nodes.get(CONTROLLER).start();
+    for (Server broker : brokers()) {
+      broker.start();
+    }
+  }
+
+  /** Kills whatever still runs, so that a failed capture leaves no process behind. */
+  @Override
+  public void close() throws IOException {
+    for (Server node : nodes.values()) {
+      node.kill();
+    }
+  }
+
+  /** For a shutdown hook. */
+  public void closeQuietly() {
+    try {
+      close();
+    } catch (IOException e) {
+      System.err.println("could not stop a node: " + e);
+    }
+  }
+
+  private Map<String, String> settingsOf(int id) {
+    Map<String, String> own = release.needsZooKeeper() ? brokerOfZooKeeper(id) : kraft(id);
+    own.putAll(settings.all());
+    own.putAll(settings.ownOf(id));
+    return own;
+  }
+
+  private Map<String, String> zooKeeper() {
+    Map<String, String> own = new LinkedHashMap<>();
+    own.put("dataDir", "");
+    own.put("clientPort", address(CONTROLLER).substring(LOOPBACK.length() + 1));
+    own.put("clientPortAddress", LOOPBACK);
+    own.put("tickTime", "500");
+    own.put("maxSessionTimeout", "60000");
+    own.put("admin.enableServer", "false");
+    return own;
+  }
+
+  private Map<String, String> brokerOfZooKeeper(int id) {
+    Map<String, String> own = new LinkedHashMap<>();
+    own.put("broker.id", Integer.toString(id));
+    own.put("log.dirs", "");
+    own.put("zookeeper.connect", address(CONTROLLER));
+    own.put("listeners", "PLAINTEXT://" + address(id));
+    own.put("advertised.listeners", "PLAINTEXT://" + address(id));
+    return own;
+  }
+
+  private Map<String, String> kraft(int id) {
+    Map<String, String> own = new LinkedHashMap<>();
+    own.put("node.id", Integer.toString(id));
+    own.put("log.dirs", "");
+    own.put("controller.quorum.voters", CONTROLLER + "@" + address(CONTROLLER));
+    own.put("controller.listener.names", "CONTROLLER");
+    own.put("listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT");
+    if (id == CONTROLLER) {
+      own.put("process.roles", "controller");
+      own.put("listeners", "CONTROLLER://" + address(id));
+    } else {
+      own.put("process.roles", "broker");
+      own.put("listeners", "PLAINTEXT://" + address(id));
+      own.put("advertised.listeners", "PLAINTEXT://" + address(id));
+    }
+    return own;
+  }
+
+  private String address(int id) {
+    return nodes.get(id).address;
+  }
+
+  private void writeLog4j() throws IOException {
+    Files.write(
+        workDirectory.resolve(LOG4J_FILE),
+        List.of(
+            "appender.out.type=Console",
+            "appender.out.name=out",
+            "appender.out.layout.type=PatternLayout",
+            "appender.out.layout.pattern=[%d] %p %m (%c)%n",
+            "rootLogger.level=INFO",
+            "rootLogger.appenderRef.out.ref=out"));
+  }
+}

@@ -1,0 +1,229 @@
+package org.logdiff.brokers.trial;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.cluster.ClusterSettings;
+import org.logdiff.brokers.cluster.KafkaTools;
+import org.logdiff.brokers.cluster.Waiting;
+import org.logdiff.brokers.scenario.AbortedHistory;
+import org.logdiff.brokers.scenario.LostTombstoneBefore3;
+import org.logdiff.brokers.scenario.TombstoneHistory;
+import org.logdiff.brokers.scenario.Variant;
+import org.logdiff.brokers.server.KafkaRelease;
+import org.logdiff.brokers.server.Server;
+import org.logdiff.brokers.stage.Stage;
+import org.logdiff.brokers.stage.Truth;
+
+/**
+ * Decides from the brokers' text logs alone. Broker 2 misses a tombstone and an ABORT marker, and
+ * broker 3 copies both faults in a reassignment. The cluster runs on ZooKeeper, or its brokers have
+ * trimmed their metadata logs. The trial carries out the plan, and reads every record with each
+ * broker as the leader.
+ *
+ * <pre>BrokerLogsTrial EMPTY_DIRECTORY [RELEASE...]</pre>
+ *
+ * <p>The folder {@code evidence} of each release keeps the log dirs and the logs as they were
+ * before the repair. The folder {@code sample} has the part of them that {@code
+ * samples/broker-logs} keeps.
+ */
+public final class BrokerLogsTrial {
+  private static final String LOG_DIRS = "evidence/kafka1 evidence/kafka2 evidence/kafka3 -p foo-0";
+  private static final String METADATA = "__cluster_metadata-0";
+
+  private final Path work;
+  private final Cluster cluster;
+  private final Stage stage;
+  private final KafkaTools tools;
+
+  private BrokerLogsTrial(Path work, Cluster cluster, Stage stage) throws IOException {
+    this.work = work;
+    this.cluster = cluster;
+    this.stage = stage;
+    // The script needs the tools of Kafka 3.2 or later.
+    KafkaRelease ofTools =
+        cluster.release().needsZooKeeper() ? KafkaRelease.old("3.9.1") : cluster.release();
+    tools = new KafkaTools(work.resolve("bin"), ofTools, cluster.bootstrapServers());
+    tools.set("LOGDIFF", System.getProperty("logdiff.launcher"));
+  }
+
+  /** Exits with 1 at the first thing that is not as it should be. */
+  public static void main(String[] arguments) throws Exception {
+    for (String release : RepairTrial.releases(arguments)) {
+      Path work = Files.createDirectories(Path.of(arguments[0])).toAbsolutePath().resolve(release);
+      try (Cluster cluster = new Cluster(Files.createDirectory(work), settings(release))) {
+        Runtime.getRuntime().addShutdownHook(new Thread(cluster::closeQuietly));
+        cluster
+            .brokers()
+            .forEach(
+                broker ->
+                    broker.jvmOptions.add(
+                        "-Dorg.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd'T'HH:mm:ss.SSS"));
+        // Each broker writes its local time, without a zone.
+        cluster.node(2).jvmOptions.add("-Duser.timezone=Asia/Kolkata");
+        cluster.formatAndStart();
+        try (Stage stage = new Stage(cluster, new Truth())) {
+          new BrokerLogsTrial(work, cluster, stage).run();
+        }
+      }
+      System.out.println(
+          "PASSED: "
+              + release
+              + ": the logs decide, and after the plan each leader serves the truth");
+    }
+  }
+
+  /** The controller keeps its whole metadata log, against which tests hold the text logs. */
+  private static ClusterSettings settings(String release) {
+    if (!release.equals(KafkaRelease.current().version())) {
+      return ClusterSettings.withZooKeeper(release).forApplications();
+    }
+    ClusterSettings settings = ClusterSettings.standard().forApplications();
+    for (int broker : Cluster.BROKERS) {
+      settings =
+          settings
+              .withBroker(broker, "metadata.log.segment.ms", "5000")
+              .withBroker(broker, "metadata.log.max.snapshot.interval.ms", "5000")
+              .withBroker(broker, "metadata.max.retention.ms", "1000");
+    }
+    return settings;
+  }
+
+  private void run() throws Exception {
+    stage.awaitCluster();
+    Map<String, String> truth = loseAndSpread();
+    if (!cluster.release().needsZooKeeper()) {
+      awaitTrimmedMetadata();
+    }
+    keepEvidence();
+    keepSample();
+    logdiff(LOG_DIRS, "Find out what happened");
+    logdiff(
+        LOG_DIRS + " --broker-logs evidence/logs --plan-script plan.sh",
+        "Broker 1 (kafka1) is correct");
+    for (int broker : List.of(2, 3)) {
+      RepairTrial.expect(
+          false, truth.equals(served(broker)), "broker " + broker + " serves the truth");
+    }
+    stage.control().assign(Stage.FOO_0, List.of(2, 1, 3));
+    stage.lead(2);
+    tools.start("bash plan.sh --execute").ends(0, "carried out");
+    for (int broker : Cluster.BROKERS) {
+      RepairTrial.expect(truth, served(broker), "the records with leader " + broker);
+    }
+  }
+
+  /** Gives the records that a consumer gets from the replica that missed nothing. */
+  private Map<String, String> loseAndSpread() throws Exception {
+    Variant variant = new Variant(cluster.settings().transactionVersion(), true, true, false);
+    // Before Kafka 3.1, a tombstone stays while its segment is merged with newer ones.
+    boolean needsLargeValue = cluster.release().writesOldMessageFormats();
+    stage.createFoo(
+        needsLargeValue
+            ? Map.of("segment.bytes", "" + LostTombstoneBefore3.SEGMENT_BYTES)
+            : Map.of());
+    long value = stage.write(TombstoneHistory.KEY, "anna@example.org");
+    AbortedHistory history = new AbortedHistory(stage, variant);
+    history.writeThenAbortWhileBroker2IsAway();
+    history.commitNext();
+    long[] deleted = {value, stage.delete(TombstoneHistory.KEY)};
+    if (needsLargeValue) {
+      stage.write("large", "x".repeat(LostTombstoneBefore3.LARGE_VALUE_CHARS));
+    }
+    history.cleanAway(1, 3);
+    stage.cleanUntil("the deleted key is gone", deleted, log -> log.noRecordAt(deleted), 1, 3);
+    variant.bringBroker2Back(stage);
+    history.cleanBroker2();
+    stage.lead(2);
+    stage.control().assign(Stage.FOO_0, List.of(2, 1));
+    stage.awaitIsr(1, 2);
+    Waiting.until(
+        "broker 3 has dropped its replica",
+        Server.WAIT_MS,
+        () -> !Files.exists(stage.directory(Stage.FOO_0, 3)));
+    stage.control().assign(Stage.FOO_0, List.of(2, 1, 3));
+    stage.awaitIsr(1, 2, 3);
+    Map<String, String> truth = served(1);
+    RepairTrial.expect("100", truth.get("balance"), "the balance on broker 1");
+    RepairTrial.expect(
+        false, truth.containsKey(TombstoneHistory.KEY), "broker 1 has the deleted key");
+    stage.lead(2);
+    return truth;
+  }
+
+  private Map<String, String> served(int leader) throws Exception {
+    stage.lead(leader);
+    return stage.readCommitted(Stage.FOO_0, leader).finalState();
+  }
+
+  private void awaitTrimmedMetadata() throws Exception {
+    List<Path> trimmed = new ArrayList<>();
+    for (Server broker : cluster.brokers()) {
+      Path newest;
+      try (Stream<Path> files = Files.list(broker.home().resolve(METADATA))) {
+        newest =
+            files
+                .filter(file -> file.toString().endsWith(".log"))
+                .max(Path::compareTo)
+                .orElseThrow();
+      }
+      trimmed.add(newest);
+    }
+    Waiting.until(
+        "the brokers have trimmed their metadata logs",
+        Server.WAIT_MS,
+        () -> trimmed.stream().noneMatch(Files::exists));
+  }
+
+  private void keepEvidence() throws Exception {
+    Path logs = Files.createDirectories(work.resolve("evidence/logs"));
+    for (Server node : cluster.allNodes()) {
+      if (!node.name().equals(Server.ZOOKEEPER)) {
+        Waiting.until(
+            "a copy of " + node.name(),
+            Server.WAIT_MS,
+            () -> RepairTrial.copy(node.home(), logs.resolveSibling(node.name())));
+        Files.copy(node.output(), logs.resolve(node.name() + ".log"));
+      }
+    }
+  }
+
+  /**
+   * The lines about the topic, without this machine's paths, and the files without the metadata
+   * log's preallocated indexes.
+   */
+  private void keepSample() throws IOException {
+    Path evidence = work.resolve("evidence");
+    try (Stream<Path> files = Files.walk(evidence)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String name = evidence.relativize(file).toString();
+        Path to = work.resolve("sample").resolve(name);
+        if (name.matches("logs/kafka[123]\\.log")) {
+          Files.createDirectories(to.getParent());
+          Files.write(
+              to,
+              Files.readAllLines(file).stream()
+                  .filter(line -> line.matches(".*(\\bfoo\\b|startTimeMs).*"))
+                  .map(line -> line.replace(work.toString(), "/var/lib"))
+                  .toList());
+        } else if (name.matches(
+                "kafka\\d+/(meta\\.properties|[a-z-]+-checkpoint|foo-0/.*|"
+                    + METADATA
+                    + "/.*\\.(log|checkpoint))")
+            && !name.endsWith(".deleted")) {
+          Files.createDirectories(to.getParent());
+          Files.copy(file, to);
+        }
+      }
+    }
+  }
+
+  private void logdiff(String arguments, String expected) throws Exception {
+    tools.start("'" + System.getProperty("logdiff.launcher") + "' " + arguments).ends(1, expected);
+  }
+}

@@ -1,0 +1,374 @@
+package org.logdiff.brokers.trial;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.application.CheckedLoad;
+import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.cluster.ClusterSettings;
+import org.logdiff.brokers.cluster.DataFiles;
+import org.logdiff.brokers.cluster.EvidenceCopy;
+import org.logdiff.brokers.cluster.KafkaTools;
+import org.logdiff.brokers.cluster.Running;
+import org.logdiff.brokers.cluster.Waiting;
+import org.logdiff.brokers.server.KafkaRelease;
+import org.logdiff.brokers.server.Server;
+import org.logdiff.brokers.stage.ConsumerGroups;
+import org.logdiff.brokers.stage.KeyValue;
+import org.logdiff.brokers.stage.Stage;
+import org.logdiff.brokers.stage.Truth;
+import org.logdiff.samples.Samples;
+
+/**
+ * Carries out logdiff's advice on real brokers, with the tools of their own release, while an
+ * application runs: the two scripts, and the commands that {@code --plan} prints. The scripts are
+ * not given logdiff, so they ask for the backup and the comparison; {@link SecuredRepairTrial} has
+ * it.
+ *
+ * <pre>RepairTrial EMPTY_DIRECTORY [RELEASE...]</pre>
+ */
+public final class RepairTrial {
+  private static final String WITH_ZOOKEEPER = "3.9.1";
+  private static final String QUESTION = "Type yes to go on";
+  private static final String EXPORT = "logdiff export ";
+  private static final String ARGUMENTS = " \"$BOOTSTRAP_SERVER\" \"$COMMAND_CONFIG\"";
+
+  private final Path work;
+  private final Cluster cluster;
+  private final Stage stage;
+  private final ManyLosses losses;
+  private final KafkaTools tools;
+  private final List<String> passed = new ArrayList<>();
+  private CheckedLoad load;
+  private int copies;
+
+  private RepairTrial(Path work, Cluster cluster, Stage stage, ConsumerGroups groups)
+      throws IOException {
+    this.work = work;
+    this.cluster = cluster;
+    this.stage = stage;
+    losses = new ManyLosses(stage, groups);
+    tools = new KafkaTools(work.resolve("bin"), cluster.release(), cluster.bootstrapServers());
+    tools.set("LOGDIFF", "none");
+  }
+
+  /** Exits with 1 at the first thing that is not as it should be. */
+  public static void main(String[] arguments) throws Exception {
+    List<String> passed = new ArrayList<>();
+    for (String release : releases(arguments)) {
+      Path work = Files.createDirectories(Path.of(arguments[0])).toAbsolutePath().resolve(release);
+      try (Cluster cluster = new Cluster(Files.createDirectory(work), settings(release))) {
+        Runtime.getRuntime().addShutdownHook(new Thread(cluster::closeQuietly));
+        cluster.formatAndStart();
+        try (Stage stage = new Stage(cluster, new Truth());
+            ConsumerGroups groups = new ConsumerGroups(cluster.bootstrapServers())) {
+          RepairTrial trial = new RepairTrial(work, cluster, stage, groups);
+          trial.run();
+          trial.passed.forEach(what -> passed.add(release + ": " + what));
+        }
+      }
+    }
+    passed.forEach(System.out::println);
+  }
+
+  /** Those after the directory; by default this program's release, and one with ZooKeeper. */
+  static List<String> releases(String[] arguments) {
+    return arguments.length > 1
+        ? List.of(arguments).subList(1, arguments.length)
+        : List.of(KafkaRelease.current().version(), WITH_ZOOKEEPER);
+  }
+
+  static ClusterSettings settings(String release) {
+    return ManyLosses.settings(
+        release.equals(KafkaRelease.current().version())
+            ? ClusterSettings.standard()
+            : ClusterSettings.withZooKeeper(release));
+  }
+
+  private void run() throws Exception {
+    stage.awaitCluster();
+    load = new CheckedLoad(cluster.bootstrapServers(), losses.createTopics());
+    tools.archiveClasses();
+    losses.provoke();
+    expect(losses.all(), losses.wrongWithLeader(2, load), "the partitions that broker 2 has wrong");
+    pass("broker 2 leads " + losses.all().size() + " partitions, and serves each wrongly");
+    refuseOtherClusterAndOldTools();
+    refuseStaleScripts();
+    writeTombstones();
+    repairOnePartition();
+    pasteCommands();
+    rebuildOnDisk();
+    repairAllInOneRound();
+    int written = load.finish();
+    pass("no write of the application failed, and its consumer got all " + written + " records");
+    for (int broker : Cluster.BROKERS) {
+      expect(List.of(), losses.wrongWithLeader(broker, load), "wrong with leader " + broker);
+    }
+    pass("consumers get the truth from each of the three leaders");
+  }
+
+  private void refuseOtherClusterAndOldTools() throws Exception {
+    Path sample = Samples.directory().resolve("lost-tombstone");
+    logdiff(
+        "'%s'/kafka? -p foo-0 --remedy-script other.sh --plan-script other-plan.sh"
+            .formatted(sample),
+        1);
+    tools.start("sh other.sh" + ARGUMENTS).ends(1, "but the replicas were of cluster");
+    tools.start("bash other-plan.sh --execute").ends(1, "but the replicas were of cluster");
+    compare("-t foo --remedy-script foo.sh", 1);
+    KafkaTools old =
+        new KafkaTools(work.resolve("old"), KafkaRelease.old("2.8.2"), cluster.bootstrapServers());
+    tools.start("sh foo.sh" + ARGUMENTS, old.directory()).ends(1, "older than Kafka 3.2");
+    pass("the scripts of another cluster refuse, and so does one with the tools of 2.8.2");
+  }
+
+  private void refuseStaleScripts() throws Exception {
+    TopicPartition stale = new TopicPartition("stale", 0);
+    compare("-t stale --remedy-script stale.sh --plan-script stale-plan.sh", 1);
+    Path racing =
+        tools.withProducerAfter(
+            "printf '%s\\tbetween\\n' | kafka-console-producer.sh --topic stale --property parse.key=true --bootstrap-server \"$BOOTSTRAP_SERVER\""
+                .formatted(ManyLosses.KEY));
+    tools.start("sh stale.sh" + ARGUMENTS, racing).ends(1, "deleted that value");
+    expect(
+        true,
+        Files.readString(work.resolve("stale.sh.overwritten")).endsWith("\tbetween\n"),
+        "the value that came between is saved");
+    pass("a write between the check and the tombstone is reported, and its value saved");
+
+    long last =
+        stage
+            .writer("plain", Map.of())
+            .write(stale, List.of(KeyValue.of(ManyLosses.KEY, "new")))
+            .get(0);
+    tools.start("sh stale.sh" + ARGUMENTS).ends(1, "was written at offset " + last);
+    expect(last + 1, stage.leaderLog(stale).logEndOffset(), "the end of " + stale);
+
+    stage.control().createAgain(stale.topic());
+    losses.forget(stale.topic());
+    stage.awaitIsr(stale, 1, 2, 3);
+    tools.start("sh stale.sh" + ARGUMENTS).ends(1, "the id of topic stale");
+    tools.start("bash stale-plan.sh --execute").ends(1, "the id of topic stale");
+    pass("stale scripts refuse: the key was written since; the topic was created again");
+  }
+
+  private void writeTombstones() throws Exception {
+    tools.start("sh foo.sh" + ARGUMENTS).ends(0, "1 deletion written");
+    compare("-t foo", 0);
+    compare("-t " + ManyLosses.IDLE + " --remedy-script idle.sh", 1);
+    losses.writeToIdleTopic();
+    tools.start("sh idle.sh" + ARGUMENTS).ends(0, "and read back");
+    compare("-t " + ManyLosses.IDLE, 0);
+    pass("--remedy-script repairs a topic under load, and one whose logs end with a COMMIT");
+  }
+
+  private void repairOnePartition() throws Exception {
+    TopicPartition single = new TopicPartition("single", 0);
+    compare("-t single --plan-script single.sh", 1);
+    stage.setTopic(single.topic(), "min.insync.replicas", "3");
+    tools.start("bash single.sh").ends(1, "min.insync.replicas is 3");
+    expect(2, stage.control().leader(single), "the leader after a run without --execute");
+    answer(tools.start("bash single.sh --execute"), "-t single")
+        .ends(1, "min.insync.replicas is 3");
+    expect(List.of(1, 2, 3), stage.control().inSync(single), "the ISR after the refusal");
+    pass("the plan's script refuses to go below min.insync.replicas");
+    stage.setTopic(single.topic(), "min.insync.replicas", "2");
+    answer(tools.start("bash single.sh --execute"), "-t single").ends(0, "carried out");
+    pass("run again, it goes on where it stopped");
+  }
+
+  private void pasteCommands() throws Exception {
+    boolean isAlternative = false;
+    for (String line : compare("-t pasted --plan", 1).lines().toList()) {
+      isAlternative = line.contains("Or instead") || (isAlternative && !line.isBlank());
+      if (line.matches(" {7}\\S.*") && !isAlternative) {
+        paste(line.strip());
+      }
+    }
+    compare("-t pasted", 0);
+    pass("the commands of --plan, as printed, repair a topic");
+  }
+
+  /** With the variables set, and with the waiting that the text asks for. */
+  private void paste(String command) throws Exception {
+    if (command.contains("BROKER_LOG_DIR")) {
+      for (Server broker : cluster.brokers()) {
+        tools.run("BROKER_LOG_DIR=%s BACKUP_DIR=$PWD; %s".formatted(broker.name(), command));
+      }
+    } else if (command.startsWith("kafka-log-dirs.sh")) {
+      Waiting.until("it prints nothing", 300_000, () -> tools.run(command + " || :").isEmpty());
+    } else if (command.startsWith("logdiff ")) {
+      for (int partition = 0; partition < 2; partition++) {
+        stage.awaitIsr(new TopicPartition("pasted", partition), 1, 2, 3);
+      }
+      compare(command.substring(command.indexOf("-p ")), 0);
+    } else {
+      tools.run(command);
+    }
+  }
+
+  private void rebuildOnDisk() throws Exception {
+    TopicPartition stopped = new TopicPartition("stopped", 0);
+    stage.stop(2);
+    stage.awaitIsr(stopped, 1, 3);
+    tools.run(
+        "kafka-topics.sh --bootstrap-server \"$BOOTSTRAP_SERVER\" --describe --topic stopped >stopped.txt");
+    compare("-t stopped --config stopped.txt --plan-script stopped.sh", 1);
+    Running script = tools.start("bash stopped.sh --execute");
+    goOnAfter(script, "Are copies of all these replicas saved?", this::saveCopies);
+    goOnAfter(script, "Is broker 2 stopped?", () -> {});
+    goOnAfter(
+        script,
+        "Are they moved?",
+        () -> Files.move(stage.directory(stopped, 2), work.resolve("moved-away")));
+    goOnAfter(script, "run: logdiff start", () -> {});
+    script.until("Start broker 2 now");
+    stage.start(2);
+    answer(script, "-t stopped").ends(0, "carried out");
+    pass("the plan's script rebuilds the replica of a stopped broker on its disk");
+    for (TopicPartition partition : losses.all()) {
+      stage.awaitIsr(partition, 1, 2, 3);
+      stage.lead(partition, 2);
+    }
+  }
+
+  private interface ByHand {
+    void run() throws Exception;
+  }
+
+  private static void goOnAfter(Running script, String question, ByHand work) throws Exception {
+    String said = script.until(QUESTION);
+    expect(true, said != null && said.contains(question), "the script asks: " + question);
+    work.run();
+    script.type("yes");
+  }
+
+  private void repairAllInOneRound() throws Exception {
+    Map<TopicPartition, List<Integer>> replicas = new HashMap<>();
+    Map<String, Map<String, String>> configs = new HashMap<>();
+    for (TopicPartition partition : losses.all()) {
+      replicas.put(partition, stage.control().replicas(partition));
+      configs.put(partition.topic(), stage.control().topicConfig(partition.topic()));
+    }
+    compare("--plan-script all.sh", 1);
+    expect(
+        "rw-------",
+        PosixFilePermissions.toString(Files.getPosixFilePermissions(work.resolve("all.sh"))),
+        "the script's permissions");
+    tools.start("bash all.sh").ends(0, "Nothing was changed");
+    tools.start("bash all.sh --execute").ends(1, "this was not confirmed");
+
+    Running interrupted = tools.start("bash all.sh --execute");
+    answerUntil(interrupted, "", "has deleted its directories");
+    interrupted.kill();
+    expect(List.of(1, 3), stage.control().inSync(ConsumerGroups.OFFSETS), "the ISR at the kill");
+    answer(tools.start("bash all.sh --execute"), "").ends(0, "carried out");
+    for (TopicPartition partition : losses.all()) {
+      expect(replicas.get(partition), stage.control().replicas(partition), "replicas " + partition);
+      expect(
+          configs.get(partition.topic()),
+          stage.control().topicConfig(partition.topic()),
+          "the settings of " + partition.topic());
+    }
+    compare("", 0);
+    tools.start("bash all.sh --execute").ends(0, "Done in an earlier run");
+    pass(
+        "one script, killed between its two reassignments and run again, repairs all the rest;"
+            + " replicas and settings are as before, and a comparison is clean");
+  }
+
+  /** Does what the script asks for, until it ends. */
+  private Running answer(Running script, String selection) throws Exception {
+    answerUntil(script, selection, QUESTION);
+    return script;
+  }
+
+  /** Does what the script asks for, until it ends or prints a line that is not a question. */
+  private void answerUntil(Running script, String selection, String line) throws Exception {
+    for (String said = script.until(QUESTION, line);
+        said != null && said.contains(QUESTION);
+        said = script.until(QUESTION, line)) {
+      if (said.contains("Are copies of all these replicas saved?")) {
+        saveCopies();
+      } else if (said.contains("Does a comparison of fresh copies")) {
+        compare(selection, 0);
+      } else if (said.contains(EXPORT)) {
+        exportValues(said);
+      } else {
+        throw new IllegalStateException("the script has asked an unexpected question");
+      }
+      script.type("yes");
+    }
+  }
+
+  /** Runs the printed commands on the latest backup of broker 2. */
+  private void exportValues(String said) throws Exception {
+    for (String line : said.replace("\\\n", "").lines().map(String::strip).toList()) {
+      if (line.startsWith(EXPORT)) {
+        // Status 3 is for a gap that only another replica can explain; the file is written.
+        tools.run(
+            "BROKER_LOG_DIR=copies-%d/kafka2; '%s' %s || [ $? = 3 ]"
+                .formatted(
+                    copies,
+                    System.getProperty("logdiff.launcher"),
+                    line.substring("logdiff ".length())));
+      }
+    }
+  }
+
+  private void saveCopies() throws Exception {
+    Path saved = work.resolve("copies-" + ++copies);
+    for (Server broker : cluster.brokers()) {
+      for (TopicPartition partition : losses.all()) {
+        Path to = Files.createDirectories(saved.resolve(broker.name()));
+        Waiting.until(
+            "a copy of " + partition,
+            60_000,
+            () -> copy(stage.directory(partition, broker.id), to.resolve(partition.toString())));
+      }
+    }
+  }
+
+  /** False if a cleaner removed a file meanwhile. */
+  static boolean copy(Path from, Path to) throws IOException {
+    DataFiles.delete(to);
+    try {
+      EvidenceCopy.copyTree(from, to);
+      return true;
+    } catch (NoSuchFileException | UncheckedIOException e) {
+      return false;
+    }
+  }
+
+  /** Of the brokers' directories, while they run. */
+  private String compare(String options, int status) throws Exception {
+    // With ZooKeeper no file tells who was away, so the operator does.
+    String known = cluster.release().needsZooKeeper() ? "--away kafka2 --no-unclean-election " : "";
+    return logdiff("kafka1 kafka2 kafka3 " + known + options, status);
+  }
+
+  private String logdiff(String arguments, int status) throws Exception {
+    return tools
+        .start("'" + System.getProperty("logdiff.launcher") + "' " + arguments)
+        .ends(status, "");
+  }
+
+  private void pass(String what) {
+    System.out.println("PASSED: " + what);
+    passed.add(what);
+  }
+
+  static void expect(Object expected, Object actual, String what) {
+    if (!expected.equals(actual)) {
+      throw new IllegalStateException(what + ": " + actual + ", not " + expected);
+    }
+  }
+}
