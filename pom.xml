@@ -301,7 +301,7 @@
           <version>3.2.0</version>
         </plugin>
         <plugin>
-          <!-- What a release has exported stays: see bin/record-release. -->
+          <!-- What a release has exported stays: see tools/record-release. -->
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
           <version>0.27.0</version>
@@ -417,7 +417,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- All tests, with all their cases: see bin/nightly. -->
+      <!-- All tests, with all their cases: see tools/nightly. -->
       <id>thorough</id>
       <activation>
         <property>
@@ -502,14 +502,14 @@
       </build>
     </profile>
     <profile>
-      <!-- Measuring costs nothing in the ordinary build: see bin/benchmark. -->
+      <!-- Measuring costs nothing in the ordinary build: see tools/benchmark. -->
       <id>benchmark</id>
       <modules>
         <module>verification/benchmark</module>
       </modules>
     </profile>
     <profile>
-      <!-- Nor does fuzzing: see bin/fuzz. -->
+      <!-- Nor does fuzzing: see tools/fuzz. -->
       <id>fuzz</id>
       <modules>
         <module>verification/fuzz</module>

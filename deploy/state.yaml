@@ -1,4 +1,4 @@
-# bin/render-manifests writes this file from templates/state.yaml.
+# tools/render-manifests writes this file from templates/state.yaml.
 # The state file, and the last reports beside it.
 apiVersion: v1
 kind: PersistentVolumeClaim

@@ -1,4 +1,4 @@
-# bin/render-manifests writes this file from templates/watch.yaml.
+# tools/render-manifests writes this file from templates/watch.yaml.
 # logdiff watch: it observes every minute, compares every day, and serves its metrics on port 9404.
 apiVersion: apps/v1
 kind: Deployment

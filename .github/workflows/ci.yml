@@ -46,7 +46,7 @@ jobs:
           java-version: "17"
           cache: maven
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends busybox prometheus shellcheck tmux
-      - run: bin/nightly "$RUNNER_TEMP/nightly" "$PART"
+      - run: tools/nightly "$RUNNER_TEMP/nightly" "$PART"
         env:
           PART: ${{ matrix.part }}
       - if: always()

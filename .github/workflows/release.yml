@@ -50,7 +50,7 @@ jobs:
       - name: Pack the archives and the chart
         run: |
           bin/package-for-hosts --release "$DIST"
-          bin/package-chart "$DIST" "$IMAGE" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/docs"
+          tools/package-chart "$DIST" "$IMAGE" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/docs"
           cd "$DIST"
           # This fails if the tag is not the version of pom.xml and of the chart.
           ls "logdiff-$VERSION.tar.gz" "logdiff-$VERSION.tgz"

@@ -2,7 +2,7 @@
 # Builds this module, resolves the jars of the Kafka releases, and runs a program of it.
 #   verification/brokers/launch.sh PATTERN CLASS [ARGUMENT...]
 # PATTERN selects the folders in releases whose jars are needed, and CLASS lies below org.logdiff.brokers.
-# bin/capture-samples and bin/drill call this.
+# tools/capture-samples and tools/drill call this.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 pattern=$1

@@ -40,7 +40,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;
 
 /**
- * The lines of real brokers, from {@code bin/drill DIR broker-logs}, against the controller's
+ * The lines of real brokers, from {@code tools/drill DIR broker-logs}, against the controller's
  * metadata log and against the model.
  */
 class BrokerLogsOracleTest {

@@ -15,8 +15,8 @@ import org.logdiff.analysis.transaction.model.TransactionLife.Count;
  * Judges the answers about open transactions on many random histories.
  *
  * <pre>
- * bin/campaign TransactionsCampaign FIRST_SEED COUNT
- * bin/campaign TransactionsCampaign lay DIR SEED...   writes the files and the events of histories
+ * tools/campaign TransactionsCampaign FIRST_SEED COUNT
+ * tools/campaign TransactionsCampaign lay DIR SEED...   writes the files and the events of histories
  * </pre>
  */
 public final class TransactionsCampaign {

@@ -36,6 +36,7 @@ class DocumentLinksTest {
           "cli/src/main",
           "docs/schema",
           "bin",
+          "tools",
           "deploy",
           ".ci");
 

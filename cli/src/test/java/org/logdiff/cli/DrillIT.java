@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.brokers.drill.Drills;
 import org.logdiff.samples.Effort;
 
-/** Two of the drills of {@code bin/drill}, on copies of one real broker. */
+/** Two of the drills of {@code tools/drill}, on copies of one real broker. */
 @Tag(Effort.EXTERNAL)
 class DrillIT {
   @Test

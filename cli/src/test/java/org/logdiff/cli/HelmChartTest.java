@@ -46,12 +46,12 @@ class HelmChartTest {
 
   @Test
   void thePlainManifestsComeFromTheChart() throws Exception {
-    run(0, "bin/render-manifests", folder.toString());
+    run(0, "tools/render-manifests", folder.toString());
     for (String name : List.of("state.yaml", "watch.yaml")) {
       assertEquals(
           tree(Files.readString(folder.resolve(name))),
           tree(Files.readString(Path.of("deploy", name))),
-          "run bin/render-manifests");
+          "run tools/render-manifests");
     }
   }
 
@@ -172,7 +172,7 @@ class HelmChartTest {
   void theChartOfAReleaseKnowsItsImageAndItsManual() throws Exception {
     run(
         0,
-        "bin/package-chart",
+        "tools/package-chart",
         folder.toString(),
         "example.com/logdiff",
         "https://example.com/docs/");

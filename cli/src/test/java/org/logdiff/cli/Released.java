@@ -8,7 +8,9 @@ import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/** The files that earlier releases have written. {@code bin/record-release} makes the archives. */
+/**
+ * The files that earlier releases have written. {@code tools/record-release} makes the archives.
+ */
 public final class Released {
   private static Path unpacked;
 

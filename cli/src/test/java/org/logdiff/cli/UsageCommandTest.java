@@ -26,8 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.output.json.JsonTree;
 
 /**
- * The command on a real broker's files, which {@code bin/drill DIR usage-remedies} has captured and
- * then freed. A stray directory there holds the only copy of 20 records, so the exit status is 3.
+ * The command on a real broker's files, which {@code tools/drill DIR usage-remedies} has captured
+ * and then freed. A stray directory there holds the only copy of 20 records, so the exit status is
+ * 3.
  */
 class UsageCommandTest {
   private static final Path SAMPLE = Path.of("samples", "usage");

@@ -12,7 +12,7 @@ public final class Effort {
   /** Takes several seconds: left out of the quick tier. */
   public static final String SLOW = "slow";
 
-  /** Takes a quarter of a minute or more: run only by {@code .ci/run} and {@code bin/nightly}. */
+  /** Takes a quarter of a minute or more: run only by {@code .ci/run} and {@code tools/nightly}. */
   public static final String LONG = "long";
 
   /** Needs a real broker, a browser or a terminal: run as a {@link #LONG} test is. */

@@ -18,7 +18,7 @@ import org.logdiff.samples.Samples;
 
 /**
  * The replay of real metadata logs against the {@code MetadataImage} of the broker that wrote them.
- * {@code bin/replay-metadata-logs} captures both, and names its captures with {@code
+ * {@code tools/replay-metadata-logs} captures both, and names its captures with {@code
  * -Dlogdiff.metadata=DIR}.
  */
 class MetadataImageOracleTest {

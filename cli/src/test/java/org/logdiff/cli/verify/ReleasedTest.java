@@ -42,7 +42,7 @@ import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /**
- * What a release has offered and written goes on working. {@code bin/record-release} records it.
+ * What a release has offered and written goes on working. {@code tools/record-release} records it.
  */
 @Tag(Effort.SLOW)
 class ReleasedTest {

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.logdiff.samples.generate.GenerateReplicas;
 
-/** Generates replicas and measures programs on them: see {@code bin/benchmark --help}. */
+/** Generates replicas and measures programs on them: see {@code tools/benchmark --help}. */
 public final class Benchmark {
   private final BenchmarkOptions options;
   private final Programs programs;

@@ -1,2 +1,2 @@
-/** The inner loops, by JMH: {@code bin/benchmark --loops}. */
+/** The inner loops, by JMH: {@code tools/benchmark --loops}. */
 package org.logdiff.benchmark.loops;

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The program behind {@code bin/drill}. */
+/** The program behind {@code tools/drill}. */
 public final class DrillCommand {
   private static final String USAGE =
       """
-      usage: bin/drill DIR [--pairs N] [--seed N] [--jobs N] [WHAT...]
-             bin/drill DIR TRIAL [ARGUMENT...]
-             bin/drill --list
+      usage: tools/drill DIR [--pairs N] [--seed N] [--jobs N] [WHAT...]
+             tools/drill DIR TRIAL [ARGUMENT...]
+             tools/drill --list
 
       WHAT is SETUP for all mishaps and N pairs (default 5) on that setup, SETUP/pairs for only the
       pairs, or SETUP/MISHAP[+MISHAP][@SEED] for one drill. Without it, all usual setups are drilled.

@@ -100,7 +100,7 @@ final class LostUnderFlink implements Scenario {
   private static ClientProcess start(Stage stage) throws IOException {
     String jars = System.getProperty("logdiff.kafka-flink");
     if (jars == null) {
-      throw new IllegalStateException("no -Dlogdiff.kafka-flink; run bin/capture-samples");
+      throw new IllegalStateException("no -Dlogdiff.kafka-flink; run tools/capture-samples");
     }
     Path source =
         Path.of("verification/brokers/releases/kafka-flink/UpsertJob.java").toAbsolutePath();

@@ -25,7 +25,7 @@ public record KafkaRelease(String version, String classPath, boolean needsZooKee
     String classPath = System.getProperty(property);
     if (classPath == null) {
       throw new IllegalStateException(
-          "no -D" + property + "; run bin/capture-samples or bin/drill");
+          "no -D" + property + "; run tools/capture-samples or tools/drill");
     }
     return new KafkaRelease(version, classPath, version.compareTo("4") < 0);
   }

@@ -22,7 +22,7 @@ public record Diagnosis(JsonNode partition, Path script) {
   static Diagnosis of(Cluster cluster, Path directory) throws IOException, InterruptedException {
     String launcher = System.getProperty("logdiff.launcher");
     if (launcher == null) {
-      throw new IllegalStateException("no -Dlogdiff.launcher; run bin/capture-samples");
+      throw new IllegalStateException("no -Dlogdiff.launcher; run tools/capture-samples");
     }
     Path json = Files.createDirectories(directory).resolve("evidence.json");
     Path script = directory.resolve("remedy.sh");

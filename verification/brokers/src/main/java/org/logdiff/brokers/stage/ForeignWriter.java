@@ -27,7 +27,7 @@ public final class ForeignWriter implements TransactionalWriter {
       String python = System.getProperty("logdiff.python");
       if (python == null) {
         throw new IllegalStateException(
-            "no Python with librdkafka: install python3-confluent-kafka, and run bin/capture-samples");
+            "no Python with librdkafka: install python3-confluent-kafka, and run tools/capture-samples");
       }
       return List.of(python, "verification/brokers/src/main/python/librdkafka_producer.py");
     }
