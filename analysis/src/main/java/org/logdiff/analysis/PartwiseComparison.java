@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.logdiff.analysis.ClusterComparison.Examined;
 import org.logdiff.analysis.ClusterComparison.Uncompared;
 import org.logdiff.analysis.ClusterComparison.Unfinished;
@@ -41,8 +43,20 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
   private boolean hasResults;
   private Attempt last;
 
+  /**
+   * @param ofEarlierWitnesses the notes that belong to results which were kept from an earlier
+   *     attempt
+   */
   private record Attempt(
-      Set<TopicPartition> partitions, ClusterComparison cluster, Examined examined) {}
+      Set<TopicPartition> partitions,
+      ClusterComparison cluster,
+      Examined examined,
+      List<NotExamined> ofEarlierWitnesses) {
+    List<NotExamined> ofWitnesses() {
+      return Stream.concat(ofEarlierWitnesses.stream(), cluster.witnesses().notes().stream())
+          .toList();
+    }
+  }
 
   /**
    * @param conclusion makes the run's result of the comparison's
@@ -63,7 +77,24 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
 
   @Override
   public ComparisonReport compare(List<Path> fetched, Set<TopicPartition> part) {
-    ClusterComparison cluster = examine(fetched, Scope.part(part), part);
+    return reportOf(examine(fetched, Scope.part(part), part, any -> false));
+  }
+
+  @Override
+  public ComparisonReport compareAgain(List<Path> fetched, Set<TopicPartition> replaced) {
+    boolean hasNewWitness = hasCoordinatorLog(replaced);
+    return reportOf(
+        examine(
+            fetched,
+            Scope.part(last.partitions()),
+            last.partitions(),
+            each ->
+                !hasNewWitness
+                    && !replaced.contains(each.partition())
+                    && each.draft().filter(draft -> draft.findings().isEmpty()).isPresent()));
+  }
+
+  private ComparisonReport reportOf(ClusterComparison cluster) {
     return Comparison.reportOf(
         cluster.failures(),
         cluster.notes(),
@@ -71,7 +102,11 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
         cluster.uncompared());
   }
 
-  private ClusterComparison examine(List<Path> fetched, Scope scope, Set<TopicPartition> part) {
+  /**
+   * @param isKept chooses the results of the last attempt that still hold
+   */
+  private ClusterComparison examine(
+      List<Path> fetched, Scope scope, Set<TopicPartition> part, Predicate<Unfinished> isKept) {
     List<List<Path>> all = new ArrayList<>(request.directories());
     fetched.forEach(directory -> all.add(List.of(directory)));
     ClusterComparison cluster =
@@ -79,14 +114,26 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
     if (last != null && !hasCoordinatorLog(last.partitions()) && !hasCoordinatorLog(part)) {
       cluster.witnesses().shareCoordinatorLogOf(last.cluster().witnesses());
     }
+    SortedMap<TopicPartition, Unfinished> results = new TreeMap<>();
+    if (last != null) {
+      last.examined().partitions().stream()
+          .filter(isKept)
+          .forEach(each -> results.put(each.partition(), each));
+    }
+    List<NotExamined> ofKept = results.isEmpty() ? List.of() : last.ofWitnesses();
     last = null; // its witnesses are no longer needed, and may be large
     Examined earlier = new Examined(outcomes.values(), contradictions);
+    Examined examined =
+        cluster.examine(
+            cluster.partitions().stream().filter(each -> !results.containsKey(each)).toList(),
+            progress,
+            ParallelWalk.CHUNK_BYTES,
+            sequel,
+            earlier);
+    examined.partitions().forEach(each -> results.put(each.partition(), each));
     last =
         new Attempt(
-            part,
-            cluster,
-            cluster.examine(
-                cluster.partitions(), progress, ParallelWalk.CHUNK_BYTES, sequel, earlier));
+            part, cluster, new Examined(results.values(), examined.contradictions()), ofKept);
     return cluster;
   }
 
@@ -123,7 +170,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
                 uncompared.computeIfAbsent(each.partition(), any -> new ArrayList<>()).add(each));
     failures.addAll(cluster.failures());
     notes.addAll(cluster.notes());
-    notes.addAll(cluster.witnesses().notes());
+    notes.addAll(last.ofWitnesses());
     acceptedPartitions += last.partitions().size();
     hasResults |= !cluster.partitions().isEmpty() || cluster.isAnyUnread();
     return outdated;
@@ -132,7 +179,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
   @Override
   public Result<R> finish(List<Path> fetched, Set<TopicPartition> ofParts) {
     Scope rest = Scope.rest(ofParts, hasResults || acceptedPartitions < ofParts.size());
-    ClusterComparison cluster = examine(fetched, rest, Set.of());
+    ClusterComparison cluster = examine(fetched, rest, Set.of(), any -> false);
     List<NotExamined> leftAside = new ArrayList<>(cluster.notes());
     leftAside.addAll(notes);
     for (TopicPartition outdated : accept()) {

@@ -35,7 +35,12 @@ public final class Confirmation {
     this.fetch = fetch;
   }
 
-  /** Compares some of the fetched partitions. */
+  /**
+   * @param discarded the partitions that were taken out of the evidence after the last report
+   */
+  record Outcome(ComparisonReport lastReport, Set<TopicPartition> discarded) {}
+
+  /** Compares at least the given partitions, which have been fetched anew. */
   interface Comparer {
     ComparisonReport compare(Set<TopicPartition> partitions) throws IOException;
   }
@@ -63,16 +68,16 @@ public final class Confirmation {
    * The same for the partitions of a report.
    *
    * @param report of the first read
-   * @return whether the evidence has changed, and the report is outdated
    */
-  static boolean run(ClusterFetch fetch, ComparisonReport report, Comparer comparer)
+  static Outcome run(ClusterFetch fetch, ComparisonReport report, Comparer comparer)
       throws IOException {
     Confirmation confirmation = new Confirmation(fetch);
     Map<TopicPartition, List<Finding>> news = confirmation.newsIn(report);
-    boolean isChanged = !news.isEmpty();
+    ComparisonReport last = report;
     for (int read = 2; read <= MOST_READS && !news.isEmpty(); read++) {
       fetch.readAgain(news.keySet());
-      news = confirmation.newsIn(comparer.compare(news.keySet()));
+      last = comparer.compare(news.keySet());
+      news = confirmation.newsIn(last);
     }
     Map<TopicPartition, String> unconfirmed = new TreeMap<>();
     news.forEach(
@@ -88,7 +93,7 @@ public final class Confirmation {
     if (!unconfirmed.isEmpty()) {
       fetch.discard(unconfirmed);
     }
-    return isChanged;
+    return new Outcome(last, unconfirmed.keySet());
   }
 
   /** By fetched partition, the errors and warnings that no earlier read has shown. */

@@ -32,10 +32,7 @@ public final class StreamedComparison<R> {
    */
   public Result<R> run(Predicate<PartitionReport> isKept) throws IOException {
     for (List<TopicPartition> part = stream.next(); !part.isEmpty(); part = stream.next()) {
-      ComparisonReport report = compare(Set.copyOf(part));
-      if (Confirmation.run(fetch, report, this::compare)) {
-        report = compare(Set.copyOf(part));
-      }
+      ComparisonReport report = confirmed(Set.copyOf(part));
       stream.repeat(comparison.accept());
       Map<String, PartitionReport> reports = new HashMap<>();
       report.partitions().forEach(each -> reports.put(each.partition(), each));
@@ -58,10 +55,21 @@ public final class StreamedComparison<R> {
     return comparison.finish(fetch.directories(), fetch.available());
   }
 
-  private ComparisonReport compare(Set<TopicPartition> partitions) throws IOException {
-    ComparisonReport report = comparison.compare(fetch.directories(), partitions);
+  private ComparisonReport confirmed(Set<TopicPartition> part) throws IOException {
+    Confirmation.Comparer again =
+        replaced -> withSiblings(comparison.compareAgain(fetch.directories(), replaced), part);
+    Confirmation.Outcome outcome =
+        Confirmation.run(
+            fetch, withSiblings(comparison.compare(fetch.directories(), part), part), again);
+    return outcome.discarded().isEmpty()
+        ? outcome.lastReport()
+        : again.compare(outcome.discarded());
+  }
+
+  private ComparisonReport withSiblings(ComparisonReport report, Set<TopicPartition> part)
+      throws IOException {
     return comparison.hasAskedSiblings() && stream.fetchSiblings()
-        ? comparison.compare(fetch.directories(), partitions)
+        ? comparison.compare(fetch.directories(), part)
         : report;
   }
 }

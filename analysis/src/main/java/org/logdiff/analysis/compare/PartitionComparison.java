@@ -118,6 +118,7 @@ public final class PartitionComparison implements AutoCloseable {
     List<OutcomeDecisions.Decision> settledAtLast = settled;
     draft.setAnswers(
         TriedAnswers.of(
+            evidence,
             draft,
             check,
             draft == unaided ? OperatorStatement.NONE : statement,
@@ -134,15 +135,21 @@ public final class PartitionComparison implements AutoCloseable {
   /** By the files, and by the observations of earlier runs if the files leave it open. */
   private PartitionDraft judgeByEvidence() throws IOException {
     ScanRequest plain = request.with(OperatorStatement.NONE);
-    PartitionDraft unaided = scanAndJudge(plain);
+    gather(plain);
+    PartitionDraft unaided = diagnose(true);
 
     if (!OpenQuestion.isOpen(unaided) || request.observations().history().isEmpty()) {
       return unaided;
     }
-    PartitionDraft observed = scanAndJudge(plain.decidedByObservations());
-    return ObservationCheck.fit(unaided.findings(), observed.findings(), evidence)
-        ? observed
-        : scanAndJudge(plain);
+    List<OutcomeDecisions.Decision> settledUnaided = settled;
+    gather(plain.decidedByObservations());
+    PartitionDraft observed = diagnose(true);
+    if (ObservationCheck.fit(unaided.findings(), observed.findings(), evidence)) {
+      return observed;
+    }
+    gather(plain);
+    settled = settledUnaided;
+    return unaided;
   }
 
   /**
@@ -155,12 +162,7 @@ public final class PartitionComparison implements AutoCloseable {
   private Attempt attempt(
       OperatorStatement statement, StatementCheck check, PartitionDraft unaided, boolean isKept)
       throws IOException {
-    Optional<PartitionEvidence> stated = scan.under(statement);
-    if (stated.isPresent()) {
-      evidence = stated.get();
-    } else {
-      scan(scanned.with(statement));
-    }
+    gather(scanned.with(statement));
     List<String> contradictions = check.contradictions(evidence);
     if (!contradictions.isEmpty() || !OpenQuestion.isOpen(unaided)) {
       return new Attempt(unaided, contradictions);
@@ -174,14 +176,16 @@ public final class PartitionComparison implements AutoCloseable {
     return new OpenQuestion(evidence, draft).find().orElse(null);
   }
 
-  private PartitionDraft scanAndJudge(ScanRequest asked) throws IOException {
-    scan(asked);
-    return diagnose(true);
-  }
-
-  private void scan(ScanRequest asked) throws IOException {
-    close();
+  /** Reads the logs only if the last reading does not hold for the request. */
+  private void gather(ScanRequest asked) throws IOException {
     scanned = asked;
+    Optional<PartitionEvidence> known =
+        scan == null ? Optional.empty() : scan.under(asked.statement(), asked.observations());
+    if (known.isPresent()) {
+      evidence = known.get();
+      return;
+    }
+    close();
     scanNotes = new ArrayList<>(notes);
     scan = new EvidenceScan(asked, walk, scanNotes);
     evidence = scan.run();

@@ -34,7 +34,12 @@ record SideBySide(Console console, FormOptions output, ToolJson tool, Detail det
   ExitStatus run(ComparisonRequest request, TableRequest rows) {
     ComparisonReport report;
     try (ProgressLine progress = console.progress()) {
-      report = Comparison.run(console.view(), request, progress);
+      report =
+          Comparison.result(
+                  console.view(),
+                  request.withLosses(request.losses().storingFindings(false)),
+                  progress)
+              .report();
     }
     report.failures().forEach(console::complain);
     List<NotExamined> notes =

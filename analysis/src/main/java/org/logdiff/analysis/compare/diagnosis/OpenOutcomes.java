@@ -59,6 +59,9 @@ final class OpenOutcomes {
         .forEach(story -> named.add(story.replica()));
     List<Explanation> doubts = new ArrayList<>();
     for (Tried tried : tried()) {
+      if (named.size() == context.replicas().size()) {
+        return doubts;
+      }
       for (KeyEvaluation key : details.keysOfParts().touchedBy(tried.part)) {
         for (KeyJudgement judgement : key.judge(tried.reading)) {
           Difference difference = Difference.of(key, judgement, tried.reading);

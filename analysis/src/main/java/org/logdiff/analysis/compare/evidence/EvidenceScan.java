@@ -103,16 +103,17 @@ public final class EvidenceScan implements AutoCloseable {
   }
 
   /**
-   * The evidence under another statement, without a new pass over the logs; after {@link #run}.
+   * The evidence under another statement and other observations, without a new pass over the logs;
+   * after {@link #run}.
    *
    * @return empty if the statement can change which offsets of a diverged log count
    */
-  public Optional<PartitionEvidence> under(OperatorStatement statement) {
+  public Optional<PartitionEvidence> under(OperatorStatement statement, Observations observations) {
     if (statement.hadNoUncleanElection() != request.statement().hadNoUncleanElection()
         && !gathered.lineage().partings().isEmpty()) {
       return Optional.empty();
     }
-    PartitionContext context = gathered.context().with(statement);
+    PartitionContext context = gathered.context().with(statement, observations);
     return Optional.of(
         new PartitionEvidence(
             context,

@@ -3,15 +3,12 @@ package org.logdiff.analysis.compare.evidence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.logdiff.analysis.compare.scan.KeyHistory;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.replica.key.KeyJudge;
@@ -41,7 +38,10 @@ public final class KeyEvaluation {
   private final TakenForCommitted taken;
   private final UnseenRecords unseen;
   private final Outages outages;
-  private final Map<KeyRecord, TransactionPart> partOf = new LinkedHashMap<>();
+
+  /** For each record of the history; null for a record of no transaction. */
+  private final TransactionPart[] parts;
+
   private final List<TransactionPart> unproven = new ArrayList<>();
 
   KeyEvaluation(
@@ -56,30 +56,30 @@ public final class KeyEvaluation {
     this.history = history;
     this.weight = weight;
     this.ranges =
-        ranges.stream()
-            .map(
-                range ->
-                    range.hidingOnly(
-                        hidden ->
-                            unseen.mayHoldUnknownRecord(hidden)
-                                || history.records().stream()
-                                    .anyMatch(record -> hidden.contains(record.offset()))))
-            .toList();
+        ranges.stream().allMatch(range -> range.unknown().isEmpty())
+            ? ranges
+            : ranges.stream()
+                .map(
+                    range ->
+                        range.hidingOnly(
+                            hidden ->
+                                unseen.mayHoldUnknownRecord(hidden)
+                                    || history.records().stream()
+                                        .anyMatch(record -> hidden.contains(record.offset()))))
+                .toList();
     this.unseen = unseen;
     this.taken = taken;
-    for (KeyRecord record : history.records()) {
-      if (!record.isTransactional()) {
-        continue;
+    parts = new TransactionPart[history.records().size()];
+    for (int i = 0; i < parts.length; i++) {
+      KeyRecord record = history.records().get(i);
+      TransactionPart part =
+          record.isTransactional()
+              ? ledger.partOf(record.producerId(), record.batchBaseOffset()).orElse(null)
+              : null;
+      parts[i] = part;
+      if (part != null && part.outcome() == Outcomes.Outcome.UNPROVEN && !unproven.contains(part)) {
+        unproven.add(part);
       }
-      ledger
-          .partOf(record.producerId(), record.batchBaseOffset())
-          .ifPresent(
-              part -> {
-                partOf.put(record, part);
-                if (part.outcome() == Outcomes.Outcome.UNPROVEN && !unproven.contains(part)) {
-                  unproven.add(part);
-                }
-              });
     }
     unproven.sort(Comparator.comparingLong(TransactionPart::firstOffset));
   }
@@ -97,14 +97,21 @@ public final class KeyEvaluation {
 
   /** The part that a record belongs to; null for none. */
   public TransactionPart partOf(KeyRecord record) {
-    return partOf.get(record);
+    for (int i = 0; record != null && i < parts.length; i++) {
+      KeyRecord own = history.records().get(i);
+      if (own.offset() == record.offset() && own.mask() == record.mask()) {
+        return parts[i];
+      }
+    }
+    return null;
   }
 
   /** The final states under a reading of the unproven transactions. */
   public long[] states(OutcomeReading reading) {
     long[] states = new long[ranges.size()];
-    for (KeyRecord record : history.records()) {
-      if (!counts(record, reading)) {
+    for (int i = 0; i < parts.length; i++) {
+      KeyRecord record = history.records().get(i);
+      if (record.isTransactional() && !counts(parts[i], reading)) {
         continue;
       }
       long state = KeyState.of(record.offset(), record.isTombstone());
@@ -166,8 +173,11 @@ public final class KeyEvaluation {
             states(reading),
             (replica, offset) ->
                 ranges.get(replica).partsAtEnd()
-                    || excuses(replica, offset, reading)
-                        .anyMatch(part -> part.firstOffset() < cleanedTo.applyAsLong(replica)));
+                    || hasExcuse(
+                        replica,
+                        offset,
+                        reading,
+                        part -> part.firstOffset() < cleanedTo.applyAsLong(replica)));
   }
 
   /** What the table says under a reading if only an aborted record that a log shows excuses. */
@@ -177,18 +187,17 @@ public final class KeyEvaluation {
             states(reading),
             (replica, offset) ->
                 ranges.get(replica).partsAtEnd()
-                    || ownExcuses(replica, offset, reading).findAny().isPresent());
+                    || hasRecordAbove(offset, part -> taken.isOn(replica, part, reading)));
   }
 
   /** The replicas that show a value gone under a reading, and so that it was deleted. */
   public List<Integer> witnesses(long offset, OutcomeReading reading) {
     KeyJudge judge = new KeyJudge(ranges);
     long[] states = states(reading);
-    return IntStream.range(0, states.length)
-        .filter(r -> !ranges.get(r).mayHide(offset, offset))
-        .filter(r -> judge.isGone(r, offset, states, (x, at) -> isExcused(x, at, reading)))
-        .boxed()
-        .toList();
+    return replicas(
+        r ->
+            !ranges.get(r).mayHide(offset, offset)
+                && judge.isGone(r, offset, states, (x, at) -> isExcused(x, at, reading)));
   }
 
   /**
@@ -271,15 +280,23 @@ public final class KeyEvaluation {
   }
 
   private long lastOffsetOn(int replica) {
-    return history.records().stream()
-        .filter(record -> record.isOn(replica))
-        .mapToLong(KeyRecord::offset)
-        .max()
-        .orElse(-1);
+    long last = -1;
+    for (KeyRecord record : history.records()) {
+      if (record.isOn(replica)) {
+        last = Math.max(last, record.offset());
+      }
+    }
+    return last;
   }
 
   private List<Integer> replicas(IntPredicate which) {
-    return IntStream.range(0, ranges.size()).filter(which).boxed().toList();
+    List<Integer> found = new ArrayList<>(ranges.size());
+    for (int r = 0; r < ranges.size(); r++) {
+      if (which.test(r)) {
+        found.add(r);
+      }
+    }
+    return found;
   }
 
   /** COMMITs that a replica may have missed, and with one a tombstone of this key. */
@@ -303,12 +320,12 @@ public final class KeyEvaluation {
   }
 
   private boolean isProvenCommit(KeyRecord record) {
-    TransactionPart part = partOf.get(record);
+    TransactionPart part = partOf(record);
     return part != null && part.outcome() == Outcomes.Outcome.COMMITTED;
   }
 
   private boolean isCommitted(KeyRecord record) {
-    TransactionPart part = partOf.get(record);
+    TransactionPart part = partOf(record);
     return part == null || part.outcome() == Outcomes.Outcome.COMMITTED;
   }
 
@@ -317,42 +334,36 @@ public final class KeyEvaluation {
    * cleaner may have gone by what it has beyond a parting.
    */
   boolean isExcused(int replica, long offset, OutcomeReading reading) {
-    return ranges.get(replica).partsAtEnd()
-        || excuses(replica, offset, reading).findAny().isPresent();
+    return ranges.get(replica).partsAtEnd() || hasExcuse(replica, offset, reading, any -> true);
   }
 
-  /** The aborted parts that a replica takes for committed and that can have cost it a value. */
-  private Stream<TransactionPart> excuses(int replica, long offset, OutcomeReading reading) {
-    return Stream.concat(
-        ownExcuses(replica, offset, reading),
-        taken.on(replica, reading).filter(part -> taken.hidesRecord(part, replica, offset)));
-  }
-
-  /** Those of them that have a later record of this key. */
-  private Stream<TransactionPart> ownExcuses(int replica, long offset, OutcomeReading reading) {
-    return partOf.entrySet().stream()
-        .filter(e -> e.getKey().offset() > offset)
-        .map(Map.Entry::getValue)
-        .filter(part -> taken.isOn(replica, part, reading));
+  /**
+   * Whether one of some aborted parts, which a replica takes for committed, can have cost it a
+   * value.
+   */
+  private boolean hasExcuse(
+      int replica, long offset, OutcomeReading reading, Predicate<TransactionPart> among) {
+    return hasRecordAbove(offset, part -> taken.isOn(replica, part, reading) && among.test(part))
+        || taken.isAnyHiding(replica, offset, reading, among);
   }
 
   /** Whether a replica takes an aborted part for committed, which can have cost it a value. */
   public boolean isExcusedBy(
       TransactionPart part, int replica, long offset, OutcomeReading reading) {
     return taken.isOn(replica, part, reading)
-        && (hasRecordAbove(part, offset) || taken.hidesRecord(part, replica, offset));
+        && (hasRecordAbove(offset, part::equals) || taken.hidesRecord(part, replica, offset));
   }
 
-  private boolean hasRecordAbove(TransactionPart part, long offset) {
-    return partOf.entrySet().stream()
-        .anyMatch(e -> e.getValue().equals(part) && e.getKey().offset() > offset);
-  }
-
-  private boolean counts(KeyRecord record, OutcomeReading reading) {
-    if (!record.isTransactional()) {
-      return true;
+  private boolean hasRecordAbove(long offset, Predicate<TransactionPart> in) {
+    for (int i = 0; i < parts.length; i++) {
+      if (parts[i] != null && history.records().get(i).offset() > offset && in.test(parts[i])) {
+        return true;
+      }
     }
-    TransactionPart part = partOf.get(record);
+    return false;
+  }
+
+  private static boolean counts(TransactionPart part, OutcomeReading reading) {
     if (part == null) {
       return false;
     }

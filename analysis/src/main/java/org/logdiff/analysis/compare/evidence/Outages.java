@@ -17,6 +17,7 @@ import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.RecentAnswers;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.witness.PartitionEvent;
 
@@ -53,6 +54,14 @@ public final class Outages {
   private final CleanableSince cleanable;
 
   private final CleanableSince cleanableAsStated;
+
+  /** By replica; see {@link PartitionContext#statedOutages}. */
+  private final List<Optional<List<OperatorStatement.Outage>>> stated;
+
+  /** The rules ask about one value many times in a row. */
+  private final RecentAnswers<List<Long>, Miss> misses =
+      new RecentAnswers<>(asked -> new Miss(asked.get(0), asked.get(1), asked.get(2)));
+
   private final DeleteRetention lowestRetention;
   private final List<RestartTraces> traces;
   private final DeleteRetention retention;
@@ -113,6 +122,8 @@ public final class Outages {
         IntStream.range(0, context.replicas().size())
             .mapToObj(r -> new RestartTraces(context, r, ledger, gaps))
             .toList();
+    stated =
+        IntStream.range(0, context.replicas().size()).mapToObj(context::statedOutages).toList();
     retention = context.cluster().deleteRetention();
     skewMs = Math.min(MOST_SKEW_MS, retention.ever().ms());
     List<ClusterWord.Absence> over =
@@ -261,7 +272,7 @@ public final class Outages {
 
   /** About whatever followed the record at an offset. */
   public Miss above(long offset) {
-    return new Miss(offset, offset, Long.MAX_VALUE);
+    return above(offset, offset, -1);
   }
 
   /**
@@ -273,8 +284,8 @@ public final class Outages {
    *     waits until the ISR has a marker
    */
   public Miss above(long offset, long lowestOffset, long latestMs) {
-    return new Miss(
-        offset, Math.max(offset, lowestOffset), latestMs < 0 ? Long.MAX_VALUE : latestMs);
+    return misses.to(
+        List.of(offset, Math.max(offset, lowestOffset), latestMs < 0 ? Long.MAX_VALUE : latestMs));
   }
 
   /** Whether it is ruled out that a replica has missed anything above an offset. */
@@ -294,6 +305,7 @@ public final class Outages {
     private final int epoch;
     private final int firstEvent;
     private final int lastEvent;
+    private final Presence[] presences = new Presence[context.replicas().size()];
 
     private Miss(long offset, long lowestOffset, long latestMs) {
       this.offset = offset;
@@ -320,8 +332,15 @@ public final class Outages {
               - 1;
     }
 
-    /** The operator knows of rebuilds, which the metadata cannot rule out. */
     public Presence presence(int replica) {
+      if (presences[replica] == null) {
+        presences[replica] = findPresence(replica);
+      }
+      return presences[replica];
+    }
+
+    /** The operator knows of rebuilds, which the metadata cannot rule out. */
+    private Presence findPresence(int replica) {
       Optional<Presence> known = byMetadata(replica);
       Optional<Presence> seen = byObservations(replica);
       return known.equals(Optional.of(Presence.IN_SYNC))
@@ -500,8 +519,8 @@ public final class Outages {
     }
 
     private Optional<Presence> byStatement(int r) {
-      return context
-          .statedOutages(r)
+      return stated
+          .get(r)
           .map(
               outages ->
                   outages.stream()

@@ -205,7 +205,7 @@ public record PartitionContext(
     return ranges.stream().anyMatch(other -> other.end() > end);
   }
 
-  PartitionContext with(OperatorStatement other) {
+  PartitionContext with(OperatorStatement stated, Observations observed) {
     return new PartitionContext(
         partition,
         topic,
@@ -215,8 +215,8 @@ public record PartitionContext(
         lastStableOffsets,
         beyondStable,
         cluster,
-        other,
-        observations);
+        stated,
+        observed);
   }
 
   PartitionContext with(List<ReplicaRange> otherRanges) {

@@ -262,8 +262,8 @@ public final class PartitionTransactions implements Outcomes {
    * later part says it, and the same end decides this one as long as none hides between.
    */
   public Optional<MarkerLoss> lossOfWhole(TransactionPart part, int replica) {
-    return losses.stream()
-        .filter(loss -> loss.replica() == replica && loss.transaction().parts().contains(part))
+    return ledger.transactionOf(part).parts().stream()
+        .flatMap(each -> loss(each, replica).stream())
         .findFirst();
   }
 

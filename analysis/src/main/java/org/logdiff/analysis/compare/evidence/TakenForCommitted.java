@@ -2,10 +2,12 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.scan.ProducerSequences;
@@ -39,6 +41,9 @@ final class TakenForCommitted {
    */
   private final Map<Map.Entry<TransactionPart, Integer>, Long> lastHidden = new HashMap<>();
 
+  /** By replica: no part hides a record above this offset. */
+  private final long[] highestMissing;
+
   private int openQuestions;
 
   TakenForCommitted(
@@ -50,6 +55,8 @@ final class TakenForCommitted {
     this.transactions = transactions;
     this.ranges = ranges;
     this.gaps = gaps;
+    highestMissing = new long[ranges.size()];
+    Arrays.fill(highestMissing, -1);
 
     Map<Long, List<OffsetRange>> asked = new HashMap<>();
     for (ProducerTransaction transaction : transactions.ledger().transactions()) {
@@ -64,14 +71,14 @@ final class TakenForCommitted {
     sequences = pass.of(gapsOf);
   }
 
-  /**
-   * Parts that are aborted, under a reading, and that a replica takes for committed, or took, since
-   * a marker that it lacks is not there to say otherwise.
-   */
-  Stream<TransactionPart> on(int replica, OutcomeReading reading) {
-    return Stream.concat(
-        provenAborted.getOrDefault(replica, List.of()).stream(),
-        reading.abortedOn(replica).filter(part -> isOpenQuestion(replica, part)));
+  /** Whether one of some parts {@link #isOn} a replica and {@link #hidesRecord} above an offset. */
+  boolean isAnyHiding(
+      int replica, long offset, OutcomeReading reading, Predicate<TransactionPart> among) {
+    return offset < highestMissing[replica]
+        && Stream.concat(
+                provenAborted.getOrDefault(replica, List.of()).stream(),
+                reading.abortedOn(replica).filter(part -> isOpenQuestion(replica, part)))
+            .anyMatch(part -> hidesRecord(part, replica, offset) && among.test(part));
   }
 
   /** Whether a replica has data of a part and takes it for committed, which is not proven. */
@@ -110,7 +117,10 @@ final class TakenForCommitted {
     return openQuestions;
   }
 
-  /** Whether {@link #on} has a part. */
+  /**
+   * Whether a part is aborted, under a reading, and a replica takes it for committed, or took,
+   * since a marker that it lacks is not there to say otherwise.
+   */
   boolean isOn(int replica, TransactionPart part, OutcomeReading reading) {
     return (part.outcome() == Outcomes.Outcome.ABORTED || reading.isAborted(part))
         && isOpenQuestion(replica, part);
@@ -139,6 +149,9 @@ final class TakenForCommitted {
     }
     openQuestions++;
     Candidates missing = missingWithin(part, replica);
+    missing
+        .ranges()
+        .forEach(gap -> highestMissing[replica] = Math.max(highestMissing[replica], gap.last()));
     if (!missing.isEmpty() && !missing.isCut()) {
       asked.computeIfAbsent(part.producerId(), id -> new ArrayList<>()).addAll(missing.ranges());
     }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -34,6 +35,12 @@ public record TriedAnswers(
   private static final int MOST_BROKERS_IN_DOUBT = 4;
 
   /**
+   * Each answer repeats the diagnosis. Above so many lost markers and groups of keys, the question
+   * is asked without its possible results, and the answer costs one more run.
+   */
+  private static final int MOST_DIAGNOSES = 500;
+
+  /**
    * @param away empty if the answer says nothing about outages
    */
   record Answer(Optional<Set<String>> away, boolean hadNoUncleanElection) {}
@@ -53,12 +60,19 @@ public record TriedAnswers(
    * @param earlier the statement on which the draft rests already
    */
   public static TriedAnswers of(
-      PartitionDraft draft, StatementCheck check, OperatorStatement earlier, Judge judge)
+      PartitionEvidence evidence,
+      PartitionDraft draft,
+      StatementCheck check,
+      OperatorStatement earlier,
+      Judge judge)
       throws IOException {
     List<String> brokers = draft.replicas().stream().map(TriedAnswers::idOrName).toList();
     Map<Answer, Verdict> results = new LinkedHashMap<>();
     Premises.Question question = draft.premises().question();
-    if (question != null && question.awaitsAnswer()) {
+    int diagnoses =
+        evidence.transactions().losses().size()
+            + evidence.details().map(details -> details.groups().all().size()).orElse(0);
+    if (question != null && question.awaitsAnswer() && diagnoses <= MOST_DIAGNOSES) {
       for (Answer answer : answers(brokers, check, earlier)) {
         Optional<List<OperatorStatement.Outage>> outages =
             answer

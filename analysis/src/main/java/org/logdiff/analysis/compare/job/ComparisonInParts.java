@@ -22,6 +22,12 @@ public interface ComparisonInParts<R> {
    */
   ComparisonReport compare(List<Path> fetched, Set<TopicPartition> part);
 
+  /**
+   * Compares the last part again after some of its partitions were fetched anew. The other
+   * partitions keep their results, unless a finding can cite the replaced files.
+   */
+  ComparisonReport compareAgain(List<Path> fetched, Set<TopicPartition> replaced);
+
   /** Whether the last comparison has looked for a transaction in other partitions. */
   boolean hasAskedSiblings();
 
