@@ -118,7 +118,7 @@ public final class PartitionComparison implements AutoCloseable {
     List<OutcomeDecisions.Decision> settledAtLast = settled;
     draft.setAnswers(
         TriedAnswers.of(
-            evidence,
+            Math.max(settled.size(), evidence.transactions().losses().size()),
             draft,
             check,
             draft == unaided ? OperatorStatement.NONE : statement,

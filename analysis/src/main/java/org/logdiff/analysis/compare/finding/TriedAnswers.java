@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -35,10 +34,10 @@ public record TriedAnswers(
   private static final int MOST_BROKERS_IN_DOUBT = 4;
 
   /**
-   * Each answer repeats the diagnosis. Above so many lost markers and groups of keys, the question
-   * is asked without its possible results, and the answer costs one more run.
+   * Each answer repeats the diagnosis. Above so many lost markers or transactions of unproven
+   * outcome, the question is asked without its possible results, and the answer costs one more run.
    */
-  private static final int MOST_DIAGNOSES = 500;
+  private static final int MOST_TRANSACTIONS = 500;
 
   /**
    * @param away empty if the answer says nothing about outages
@@ -57,10 +56,11 @@ public record TriedAnswers(
   }
 
   /**
+   * @param transactions how many the diagnosis has judged one by one
    * @param earlier the statement on which the draft rests already
    */
   public static TriedAnswers of(
-      PartitionEvidence evidence,
+      int transactions,
       PartitionDraft draft,
       StatementCheck check,
       OperatorStatement earlier,
@@ -69,10 +69,8 @@ public record TriedAnswers(
     List<String> brokers = draft.replicas().stream().map(TriedAnswers::idOrName).toList();
     Map<Answer, Verdict> results = new LinkedHashMap<>();
     Premises.Question question = draft.premises().question();
-    int diagnoses =
-        evidence.transactions().losses().size()
-            + evidence.details().map(details -> details.groups().all().size()).orElse(0);
-    if (question != null && question.awaitsAnswer() && diagnoses <= MOST_DIAGNOSES) {
+
+    if (question != null && question.awaitsAnswer() && transactions <= MOST_TRANSACTIONS) {
       for (Answer answer : answers(brokers, check, earlier)) {
         Optional<List<OperatorStatement.Outage>> outages =
             answer
