@@ -34,7 +34,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>../shared/src/main/java</source>
+                <source>../common/src/main/java</source>
                 <source>../scala/src/main/java</source>
               </sources>
             </configuration>

@@ -35,7 +35,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>../shared/src/main/java</source>
+                <source>../common/src/main/java</source>
               </sources>
             </configuration>
           </execution>

@@ -28,7 +28,7 @@ class CorpusCheckTest {
 
   @TestFactory
   List<DynamicTest> showsLostMarkersAndNothingElse() throws IOException {
-    return Corpus.tests(temporary, CorpusCheckTest::check);
+    return CorpusCases.tests(temporary, CorpusCheckTest::check);
   }
 
   private static void check(CapturedCase captured) throws IOException {

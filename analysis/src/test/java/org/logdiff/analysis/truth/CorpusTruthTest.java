@@ -22,7 +22,7 @@ class CorpusTruthTest {
 
   @TestFactory
   List<DynamicTest> findsTheTruthAndNothingElse() throws IOException {
-    return Corpus.tests(temporary, CorpusTruthTest::findsTheTruth);
+    return CorpusCases.tests(temporary, CorpusTruthTest::findsTheTruth);
   }
 
   private static void findsTheTruth(CapturedCase captured) throws IOException {

@@ -76,7 +76,7 @@ class ReplicaViewTruthTest {
   /** Here a cleaner may have run between a consumer's look and the brokers' stop. */
   @TestFactory
   List<DynamicTest> viewsOfTheCorpus() throws IOException {
-    return Corpus.tests(
+    return CorpusCases.tests(
         temporary,
         captured -> {
           JsonNode truth =

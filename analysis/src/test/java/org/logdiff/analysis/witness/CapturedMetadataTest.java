@@ -2,7 +2,6 @@ package org.logdiff.analysis.witness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -18,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -68,11 +68,7 @@ class CapturedMetadataTest {
         "last-surviving-tombstone"
       })
   void absencesOfBroker2AgreeWithTheTimeline(String name) throws Exception {
-    Path archive = Captures.archive(name).orElse(null);
-    if (archive == null) {
-      abort("no archive " + name + " beside the checkout");
-    }
-    Path directory = Captures.unpack(archive, dir);
+    Path directory = Corpus.unpack(name, dir);
     ClusterMetadataLog log = ClusterMetadataLog.read(Captures.brokers(directory), Set.of("foo"));
     assertEquals(List.of(), log.notes());
     Absence absence = log.absences(FOO, 2).get(0);

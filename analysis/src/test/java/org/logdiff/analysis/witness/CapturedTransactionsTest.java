@@ -2,7 +2,6 @@ package org.logdiff.analysis.witness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.witness.CoordinatorOutcome.Basis;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -114,11 +114,7 @@ class CapturedTransactionsTest {
   })
   void theLostEndIsProvenInTheCorpus(String name, long producerId, boolean isCommit, String line)
       throws Exception {
-    Path archive = Captures.archive(name).orElse(null);
-    if (archive == null) {
-      abort("no archive " + name + " beside the checkout");
-    }
-    Path directory = Captures.unpack(archive, dir);
+    Path directory = Corpus.unpack(name, dir);
     TransactionCoordinatorLog log =
         TransactionCoordinatorLog.read(Captures.brokers(directory), id -> id == producerId);
     CoordinatorOutcome said = log.outcomeOf(producerId, (short) 0, -1, -1, FOO).orElseThrow();

@@ -21,6 +21,7 @@ import org.logdiff.format.index.TransactionIndex;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.snapshot.ProducerEntry;
 import org.logdiff.format.snapshot.ProducerSnapshot;
+import org.logdiff.samples.Corpus;
 
 /** What Kafka's DumpLogSegments printed at capture time is what we read. */
 class CapturedDumpsTest {
@@ -33,11 +34,7 @@ class CapturedDumpsTest {
 
   @TestFactory
   List<DynamicTest> dumpsOfTheSamples() throws IOException {
-    List<Path> captured = DataDirectories.captured();
-    if (captured.isEmpty()) {
-      return List.of(DataDirectories.skipped("no samples are captured in this checkout"));
-    }
-    return captured.stream()
+    return DataDirectories.captured().stream()
         .map(
             sample ->
                 DynamicTest.dynamicTest(
@@ -47,21 +44,12 @@ class CapturedDumpsTest {
 
   @TestFactory
   List<DynamicTest> dumpsOfTheCorpus() throws IOException {
-    List<Path> archives = DataDirectories.corpus();
-    if (archives.isEmpty()) {
-      return List.of(
-          DataDirectories.skipped(
-              "no corpus on this machine; -D" + DataDirectories.CORPUS_PROPERTY + " names one"));
-    }
-    List<DynamicTest> tests = new ArrayList<>();
-    for (Path archive : archives) {
-      Path target = Files.createTempDirectory(temporary, "corpus");
-      for (Path captured : DataDirectories.unpack(archive, target)) {
-        tests.add(
-            DynamicTest.dynamicTest(archive.getFileName().toString(), () -> compareAll(captured)));
-      }
-    }
-    return tests;
+    return Corpus.unpackAll(temporary).stream()
+        .map(
+            captured ->
+                DynamicTest.dynamicTest(
+                    captured.getFileName().toString(), () -> compareAll(captured)))
+        .toList();
   }
 
   /** Gives the number of files compared. */

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -19,6 +18,7 @@ import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Effort;
 
 /**
@@ -31,39 +31,22 @@ class CapturedFilesTest {
 
   @TestFactory
   List<DynamicTest> filesOfTheSamples() throws IOException {
-    List<Path> captured = DataDirectories.captured();
-    if (captured.isEmpty()) {
-      return List.of(DataDirectories.skipped("no samples are captured in this checkout"));
-    }
-    return captured.stream().map(sample -> test(sample.getFileName(), List.of(sample))).toList();
+    return DataDirectories.captured().stream().map(this::test).toList();
   }
 
   @TestFactory
   List<DynamicTest> filesOfTheCorpus() throws IOException {
-    List<Path> archives = DataDirectories.corpus();
-    if (archives.isEmpty()) {
-      return List.of(
-          DataDirectories.skipped(
-              "no corpus on this machine; -D" + DataDirectories.CORPUS_PROPERTY + " names one"));
-    }
-    List<DynamicTest> tests = new ArrayList<>();
-    for (Path archive : archives) {
-      Path target = Files.createTempDirectory(temporary, "corpus");
-      tests.add(test(archive.getFileName(), DataDirectories.unpack(archive, target)));
-    }
-    return tests;
+    return Corpus.unpackAll(temporary).stream().map(this::test).toList();
   }
 
-  private DynamicTest test(Path name, List<Path> cases) {
+  private DynamicTest test(Path captured) {
     return DynamicTest.dynamicTest(
-        name.toString(),
+        captured.getFileName().toString(),
         () -> {
-          for (Path captured : cases) {
-            List<Path> logDirs = DataDirectories.logDirs(captured);
-            assertTrue(!logDirs.isEmpty(), () -> "no log dirs in " + captured);
-            for (Path logDir : logDirs) {
-              compare(logDir);
-            }
+          List<Path> logDirs = DataDirectories.logDirs(captured);
+          assertTrue(!logDirs.isEmpty(), () -> "no log dirs in " + captured);
+          for (Path logDir : logDirs) {
+            compare(logDir);
           }
         });
   }

@@ -6,28 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.samples.Corpus;
 
 /** Every log that a real broker left is read as Kafka reads it. */
 class CapturedLogsTest {
   /** Written by a broker 2.8.2 with all message formats. */
-  private static final String LEGACY = "legacy-formats";
+  private static final String LEGACY = "legacy-formats-2.8.2";
 
   @TempDir Path temporary;
 
   @TestFactory
   List<DynamicTest> logsOfTheSamples() throws IOException {
-    List<Path> captured = DataDirectories.captured();
-    if (captured.isEmpty()) {
-      return List.of(DataDirectories.skipped("no samples are captured in this checkout"));
-    }
-    return captured.stream()
+    return DataDirectories.captured().stream()
         .map(
             sample ->
                 DynamicTest.dynamicTest(
@@ -44,28 +40,17 @@ class CapturedLogsTest {
 
   @TestFactory
   List<DynamicTest> logsOfTheCorpus() throws IOException {
-    List<Path> archives = DataDirectories.corpus();
-    if (archives.isEmpty()) {
-      return List.of(
-          DataDirectories.skipped(
-              "no corpus on this machine; -D" + DataDirectories.CORPUS_PROPERTY + " names one"));
-    }
-    List<DynamicTest> tests = new ArrayList<>();
-    for (Path archive : archives) {
-      String name = archive.getFileName().toString();
-      tests.add(
-          DynamicTest.dynamicTest(
-              name,
-              () -> {
-                Path target = Files.createTempDirectory(temporary, "corpus");
-                for (Path captured : DataDirectories.unpack(archive, target)) {
-                  SegmentOracle.Compared compared = compareAll(captured);
-                  assertTrue(compared.records() > 0);
-                  assertEquals(name.startsWith(LEGACY), compared.legacyMessages() > 0);
-                }
-              }));
-    }
-    return tests;
+    return Corpus.unpackAll(temporary).stream()
+        .map(
+            captured ->
+                DynamicTest.dynamicTest(
+                    captured.getFileName().toString(),
+                    () -> {
+                      SegmentOracle.Compared compared = compareAll(captured);
+                      assertTrue(compared.records() > 0);
+                      assertEquals(captured.endsWith(LEGACY), compared.legacyMessages() > 0);
+                    }))
+        .toList();
   }
 
   /** Captured from brokers that still wrote the old formats. */
