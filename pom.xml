@@ -250,10 +250,10 @@
               <!-- Else the JVM makes code for each concatenation when it first meets it: a tenth of a short run. -->
               <arg>-XDstringConcat=inline</arg>
               <!-- Error Prone, which needs what .mvn/jvm.config opens. Errors only: -Werror would make its warnings errors
-                   too. The files at the end, joined by |, are older than it and not held to it. -->
+                   too. -->
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/(witness/MetadataState)[.]java</arg>
+              <arg>-Xplugin:ErrorProne -XepDisableAllWarnings</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
