@@ -7,6 +7,7 @@ on:
   schedule:
     - cron: "17 1 * * *"
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -20,13 +21,22 @@ jobs:
         with:
           persist-credentials: false
       - uses: actions/setup-java@v5
+        id: newest
+        with:
+          distribution: temurin
+          java-version: "25"
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "17"
           cache: maven
-      # .ci/run installs these itself only when it runs as root.
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends busybox prometheus shellcheck tmux
-      - run: .ci/run
+      # As root, because some tests mount a directory or become another user. The runner's image has
+      # Helm and Chromium, and .ci/run fails if a program is missing or a test is skipped.
+      - run: >-
+          sudo env CI=true LANG=C.UTF-8 "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "NEWEST_JAVA_HOME=$NEWEST_JAVA_HOME"
+          "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
+        env:
+          NEWEST_JAVA_HOME: ${{ steps.newest.outputs.path }}
 
   nightly:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -35,7 +45,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [thorough, campaigns, drills, trials, fuzz]
+        part: [thorough, campaigns, drills, trials, watch, fuzz]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -45,7 +55,7 @@ jobs:
           distribution: temurin
           java-version: "17"
           cache: maven
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends busybox prometheus shellcheck tmux
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends busybox prometheus shellcheck strace tmux zsh
       - run: tools/nightly "$RUNNER_TEMP/nightly" "$PART"
         env:
           PART: ${{ matrix.part }}

@@ -10,19 +10,7 @@ permissions:
 jobs:
   # Apart from the job that publishes, so that no test runs with the right to write.
   test:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends busybox prometheus shellcheck tmux
-      - run: .ci/run
+    uses: ./.github/workflows/ci.yml
 
   publish:
     needs: test

@@ -2,9 +2,7 @@ package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +70,7 @@ class DocumentsTest {
   @ParameterizedTest
   @MethodSource("pages")
   void aPageRendersWithoutWarnings(String name) throws Exception {
-    assumeTrue(isThere("groff"));
+    InstalledTool.assume("groff");
     Path page = folder.resolve("page.1");
     Files.writeString(page, DOCUMENTS.get(name));
     String said = run("groff", "-man", "-Tutf8", "-ww", "-z", page.toString());
@@ -96,7 +94,7 @@ class DocumentsTest {
     "'logdiff shell kafka1 --sho', --show-keys --show-values"
   })
   void bashCompletes(String words, String completions) throws Exception {
-    assumeTrue(isThere("bash"));
+    InstalledTool.assume("bash");
     Path script = folder.resolve("logdiff");
     Files.writeString(script, DOCUMENTS.get(BASH));
     String shown =
@@ -115,19 +113,10 @@ class DocumentsTest {
 
   @Test
   void zshAcceptsItsScript() throws Exception {
-    assumeTrue(isThere("zsh"));
+    InstalledTool.assume("zsh");
     Path script = folder.resolve("_logdiff");
     Files.writeString(script, DOCUMENTS.get("share/zsh/site-functions/_logdiff"));
     assertEquals("", run("zsh", "-f", "-n", script.toString()));
-  }
-
-  private static boolean isThere(String program) throws Exception {
-    try {
-      run(program, "--version");
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   private static String run(String... command) throws Exception {
