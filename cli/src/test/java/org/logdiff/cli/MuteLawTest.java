@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.brokers.mock.ProtocolMock;
 
@@ -45,10 +46,7 @@ class MuteLawTest {
           "--known=" + Files.write(folder.resolve("known"), seed % 2 == 0 ? single : groups);
       Collections.shuffle(markers, random);
       for (Marker each : markers) {
-        for (int node : List.of(1, 3)) { // as their cleaners do
-          log.remove(node, each.offset() - 1);
-          log.replaceByEmptyControlBatch(node, each.offset(), each.producerId());
-        }
+        forgetType(log, each);
         expect(0, cluster.run(Stream.of(known)));
         assertEquals(
             0,
@@ -60,6 +58,53 @@ class MuteLawTest {
           markers.size(), cluster.run(Stream.of()).gauge("logdiff_findings.*lost-end-marker"));
       lose(log, 99, true);
       assertEquals(1, expect(1, cluster.compare(known)).gauge("logdiff_findings.*error"));
+    }
+  }
+
+  /** The page's fingerprints are those of the state file, and need that file. */
+  @ParameterizedTest
+  @CsvSource({"text, 12", "text, 400", "incident, 40", "incident, 400", "page, 14", "page, 400"})
+  void aMuteOfManyMarkersThatWasTakenBetweenTwoExpiriesLasts(String source, int count)
+      throws IOException {
+    Random random = new Random(count);
+    try (WatchedCluster cluster = new WatchedCluster(folder, 1)) {
+      ProtocolMock.Partition log = cluster.orders.partitions().get(0);
+      List<Marker> markers = new ArrayList<>();
+      for (int producerId = 0; producerId < count; producerId++) {
+        markers.add(lose(log, producerId, random.nextBoolean()));
+      }
+      Collections.shuffle(markers, random);
+      markers.subList(0, count / 3).forEach(each -> forgetType(log, each));
+      Path file = folder.resolve("known");
+      String text = expect(1, cluster.compare("--verbose", "--incident=" + file)).out();
+      if (source.equals("text")) {
+        Files.writeString(file, text);
+      } else if (source.equals("page")) {
+        Files.write(file, cluster.watch().json().findValuesAsText("fingerprint"));
+      }
+      String known = "--known=" + file;
+      for (int third = 1; third < 3; third++) {
+        markers
+            .subList(third * count / 3, (third + 1) * count / 3)
+            .forEach(each -> forgetType(log, each));
+        if (!source.equals("page")) {
+          assertEquals(
+              1, expect(0, cluster.run(Stream.of(known))).gauge("logdiff_muted_partitions"));
+        }
+        assertEquals(1, expect(0, cluster.compare(known)).gauge("logdiff_state_muted_partitions"));
+        expect(1, cluster.compare());
+        assertEquals(0, cluster.watch(known).gauge("logdiff_risk_findings"));
+      }
+      forgetType(log, lose(log, count, true));
+      assertEquals(1, expect(1, cluster.compare(known)).gauge("logdiff_findings.*error"));
+    }
+  }
+
+  /** As the cleaners of the correct replicas do. */
+  private static void forgetType(ProtocolMock.Partition log, Marker marker) {
+    for (int node : List.of(1, 3)) {
+      log.remove(node, marker.offset() - 1);
+      log.replaceByEmptyControlBatch(node, marker.offset(), marker.producerId());
     }
   }
 

@@ -70,7 +70,12 @@ public record Observation(
       long deleteRetentionMs,
       long compactionDelayMs,
       boolean isPaused,
-      Map<String, String> lagsBeforePause) {}
+      Map<String, String> lagsBeforePause) {
+    /** Whether neither a broker nor {@code --config} has given {@code delete.retention.ms}. */
+    public boolean areUnknown() {
+      return !wereRead && deleteRetentionMs == ObservedPeriod.UNKNOWN;
+    }
+  }
 
   public TopicSettings settingsOf(TopicPartition partition) {
     return settings.get(partition.topic());

@@ -64,6 +64,21 @@ public record ObservedPeriod(
         hasEarlierLeaderRun);
   }
 
+  public ObservedPeriod withSettings(long retentionMs, boolean hasPause) {
+    return new ObservedPeriod(
+        firstMs,
+        lastMs,
+        longestGapMs,
+        leader,
+        leaderEpoch,
+        replicas,
+        isr,
+        retentionMs,
+        hasPause,
+        highWatermark,
+        hasEarlierLeaderRun);
+  }
+
   /** The order of the replicas and of the ISR makes no difference. */
   boolean hasSameStateAs(ObservedPeriod other) {
     return leader == other.leader

@@ -133,7 +133,7 @@ public record FindingGroup(List<Finding> findings) {
           .filter(group -> known.contains(group.fingerprint()))
           .forEach(group -> group.findings().forEach(f -> fingerprints.add(f.fingerprint())));
     }
-    Aliases.meantBy(known, findings).values().forEach(fingerprints::addAll);
+    Aliases.byReplica(findings).values().forEach(each -> fingerprints.addAll(each.mutedBy(known)));
     return fingerprints;
   }
 }

@@ -247,7 +247,8 @@ public final class CompareCommand extends ConsoleCommand {
           StateRun.begin(
               console.view(),
               stateFile,
-              new StateSchedule.Request(scope, limits, !request.directories().isEmpty()),
+              new StateSchedule.Request(
+                  scope, limits, !request.directories().isEmpty(), fingerprints),
               () -> cluster.brokers(spec.commandLine()),
               request,
               cluster.wantsEstimate());
@@ -257,14 +258,13 @@ public final class CompareCommand extends ConsoleCommand {
       }
       Result<ComparisonReport> result =
           fetched.compare(stream, run.request(), pages::needsReplicasOf);
-      Optional<ShownState> remembered =
-          run.finish(result.report(), fingerprints, !redact.redacts());
+      Optional<ShownState> remembered = run.finish(result.report(), !redact.redacts());
       int status =
           tell(
               fetched.fetch().addedTo(request),
               run.withStoredOutcomes(console.view(), result),
               remembered,
-              fingerprints,
+              run.known(fingerprints),
               privacy,
               keys,
               start,

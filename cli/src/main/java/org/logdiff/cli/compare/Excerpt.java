@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KeyLists;
 import org.logdiff.analysis.plan.Result;
@@ -43,7 +44,8 @@ public final class Excerpt {
         .flatMap(partition -> FindingGroup.of(partition.findings()).stream())
         .flatMap(
             group -> {
-              boolean isGroup = group.fingerprint().equals(word);
+              boolean isGroup =
+                  group.fingerprint().equals(word) || Aliases.lasting(group).equals(word);
               return group.findings().stream()
                   .filter(
                       finding ->

@@ -74,14 +74,18 @@ record StateRun(ComparisonRequest request, FetchSchedule schedule, Optional<Stat
    *
    * @param showsNames false for a redacted report
    */
-  Optional<ShownState> finish(ComparisonReport report, Set<String> known, boolean showsNames)
-      throws IOException {
+  Optional<ShownState> finish(ComparisonReport report, boolean showsNames) throws IOException {
     if (!(schedule instanceof StateSchedule remembering)) {
       return Optional.empty();
     }
-    StateSchedule.Summaries summaries = remembering.finish(report, known);
+    StateSchedule.Summaries summaries = remembering.finish(report);
     return Optional.of(
         new ShownState(
             summaries.selected(), summaries.whole(), file.orElseThrow().path(), showsNames));
+  }
+
+  /** The fingerprints that mute findings of the report. Call it after {@link #finish}. */
+  Set<String> known(Set<String> given) {
+    return schedule instanceof StateSchedule remembering ? remembering.knownWithAliases() : given;
   }
 }

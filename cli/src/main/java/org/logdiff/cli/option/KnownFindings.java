@@ -29,7 +29,7 @@ public final class KnownFindings {
       Pattern.compile("(?<![0-9a-f])[0-9a-f]{24}(?![0-9a-f])");
 
   private static final Pattern JSON_FIELD =
-      Pattern.compile("\"fingerprint\"\\s*:\\s*\"([0-9a-f]{24})\"");
+      Pattern.compile("\"(?:lasting)?fingerprint\"\\s*:\\s*\"([0-9a-f]{24})\"");
 
   /** In JSON, XML and HTML, a {@code #} within a line is content. */
   private static final Pattern STRUCTURED = Pattern.compile("\\A\\s*(\\{|<\\?xml|<!doctype)");

@@ -226,7 +226,8 @@ public final class RiskCommand extends ConsoleCommand {
     Result<RiskReport> result =
         assess(
             fetched,
-            StateSchedule.storingErrors(console.view(), now.shared(), now.observation()),
+            StateSchedule.storingErrors(
+                console.view(), now.shared(), now.observation(), request.known()),
             new RiskRequest(
                 request.comparison().with(observed, ignoresIds),
                 request.atMs(),

@@ -370,6 +370,9 @@ class WatcherTest implements Runs {
         "Muted, and not repaired: orders-0",
         "class=\"muted\">2 consistent, 1 muted",
         "1 with muted errors");
+    assertEquals(1, value("logdiff_muted_partitions"));
+    assertEquals(1, value("logdiff_state_muted_partitions"));
+    assertEquals(3, value("logdiff_state_partitions.*\"consistent\""));
     Files.delete(known);
     watcher.round();
     assertEquals(1, value(ERRORS));

@@ -69,6 +69,11 @@ record Choice(
     for (ListedPartition partition : listing.selected()) {
       Optional<PartitionState> own = state.of(partition.name(), partition.topicId());
       StoredVerdict verdict = own.map(PartitionState::verdict).orElse(StoredVerdict.NONE);
+      if (state.uncompactedTopics.has(partition.name(), partition.topicId())
+          && request.scope().selection().takesAll()
+          && !StateSchedule.isUnsettled(state, partition.name())) {
+        continue; // it is listed only because its settings may not be read
+      }
       // An only replica is read to learn whether it has the fault of a stored finding.
       if (partition.replicas().size() < 2 && verdict.findings().isEmpty()) {
         continue;

@@ -40,6 +40,7 @@ public final class ClusterState {
   final List<Long> watchTimesMs = new ArrayList<>();
 
   final ErrorHistory errorHistory = new ErrorHistory();
+  final UncompactedTopics uncompactedTopics = new UncompactedTopics();
   ShownTopics shownTopics = ShownTopics.UNKNOWN;
 
   /**
@@ -204,6 +205,7 @@ public final class ClusterState {
                 ? missing(name, state, ofTopics.get(name.topic()), observation)
                 : state);
     shownTopics = ShownTopics.of(observation);
+    uncompactedTopics.add(observation);
     partitions
         .values()
         .removeIf(
@@ -298,7 +300,10 @@ public final class ClusterState {
     partitions.put(
         seen.name(),
         next.with(counts ? Presence.COMPACTED : Presence.UNCOMPACTED)
-            .with(next.delay().then(settings.compactionDelayMs(), now)));
+            .with(
+                next.hasLostSettings()
+                    ? next.delay()
+                    : next.delay().then(settings.compactionDelayMs(), now)));
   }
 
   private static boolean isSameLog(PartitionState known, Observation.Partition seen) {
@@ -333,6 +338,7 @@ public final class ClusterState {
                         : each);
     return before
         .with(verdict)
+        .with(before.lastSettings().then(last, history))
         .with(
             topicId == null || history.topicId() != null
                 ? history

@@ -28,13 +28,14 @@ public final class ForecastResults {
             .sorted(Comparator.comparingLong(OutageForecast.Outage::leftMs))
             .map(OutageForecast.Outage::partition)
             .distinct();
-    // The lags that end a pause are encoded in the topic's settings, which a hidden topic
-    // withholds.
+    // The lags that end a pause are encoded in the topic's settings, which may be hidden.
     Stream<TopicPartition> paused =
         forecast.partitions().stream()
             .filter(
                 each ->
-                    pausedTopics.contains(each.topic()) && observation.settingsOf(each) != null);
+                    pausedTopics.contains(each.topic())
+                        && observation.settingsOf(each) != null
+                        && observation.settingsOf(each).wereRead());
     return OutagePlanner.resultOf(
         forecast, observed(endangered, observation), observed(paused, observation));
   }

@@ -65,6 +65,9 @@ public record OutageForecast(
   /** The default of {@code transaction.max.timeout.ms}. */
   private static final long LONG_OPEN_MS = 900_000;
 
+  private static final String IF_UNREAD =
+      "the ACL is: --operation DescribeConfigs --topic NAME, or give --config delete.retention.ms=MS";
+
   /**
    * How far an outage has come, the most urgent first. The rows are those of
    * docs/reference/state.md.
@@ -189,6 +192,11 @@ public record OutageForecast(
       List<Stuck> stuck = stuck(name -> isWanted.test(name) && !scope.excludes(name));
       Set<String> ofStuck =
           stuck.stream().flatMap(each -> each.fingerprints().stream()).collect(Collectors.toSet());
+      SortedSet<String> withLostSettings =
+          state.uncompactedTopics.unreadIn(observation).stream()
+              .filter(scope::takes)
+              .map(TopicPartition::topic)
+              .collect(Collectors.toCollection(TreeSet::new));
       int compacted = 0;
       for (Map.Entry<TopicPartition, PartitionState> entry : state.partitions.entrySet()) {
         TopicPartition name = entry.getKey();
@@ -206,7 +214,12 @@ public record OutageForecast(
           hidden.add(name);
         }
         compacted += isObserved ? 1 : 0;
-        if (isHidden ? own.history().last().isPaused() : settings != null && settings.isPaused()) {
+        if (isObserved && own.hasLostSettings()) {
+          withLostSettings.add(name.topic());
+        }
+        if (isHidden || own.hasLostSettings()
+            ? own.isPaused()
+            : settings != null && settings.isPaused()) {
           paused.add(name.topic());
         }
         if ((isObserved || (isHidden && !scope.excludes(name)))
@@ -229,7 +242,7 @@ public record OutageForecast(
           List.copyOf(shortTopics),
           List.copyOf(paused),
           muted,
-          notes(observation, open, outages, hidden));
+          notes(observation, open, outages, hidden, withLostSettings));
     }
 
     private void addErrors(
@@ -345,7 +358,7 @@ public record OutageForecast(
     }
 
     private Stage stage(PartitionState own, ObservedAbsence absence, long horizonMs, long goneMs) {
-      boolean isPaused = !absence.isOver() && own.history().last().isPaused();
+      boolean isPaused = !absence.isOver() && own.isPaused();
       if (isPaused && !own.mayHaveMissed(absence)) {
         return Stage.PAUSED;
       }
@@ -369,7 +382,8 @@ public record OutageForecast(
       Observation observation,
       OpenTransactions open,
       List<Outage> outages,
-      List<TopicPartition> hidden) {
+      List<TopicPartition> hidden,
+      SortedSet<String> withLostSettings) {
     List<NotExamined> notes = new ArrayList<>();
     for (String name : observation.unmatched()) {
       notes.add(
@@ -392,14 +406,21 @@ public record OutageForecast(
               "it has no compacted topic that this client may describe; the ACL is: --operation Read --topic NAME",
               true));
     }
+    if (!withLostSettings.isEmpty()) {
+      notes.add(
+          new NotExamined(
+              null,
+              "the settings of " + Words.some(List.copyOf(withLostSettings), 3),
+              "this client may not read them now, so logdiff goes by the last known settings and would not notice a change; "
+                  + IF_UNREAD,
+              true));
+    }
     List<String> unread =
         observation.partitions().stream()
             .map(each -> each.name().topic())
             .distinct()
-            .filter(topic -> !observation.settings().get(topic).wereRead())
-            .filter(
-                topic ->
-                    observation.settings().get(topic).deleteRetentionMs() == ObservedPeriod.UNKNOWN)
+            .filter(topic -> observation.settings().get(topic).areUnknown())
+            .filter(topic -> !withLostSettings.contains(topic))
             .sorted()
             .toList();
     if (!unread.isEmpty()) {
@@ -407,7 +428,8 @@ public record OutageForecast(
           new NotExamined(
               null,
               "the settings of " + Words.some(unread, 3),
-              "this client may not read them, so logdiff assumes compaction with a delete.retention.ms of 24 hours; the ACL is: --operation DescribeConfigs --topic NAME, or give --config delete.retention.ms=MS",
+              "this client may not read them, so logdiff assumes compaction with a delete.retention.ms of 24 hours; "
+                  + IF_UNREAD,
               outages.stream()
                   .anyMatch(each -> each.absence().deleteRetentionMs() == ObservedPeriod.UNKNOWN)));
     }

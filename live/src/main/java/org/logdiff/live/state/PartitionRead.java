@@ -22,25 +22,29 @@ import org.logdiff.live.state.StoredVerdict.StoredFindings;
  * @param runStartMs a time before the replicas were read
  * @param fetched how many replicas were fetched; others may be in given directories
  * @param recurrences of the findings that were stored when the copies were on the disk
+ * @param known the fingerprints that the run mutes
  */
 record PartitionRead(
     long runStartMs,
     FetchManifest.Partition described,
     int fetched,
-    Map<String, Recurrence> recurrences) {
+    Map<String, Recurrence> recurrences,
+    Set<String> known) {
 
   static PartitionRead of(
       EvidenceView view,
       FetchSchedule.Compared result,
       long runStartMs,
-      Optional<PartitionState> state)
+      Optional<PartitionState> state,
+      Set<String> known)
       throws IOException {
     List<StoredFindings> stored = state.map(each -> each.verdict().findings()).orElse(List.of());
     return new PartitionRead(
         runStartMs,
         result.described(),
         result.copies().size(),
-        stored.isEmpty() ? Map.of() : Recurrence.of(view, stored, result.copies()));
+        stored.isEmpty() ? Map.of() : Recurrence.of(view, stored, result.copies()),
+        known);
   }
 
   /**
@@ -109,6 +113,7 @@ record PartitionRead(
     return earlier.foundIn(
         report,
         described.describedAtMs(),
+        known,
         each -> hasOwnKeys ? each : each.with(Symptoms.NONE, Doubt.NONE));
   }
 

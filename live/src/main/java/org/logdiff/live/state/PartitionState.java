@@ -24,7 +24,8 @@ public record PartitionState(
     CompactionDelay delay,
     FetchedSize size,
     long emptyAtMs,
-    Blockage blockage) {
+    Blockage blockage,
+    LastSettings lastSettings) {
 
   /** A transaction, and the time since which it is known to be open. */
   public record OpenSince(long producerId, long firstOffset, long sinceMs) {}
@@ -86,12 +87,13 @@ public record PartitionState(
         CompactionDelay.NONE,
         FetchedSize.UNKNOWN,
         StoredVerdict.NEVER,
-        Blockage.NONE);
+        Blockage.NONE,
+        LastSettings.NONE);
   }
 
   /** As in the history, but no replica has missed anything before the first record was written. */
   List<ObservedAbsence> absences() {
-    return history.absences().stream()
+    return lastSettings.absencesIn(history).stream()
         .map(
             each ->
                 each.earliestMs().isEmpty() && emptyAtMs != StoredVerdict.NEVER
@@ -122,7 +124,9 @@ public record PartitionState(
    * @param retentionMs {@code delete.retention.ms}, or {@link ObservedPeriod#UNKNOWN}
    */
   long horizonMs(long retentionMs, long fromMs) {
-    long assumedMs = ObservedAbsence.assumed(retentionMs);
+    long assumedMs =
+        ObservedAbsence.assumed(
+            retentionMs == ObservedPeriod.UNKNOWN ? lastSettings.deleteRetentionMs() : retentionMs);
     return assumedMs
         + (fromMs >= delay.sinceMs() ? Math.min(delay.delayMs(), Long.MAX_VALUE - assumedMs) : 0);
   }
@@ -132,6 +136,16 @@ public record PartitionState(
     return absence.mayHaveOutlasted(horizonMs(absence));
   }
 
+  /** Whether an earlier observation had the topic's settings, and the last one did not. */
+  boolean hasLostSettings() {
+    return lastSettings.areUsedIn(history);
+  }
+
+  /** Whether compaction was paused when the settings were last read. */
+  boolean isPaused() {
+    return hasLostSettings() ? lastSettings.isPaused() : history.last().isPaused();
+  }
+
   /** The replicas that were outside the ISR at the last observation. */
   List<Integer> absentReplicas() {
     return history.last().replicas().stream().filter(history.last()::isOutOfSync).toList();
@@ -139,40 +153,62 @@ public record PartitionState(
 
   PartitionState with(ObservedHistory other) {
     return new PartitionState(
-        other, verdict, openTransactions, presence, delay, size, emptyAtMs, blockage);
+        other, verdict, openTransactions, presence, delay, size, emptyAtMs, blockage, lastSettings);
   }
 
   PartitionState with(StoredVerdict other) {
     return new PartitionState(
-        history, other, openTransactions, presence, delay, size, emptyAtMs, blockage);
+        history, other, openTransactions, presence, delay, size, emptyAtMs, blockage, lastSettings);
   }
 
   PartitionState with(Presence other) {
     return new PartitionState(
-        history, verdict, openTransactions, other, delay, size, emptyAtMs, blockage);
+        history, verdict, openTransactions, other, delay, size, emptyAtMs, blockage, lastSettings);
   }
 
   PartitionState with(CompactionDelay other) {
     return new PartitionState(
-        history, verdict, openTransactions, presence, other, size, emptyAtMs, blockage);
+        history,
+        verdict,
+        openTransactions,
+        presence,
+        other,
+        size,
+        emptyAtMs,
+        blockage,
+        lastSettings);
   }
 
   PartitionState with(FetchedSize other) {
     return new PartitionState(
-        history, verdict, openTransactions, presence, delay, other, emptyAtMs, blockage);
+        history,
+        verdict,
+        openTransactions,
+        presence,
+        delay,
+        other,
+        emptyAtMs,
+        blockage,
+        lastSettings);
   }
 
   PartitionState with(Blockage other) {
     return new PartitionState(
-        history, verdict, openTransactions, presence, delay, size, emptyAtMs, other);
+        history, verdict, openTransactions, presence, delay, size, emptyAtMs, other, lastSettings);
+  }
+
+  PartitionState with(LastSettings other) {
+    return new PartitionState(
+        history, verdict, openTransactions, presence, delay, size, emptyAtMs, blockage, other);
   }
 
   PartitionState emptyAt(long atMs) {
     return new PartitionState(
-        history, verdict, openTransactions, presence, delay, size, atMs, blockage);
+        history, verdict, openTransactions, presence, delay, size, atMs, blockage, lastSettings);
   }
 
   PartitionState withOpen(Optional<List<OpenSince>> others) {
-    return new PartitionState(history, verdict, others, presence, delay, size, emptyAtMs, blockage);
+    return new PartitionState(
+        history, verdict, others, presence, delay, size, emptyAtMs, blockage, lastSettings);
   }
 }

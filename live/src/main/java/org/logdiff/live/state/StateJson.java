@@ -97,6 +97,21 @@ final class StateJson {
         state.partitions.entrySet().stream().filter(each -> hasMarkers(each.getValue())).toList(),
         each -> writeMarkers(each.getKey(), each.getValue(), out),
         out);
+    writeEntries(
+        "lastSettings",
+        state.partitions.entrySet().stream()
+            .filter(each -> !each.getValue().lastSettings().equals(LastSettings.NONE))
+            .toList(),
+        each -> write(each.getKey(), each.getValue().lastSettings(), out),
+        out);
+    writeEntries(
+        "uncompactedTopics",
+        List.copyOf(state.uncompactedTopics.idsByName.entrySet()),
+        each -> {
+          out.writeString(each.getKey());
+          out.writeString(each.getValue());
+        },
+        out);
     writeEntries("endedErrors", state.errorHistory.ended, each -> write(each, out), out);
     if (state.shownTopics.atMs != StoredVerdict.NEVER) {
       out.writeRaw('\n');
@@ -177,6 +192,15 @@ final class StateJson {
       out.writeArray(new long[] {each.firstFoundAtMs(), each.logGoneAtMs()}, 0, 2);
     }
     out.writeEndArray();
+  }
+
+  private static void write(TopicPartition name, LastSettings settings, JsonGenerator out)
+      throws IOException {
+    out.writeString(name.topic());
+    out.writeNumber(name.partition());
+    out.writeNumber(settings.deleteRetentionMs());
+    out.writeBoolean(settings.isPaused());
+    out.writeNumber(settings.unreadSinceMs());
   }
 
   private static void write(ErrorHistory.Ended errors, JsonGenerator out) throws IOException {
@@ -383,6 +407,17 @@ final class StateJson {
             addMarkers(state);
           }
         }
+        case "lastSettings" -> {
+          while (startsEntry()) {
+            addLastSettings(state);
+          }
+        }
+        case "uncompactedTopics" -> {
+          while (startsEntry()) {
+            state.uncompactedTopics.idsByName.put(text(), textOrNull());
+            next(JsonToken.END_ARRAY);
+          }
+        }
         case "endedErrors" -> state.errorHistory.ended.addAll(entries(this::endedErrors));
         case "shownTopics" -> {
           state.shownTopics =
@@ -420,6 +455,14 @@ final class StateJson {
     next(JsonToken.END_ARRAY);
     next(JsonToken.END_ARRAY);
     state.partitions.put(name, detailed.with(plain.verdict().with(findings)));
+  }
+
+  private void addLastSettings(ClusterState state) throws IOException {
+    TopicPartition name = new TopicPartition(text(), (int) number());
+    PartitionState plain = state.partitions.get(name);
+    require(plain != null);
+    state.partitions.put(name, plain.with(new LastSettings(number(), flag(), number())));
+    next(JsonToken.END_ARRAY);
   }
 
   private void addTimes(ClusterState state) throws IOException {

@@ -74,7 +74,16 @@ public record StateObserver(ClientSettings brokers, Scope scope, GivenConfig con
         file.isEmpty() || scope.selection().takesAll()
             ? Set.of()
             : file.get().read().map(ClusterState::topics).orElse(Set.of());
-    return observer.observe(scope, remembered, config);
+    Observation observation = observer.observe(scope, remembered, config);
+    if (file.isEmpty()
+        || observation.settings().values().stream()
+            .noneMatch(Observation.TopicSettings::areUnknown)) {
+      return observation;
+    }
+    return file.get()
+        .read()
+        .map(state -> state.uncompactedTopics.appliedTo(observation, scope))
+        .orElse(observation);
   }
 
   private static SharedState store(

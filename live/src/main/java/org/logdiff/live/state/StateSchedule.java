@@ -3,6 +3,7 @@ package org.logdiff.live.state;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,8 +60,9 @@ public final class StateSchedule implements FetchSchedule {
 
   /**
    * @param hasDirectories whether the log dirs of stopped brokers are given beside the cluster
+   * @param known the fingerprints of muted findings
    */
-  public record Request(Scope scope, Limits limits, boolean hasDirectories) {}
+  public record Request(Scope scope, Limits limits, boolean hasDirectories, Set<String> known) {}
 
   /**
    * What the state knows at the end of a run.
@@ -108,7 +110,7 @@ public final class StateSchedule implements FetchSchedule {
    * For {@code risk}, which takes every partition, stores the errors that it finds, and ends none.
    */
   public static FetchSchedule storingErrors(
-      EvidenceView view, SharedState shared, Observation observation) {
+      EvidenceView view, SharedState shared, Observation observation, Set<String> known) {
     return new FetchSchedule() {
       @Override
       public List<TopicPartition> choose(ClusterListing listing) throws IOException {
@@ -120,7 +122,8 @@ public final class StateSchedule implements FetchSchedule {
         List<Consumer<ClusterState>> changes = new ArrayList<>();
         for (Compared each : part) {
           if (each.report().filter(own -> own.verdict() == Verdict.INCONSISTENT).isPresent()) {
-            PartitionRead read = PartitionRead.of(view, each, observation.atMs(), Optional.empty());
+            PartitionRead read =
+                PartitionRead.of(view, each, observation.atMs(), Optional.empty(), known);
             changes.add(
                 state ->
                     state.change(
@@ -140,7 +143,7 @@ public final class StateSchedule implements FetchSchedule {
   }
 
   /** A change of {@code cleanup.policy} repairs nothing. */
-  private static boolean isUnsettled(ClusterState state, TopicPartition partition) {
+  static boolean isUnsettled(ClusterState state, TopicPartition partition) {
     return state
         .of(partition)
         .filter(own -> own.presence() == Presence.COMPACTED || !own.verdict().findings().isEmpty())
@@ -212,7 +215,8 @@ public final class StateSchedule implements FetchSchedule {
     for (Compared each : part) {
       own.put(
           each.partition(),
-          PartitionRead.of(view, each, startMs, shared.state().of(each.partition())));
+          PartitionRead.of(
+              view, each, startMs, shared.state().of(each.partition()), request.known()));
     }
     reads.putAll(own);
     List<Compared> results = List.copyOf(part);
@@ -239,6 +243,16 @@ public final class StateSchedule implements FetchSchedule {
         .orElse(before);
   }
 
+  /** The muted fingerprints, with those of the lost markers that they stand for in the state. */
+  public Set<String> knownWithAliases() {
+    Set<String> all = new HashSet<>(request.known());
+    shared.state().partitions.values().stream()
+        .flatMap(each -> each.verdict().findings().stream())
+        .filter(each -> !each.aliases().isEmpty())
+        .forEach(each -> all.addAll(StoredAliases.lastingOfMuted(each, request.known())));
+    return all;
+  }
+
   /** See {@link StoredOutcomes}. */
   public ComparisonReport withStoredOutcomes(ComparisonReport report) {
     return StoredOutcomes.addedTo(report, shared.state());
@@ -248,10 +262,8 @@ public final class StateSchedule implements FetchSchedule {
    * Stores the end of the run.
    *
    * @param report of the whole run, which can have more findings than the reports of its parts
-   * @param known the fingerprints of muted findings
    */
-  public synchronized Summaries finish(ComparisonReport report, Set<String> known)
-      throws IOException {
+  public synchronized Summaries finish(ComparisonReport report) throws IOException {
     long nowMs = clock.getAsLong();
     Map<TopicPartition, PartitionReport> reports = new HashMap<>();
     for (PartitionReport each : report.partitions()) {
@@ -295,7 +307,7 @@ public final class StateSchedule implements FetchSchedule {
                         name -> isWhole || scope.takes(name),
                         scope,
                         request.limits().maxAgeMs(),
-                        known,
+                        request.known(),
                         nowMs,
                         run))
             .toList();

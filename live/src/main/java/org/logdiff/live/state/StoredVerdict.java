@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Divergence;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
@@ -66,7 +65,7 @@ public record StoredVerdict(
    * @param logGoneAtMs when the blamed broker was first known to have deleted its log, after it had
    *     been taken out of the assignment; or {@link #NEVER}
    * @param aliases by the fingerprints that other runs give the same lost markers, the fingerprint
-   *     of this group or those of some members
+   *     of this group or those of some members; and by the group's own fingerprint, its lasting one
    */
   public record StoredFindings(
       String id,
@@ -160,12 +159,7 @@ public record StoredVerdict(
 
     /** How many of them {@code --known} does not mute. */
     public int countWithout(Set<String> known) {
-      Set<String> byAlias =
-          aliases.keySet().stream()
-              .filter(known::contains)
-              .flatMap(alias -> aliases.get(alias).stream())
-              .collect(Collectors.toSet());
-      Predicate<String> isKnown = each -> known.contains(each) || byAlias.contains(each);
+      Predicate<String> isKnown = StoredAliases.mutedIn(this, known);
       return isKnown.test(fingerprint) ? 0 : count - (int) members.stream().filter(isKnown).count();
     }
 
@@ -312,12 +306,12 @@ public record StoredVerdict(
 
   /** The errors and warnings of a report, in the form in which they are stored. */
   List<StoredFindings> foundIn(
-      PartitionReport report, long atMs, UnaryOperator<StoredFindings> change) {
+      PartitionReport report, long atMs, Set<String> known, UnaryOperator<StoredFindings> change) {
     List<Finding> found = new StoredMarkers(findings).withKnownMarkers(report).findings();
-    StoredAliases aliases = StoredAliases.of(found, findings);
+    StoredAliases aliases = new StoredAliases(found, findings, known);
     return FindingGroup.of(found).stream()
         .filter(group -> group.first().severity() != Severity.INFO)
-        .map(group -> StoredFindings.of(group, report, atMs).withAliases(aliases.ofGroup(group)))
+        .map(group -> aliases.addedTo(StoredFindings.of(group, report, atMs), group))
         .map(each -> withKnownSymptoms(change.apply(each)))
         .toList();
   }

@@ -73,7 +73,7 @@ class StateScheduleTest {
               shared,
               observation,
               new StateSchedule.Request(
-                  Scope.ALL, new StateSchedule.Limits(budget, 7 * DAY_MS), false),
+                  Scope.ALL, new StateSchedule.Limits(budget, 7 * DAY_MS), false, Set.of()),
               () -> nowMs);
       List<ListedPartition> listed =
           observation.partitions().stream()
@@ -125,8 +125,7 @@ class StateScheduleTest {
 
     StateSummary finish() throws IOException {
       return schedule
-          .finish(
-              new ComparisonReport(Verdict.CONSISTENT, List.of(), List.of(), List.of()), Set.of())
+          .finish(new ComparisonReport(Verdict.CONSISTENT, List.of(), List.of(), List.of()))
           .selected();
     }
   }

@@ -36,7 +36,7 @@ class SymptomsTest {
     int losses = 0;
     for (PartitionReport report : Comparison.run(request, Progress.NONE).partitions()) {
       List<StoredFindings> stored =
-          StoredVerdict.NONE.foundIn(report, 0, each -> each).stream()
+          StoredVerdict.NONE.foundIn(report, 0, Set.of(), each -> each).stream()
               .filter(StoredFindings::canBeCopied)
               .toList();
       for (StoredFindings loss : stored) {

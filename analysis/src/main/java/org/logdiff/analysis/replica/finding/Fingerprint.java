@@ -102,6 +102,17 @@ public final class Fingerprint {
     return HexFormat.of().formatHex(uuid, 0, BYTES);
   }
 
+  public static boolean isWellFormed(String fingerprint) {
+    return fingerprint.length() == 2 * BYTES && fingerprint.chars().allMatch(HexFormat::isHexDigit);
+  }
+
+  /** Whether it has the version and the variant that {@link #ofGroup} sets. */
+  public static boolean mayBeOfGroup(String fingerprint) {
+    return fingerprint.length() == 2 * BYTES
+        && fingerprint.charAt(12) == '3'
+        && "89ab".indexOf(fingerprint.charAt(16)) >= 0;
+  }
+
   private static void forEachSorted(List<String> fingerprints, Consumer<String> action) {
     if (fingerprints.size() <= SORTED_ON_HEAP) {
       fingerprints.stream().sorted().forEach(action);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KeyListDigest;
@@ -39,6 +40,7 @@ record LossJson(
     String id,
     String severity,
     String fingerprint,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String lastingFingerprint,
     String summary,
     long count,
     @BrokerName String replica,
@@ -115,11 +117,13 @@ record LossJson(
     Finding first = group.first();
     Loss loss = new Loss(PlacedFinding.of(report.partition(), findings, assessment));
     Optional<LossDetail.Keys> keys = keysOf(group);
+    String lasting = Aliases.lasting(group);
     return new LossJson(
         report.partition(),
         first.kind().id(),
         Names.of(first.severity()),
         group.fingerprint(),
+        lasting.equals(group.fingerprint()) ? null : lasting,
         group.summary(),
         group.count(),
         first.replica(),

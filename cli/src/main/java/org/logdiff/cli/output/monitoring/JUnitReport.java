@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
+import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
@@ -83,7 +84,7 @@ public final class JUnitReport {
   /** Names a group of findings, with the fingerprint that {@code --known} takes. */
   public static String line(FindingGroup group) {
     return "%s: %s (fingerprint %s)"
-        .formatted(group.first().kind().id(), group.summary(), group.fingerprint());
+        .formatted(group.first().kind().id(), group.summary(), Aliases.lasting(group));
   }
 
   /** Names what was not examined and leaves the verdict open. */

@@ -120,6 +120,7 @@ public final class Metrics {
     metrics.failures(report.failures().size());
     metrics.partitions(
         verdict -> report.partitions().stream().filter(each -> each.verdict() == verdict).count());
+    metrics.mutedPartitions(report.partitions().stream().filter(Metrics::isMuted).count());
     metrics.replicasNotCompared(report.replicasNotCompared());
     metrics.findings(
         findings,
@@ -139,7 +140,20 @@ public final class Metrics {
               case INCONSISTENT -> state.count(Standing.INCONSISTENT);
               case UNDETERMINED -> state.withoutVerdict();
             });
+    mutedPartitions(state.muted().size());
     all(state, true);
+  }
+
+  private static boolean isMuted(PartitionReport partition) {
+    return partition.verdict() == Verdict.CONSISTENT
+        && FurtherKeys.count(partition.background().knownFindings(), Severity.ERROR) > 0;
+  }
+
+  private void mutedPartitions(long count) throws IOException {
+    gauge(
+        "muted_partitions",
+        "Partitions that logdiff_partitions counts as consistent because --known mutes their errors.",
+        Map.of("", count));
   }
 
   private void partitions(ToLongFunction<Verdict> count) throws IOException {
@@ -222,6 +236,10 @@ public final class Metrics {
         "state_partitions",
         "All selected partitions, by what the state file knows of them.",
         standings);
+    gauge(
+        "state_muted_partitions",
+        "Partitions whose standing is consistent because --known mutes their errors.",
+        Map.of("", state.muted().size()));
     Map<String, Integer> outdated = new TreeMap<>();
     for (Recheck reason : Recheck.values()) {
       outdated.put(

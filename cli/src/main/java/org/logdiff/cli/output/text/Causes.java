@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.report.Finding;
@@ -303,7 +304,7 @@ public final class Causes {
         .flatMap(
             group ->
                 group.isMany()
-                    ? Stream.of(group.fingerprint())
+                    ? Stream.of(Aliases.lasting(group))
                     : group.findings().stream().map(Finding::fingerprint))
         .distinct()
         .toList();

@@ -3,6 +3,7 @@ package org.logdiff.cli.output.text;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -87,7 +88,7 @@ public final class FindingSection {
         "and "
             + (group.count() - FindingGroup.FEW)
             + " more: --all and --json list each. The proof of the first follows.");
-    page.paragraph(2, "Fingerprint: " + group.fingerprint());
+    page.paragraph(2, "Fingerprint: " + Aliases.lasting(group));
     body(group.first());
   }
 
