@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.assess.CompactionPause;
 import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.WatchedCluster.Run;
 
@@ -104,6 +108,28 @@ class MarkerLackedByAllTest {
     assertFalse(actions(run).contains("choose-values"), run.out());
     assertEquals(leavesEmptyBatch, actions(run).contains("release-consumers"), run.out());
     assertEquals(leavesEmptyBatch, run.out().contains("write the ABORT marker again"), run.out());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void thePlanEndsAnEarlierPauseUnlessAnAbortHasReplacedTheCommit(boolean isCommitted)
+      throws IOException {
+    loseMarker(true, true);
+    cluster.orders.settings().putAll(CompactionPause.settings(Map.of()));
+    Run first = expect(1, cluster.compare("--plan"), "add --plan and follow that plan");
+    assertFalse(first.out().contains("replaced-markers.txt"), first.out());
+
+    log.appendMarker(7, isCommitted);
+    Run second = expect(1, cluster.compare("--plan"));
+    Matcher accepted =
+        Pattern.compile("printf \\S+ ([0-9a-f ]+) >replaced-markers.txt").matcher(second.text());
+    assertEquals(isCommitted, accepted.find(), second.out());
+    if (isCommitted) {
+      String known = "--known=" + Files.writeString(folder.resolve("known"), accepted.group(1));
+      assertTrue(actions(second).contains("resume-compaction"), second.out());
+      expect(0, cluster.run(Stream.of(known)));
+      expect(0, cluster.compare(known));
+    }
   }
 
   @Test

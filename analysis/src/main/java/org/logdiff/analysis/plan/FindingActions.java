@@ -155,6 +155,10 @@ final class FindingActions {
         && assessment.isCompared();
   }
 
+  static boolean isReplacedOnAll(Assessment assessment, Finding finding) {
+    return isLackedByAll(assessment, finding) && !finding.detail().has(Fact.OPEN_ON_ALL_REPLICAS);
+  }
+
   /**
    * Rows h and u. Only compaction ends a finding about a marker that all replicas lack, so such a
    * finding needs a pause only if a later marker may be of the wrong type. A wrong ABORT makes the

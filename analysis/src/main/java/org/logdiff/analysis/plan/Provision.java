@@ -82,6 +82,9 @@ public enum Provision {
 
   LEAVE_COMPACTION_PAUSED(DECIDE),
   ACCEPT_MARKER_FINDINGS(CHOOSE_VALUES),
+  ACCEPT_REPLACED_MARKERS(COMPARE),
+  /** Only the next comparison can show which marker has ended the transaction. */
+  FINISH_BY_NEXT_PLAN(COMPARE),
   /**
    * Only the metadata log proves that a transaction has no coordinator, and no broker serves it.
    */
@@ -215,6 +218,16 @@ public enum Provision {
       case RESTS_ON_STATEMENT -> partition(Assessment::restsOnStatement);
       case LEAVE_COMPACTION_PAUSED ->
           finding(each -> KindMeaning.of(each).isWorsenedByCompaction());
+      case ACCEPT_REPLACED_MARKERS -> target -> !target.replacedMarkers().isEmpty();
+      case FINISH_BY_NEXT_PLAN ->
+          partition(
+              own ->
+                  own.isPausedByPlan()
+                      && own.findings().stream()
+                          .anyMatch(
+                              each ->
+                                  FindingActions.isLackedByAll(own, each)
+                                      && !FindingActions.isReplacedOnAll(own, each)));
       case ACCEPT_MARKER_FINDINGS -> finding(each -> each.key() == null);
       case ABORT_WITHOUT_SECOND_PLAN ->
           target -> target.details().allMatch(each -> each.has(Detail.Fact.HAS_NO_COORDINATOR));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
@@ -15,6 +16,7 @@ import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -160,5 +162,28 @@ public record Target(
                     .filter(each -> to instanceof ClusterAction),
                 to.preconditions().stream())
             .toList());
+  }
+
+  /**
+   * The fingerprints of the markers that every replica lacks, and that a later marker has replaced.
+   * Only compaction ends their findings, so the last comparison of a plan must accept them, or
+   * compaction would never be resumed.
+   */
+  public List<String> replacedMarkers() {
+    if (assessment.facts().comparison().coverage().replicasNotCompared() > 0) {
+      return List.of();
+    }
+    return FindingGroup.of(assessment.findings()).stream()
+        .flatMap(
+            group -> {
+              List<Finding> replaced =
+                  group.findings().stream()
+                      .filter(each -> FindingActions.isReplacedOnAll(assessment, each))
+                      .toList();
+              return group.isMany() && replaced.size() == group.findings().size()
+                  ? Stream.of(Aliases.lasting(group))
+                  : replaced.stream().map(Finding::fingerprint);
+            })
+        .toList();
   }
 }

@@ -120,10 +120,7 @@ record ClusterWords(Subject subject) {
       case CHOOSE_REPLICA -> chooseReplica();
       case ABORT_TRANSACTION -> new TransactionWords(subject).abort();
       case COMMIT_TRANSACTION -> new TransactionWords(subject).commit();
-      case COMPARE ->
-          new AdviceBuilder("Compare again")
-              .say("Take new copies when all replicas are in the ISR.", compare())
-              .build();
+      case COMPARE -> compareAgain();
       case RESUME_COMPACTION -> new PauseWords(subject).resume();
       case RESTORE_PREFERRED_LEADERS -> new RebuildWords(subject).restorePreferredLeaders();
     };
@@ -131,6 +128,27 @@ record ClusterWords(Subject subject) {
 
   private String ofPartitions() {
     return subject.directories().isEmpty() ? "" : " of " + subject.partitions();
+  }
+
+  private Advice compareAgain() {
+    AdviceBuilder advice = new AdviceBuilder("Compare again");
+    List<String> accepted =
+        subject.targets(Provision.ACCEPT_REPLACED_MARKERS).stream()
+            .flatMap(target -> target.replacedMarkers().stream())
+            .toList();
+    if (!accepted.isEmpty()) {
+      advice.say(
+          "Only compaction ends the finding of a marker that a later one has replaced. Once the keys are right and the consumers have caught up, accept these findings.",
+          Command.of("printf '%s\\n'").and(accepted).and(">replaced-markers.txt"));
+    }
+    return advice
+        .say(
+            "Take new copies when all replicas are in the ISR.",
+            accepted.isEmpty() ? compare() : compare().and("--known replaced-markers.txt"))
+        .sayIf(
+            subject.has(Provision.FINISH_BY_NEXT_PLAN),
+            "While compaction is paused, this comparison can still report the lost marker after you have written a new one. In that case, add --plan and follow that plan, which checks the new marker and resumes compaction.")
+        .build();
   }
 
   private Command compare() {

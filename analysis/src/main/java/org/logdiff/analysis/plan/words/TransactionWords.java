@@ -98,7 +98,7 @@ record TransactionWords(Subject subject) {
             "Otherwise save the records, and have the application write or delete their keys again. If compaction has removed records, look for them in the backup and in any earlier copy.",
             exports())
         .say(
-            "The finding ends when compaction has removed the transaction's records. Once the keys are right, give its fingerprints to --known, also when you compare again in the last step.")
+            "The finding ends when compaction has removed the transaction's records. Once the keys are right, you can give its fingerprints to --known until then.")
         .build();
   }
 

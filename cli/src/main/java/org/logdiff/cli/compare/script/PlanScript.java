@@ -25,6 +25,7 @@ import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.cli.output.json.RunJson;
@@ -92,7 +93,13 @@ public final class PlanScript {
     script.line("PAUSED_MAX_LAG_MS=" + CompactionPause.MAX_LAG_BASE_MS);
     Steps steps = new Steps(plan, script);
     steps.write();
-    script.identity(plan.assessments(), steps.partitions);
+    script.identity(
+        plan.assessments(),
+        steps.partitions,
+        plan.actions().stream()
+            .flatMap(action -> action.targets(Provision.ACCEPT_REPLACED_MARKERS).stream())
+            .flatMap(target -> target.replacedMarkers().stream())
+            .toList());
     script.table(
         "repaired_partitions", steps.repaired.stream().map(PlanScript::partition).toList());
     script.table("rights", steps.rights.rows());
@@ -301,7 +308,11 @@ public final class PlanScript {
     if (action.phase() == Phase.APPLICATIONS) {
       return new Call("for_owners", script.lines(PlanWords.of(action)));
     }
-    String function = action.type() instanceof Note ? "remark" : "by_hand_while_paused";
+    // The last comparison accepts a replaced marker, so the operator must have checked it.
+    String function =
+        action.type() instanceof Note && action.type() != Note.CHECK_LATER_MARKER
+            ? "remark"
+            : "by_hand_while_paused";
     if (action.type() instanceof ClusterAction type) {
       function =
           switch (type) {

@@ -88,7 +88,7 @@ public final class RemedyScript {
     }
     script.beginCode();
     script.stateFile(stateFile);
-    script.identity(partitions, tombstones.partitions());
+    script.identity(partitions, tombstones.partitions(), List.of());
     Rights rights = new Rights();
     tombstones.partitions().forEach(rights::toWriteTombstones);
     script.table("rights", rights.rows());

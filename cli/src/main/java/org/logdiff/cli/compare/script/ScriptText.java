@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.bulk.LazyList;
@@ -104,15 +105,21 @@ final class ScriptText {
    * Says which cluster and which topics the replicas were of, and which findings are known.
    *
    * @param partitions those of the compared partitions that the script works on
+   * @param accepted further fingerprints that the last comparison leaves out
    */
-  void identity(Collection<Assessment> compared, Collection<Assessment> partitions)
+  void identity(
+      Collection<Assessment> compared, Collection<Assessment> partitions, List<String> accepted)
       throws IOException {
     identity(
         compared.stream().map(Assessment::clusterId).filter(Objects::nonNull).findFirst(),
         partitions.stream().map(each -> topicRow(each.topic(), each.topicId())).distinct().toList(),
         LazyList.concat(
-            partitions.stream()
-                .map(each -> FurtherKeys.muting(each.facts().knownFindings(), each.findings()))
+            Stream.concat(
+                    partitions.stream()
+                        .map(
+                            each ->
+                                FurtherKeys.muting(each.facts().knownFindings(), each.findings())),
+                    Stream.of(accepted))
                 .toList()));
   }
 
