@@ -3,8 +3,9 @@ package org.logdiff.analysis.assess;
 import java.util.Locale;
 
 /**
- * The table of invariants that hold between the files of a healthy cluster. Chapter 9 of the manual
- * lists them. The sources are those of Kafka 4.2.1. Slim copies store the names of the constants.
+ * The table of invariants that hold between the files of a healthy cluster.
+ * docs/reference/invariants.md lists them. The sources are those of Kafka 4.2.1. Slim copies store
+ * the names of the constants.
  */
 public enum Invariant {
   /** {@code Partition.makeLeader}, {@code PartitionRegistration.merge}. */

@@ -131,10 +131,10 @@ class InvariantTest {
 
   @Test
   void theManualListsEveryInvariant() throws IOException {
-    String chapter =
-        Files.readString(Samples.directory().resolve("../../docs/09-what-answers-prove.md"));
+    String page =
+        Files.readString(Samples.directory().resolve("../../docs/reference/invariants.md"));
     for (Invariant invariant : Invariant.values()) {
-      assertTrue(chapter.contains("| `" + invariant.id() + "` |"), invariant.id());
+      assertTrue(page.contains("| `" + invariant.id() + "` |"), invariant.id());
     }
   }
 
