@@ -103,6 +103,10 @@ class LossLawTest {
         "outage --records-per-batch 10",
         "outage --records-per-batch 1 --old-protocol --segment-bytes 20k",
         "outage --records-per-batch 1 --replicas 2 --segment-bytes 4k",
+        "outage --records-per-batch 2 --old-protocol --producers 7",
+        "outage --records-per-batch 1 --old-protocol --producers 3 --replicas 2",
+        "lost-aborts --records-per-batch 1 --old-protocol --producers 30",
+        "lost-commits --records-per-batch 1 --old-protocol --producers 30",
         "lost-aborts --records-per-batch 10 --producers 3",
         "lost-commits --records-per-batch 10 --producers 3"
       })

@@ -26,6 +26,11 @@ public record LossOptions(
   public static final LossOptions DEFAULT =
       new LossOptions(MemoryScratch::new, true, List.of(), 32);
 
+  /** Up to so many transactions of unproven outcome, the keys are asked about each. */
+  public long fewTransactions() {
+    return 8 * (fewKeys + 1L);
+  }
+
   public LossOptions in(Supplier<Scratch> space) {
     return new LossOptions(space, storesFindings, choices, fewKeys);
   }

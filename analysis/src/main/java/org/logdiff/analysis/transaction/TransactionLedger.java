@@ -671,7 +671,7 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
      * An ABORT may have fenced the epoch before.
      */
     private long markerBeforeMs(short epoch, DataRange data) {
-      int before = ProducerEvents.firstAbove(events, data.firstOffset() - 1) - 1;
+      int before = events.firstAbove(data.firstOffset() - 1) - 1;
       ProducerEvent marker = before < 0 ? null : events.get(before);
       return marker != null
               && marker.kind() == ProducerEvent.Kind.COMMIT

@@ -1,7 +1,10 @@
 package org.logdiff.analysis.compare.diagnosis;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.transaction.MarkerCase;
@@ -27,17 +30,19 @@ public final class Contradictions {
 
   /** Parts whose outcome, proven or read from the keys, is not what some holder's own log says. */
   List<TransactionPart> contradicted() {
-    return transactions.ledger().transactions().stream()
-        .flatMap(transaction -> transaction.parts().stream())
+    return Stream.concat(
+            transactions.disputed().stream(),
+            decisions.all().stream().map(OutcomeDecisions.Decision::part))
         .filter(
-            part -> {
-              for (int r = 0; r < context.replicas().size(); r++) {
-                if (isContradicted(part, r)) {
-                  return true;
-                }
-              }
-              return false;
-            })
+            part ->
+                IntStream.range(0, context.replicas().size())
+                    .anyMatch(r -> isContradicted(part, r)))
+        .sorted(
+            Comparator.comparingLong(
+                    (TransactionPart part) ->
+                        transactions.ledger().transactionOf(part).parts().get(0).firstOffset())
+                .thenComparingLong(TransactionPart::firstOffset)
+                .thenComparingLong(TransactionPart::producerId))
         .toList();
   }
 

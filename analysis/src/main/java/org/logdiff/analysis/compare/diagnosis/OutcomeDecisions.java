@@ -19,6 +19,7 @@ import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.compare.evidence.Presence;
+import org.logdiff.analysis.compare.evidence.UncontestedCommits;
 import org.logdiff.analysis.compare.evidence.UnseenRecords;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.replica.key.KeyCase;
@@ -115,8 +116,9 @@ public final class OutcomeDecisions {
   private final Function<KeyEvaluation, List<TransactionPart>> undecidedFor;
   private final Set<Integer> withLostTombstone;
   private final Map<TransactionPart, Decision> decisions = new LinkedHashMap<>();
-  private final OutcomeReading.Draft draft = new OutcomeReading.Draft();
-  private final OutcomeReading reading = draft.reading();
+  private final OutcomeReading.Draft draft;
+  private final OutcomeReading reading;
+  private final UncontestedCommits uncontested;
 
   /** Of all keys, under the reading as it stands. */
   private long keyFaults;
@@ -125,6 +127,9 @@ public final class OutcomeDecisions {
    * @param cutOff offsets of values whose loss a tail that was cut off explains
    */
   OutcomeDecisions(PartitionEvidence evidence, Set<Long> cutOff) {
+    uncontested = evidence.details().orElseThrow().uncontested();
+    draft = new OutcomeReading.Draft(uncontested::contains);
+    reading = draft.reading();
     weights = new KeyFaults(evidence, cutOff);
     keysOfParts = evidence.details().orElseThrow().keysOfParts();
     context = evidence.context();
@@ -171,7 +176,7 @@ public final class OutcomeDecisions {
 
   /** The reading that was taken, but where nothing but a marker speaks for a COMMIT. */
   OutcomeReading settledReading() {
-    OutcomeReading.Draft settled = new OutcomeReading.Draft();
+    OutcomeReading.Draft settled = new OutcomeReading.Draft(part -> settled(part).orElse(false));
     decisions
         .values()
         .forEach(each -> settled.set(each.part(), each.isSettled() && each.isCommit()));
@@ -179,7 +184,9 @@ public final class OutcomeDecisions {
   }
 
   public Optional<Decision> of(TransactionPart part) {
-    return Optional.ofNullable(decisions.get(part));
+    return uncontested.contains(part)
+        ? Optional.of(new Decision(part, true, false, part.decision().isPresent(), false, 0, 0))
+        : Optional.ofNullable(decisions.get(part));
   }
 
   /** Whether a part was committed, proven or by more than a replica's own marker; else empty. */
@@ -239,7 +246,7 @@ public final class OutcomeDecisions {
       return;
     }
     parts.forEach(part -> draft.set(part, ownIsCommit(part)));
-    keys.stream().map(KeyEvaluation::unprovenParts).distinct().forEach(this::tryTogether);
+    keys.stream().map(this::weighedParts).distinct().forEach(this::tryTogether);
     boolean hasChanged = true;
     for (int round = 0; round < ROUNDS && hasChanged; round++) {
       hasChanged = false;
@@ -391,6 +398,15 @@ public final class OutcomeDecisions {
    * ABORT explains that only if they have received it.
    */
   private List<Integer> withoutValuesOf(TransactionPart part) {
+    if (uncontested.contains(part)) {
+      return IntStream.range(0, context.replicas().size())
+          .filter(
+              r ->
+                  (part.holders() & 1 << r) == 0
+                      && context.ranges().get(r).covers(part.lastOffset()))
+          .boxed()
+          .toList();
+    }
     OutcomeReading committed = reading.with(part, true);
     return keysOfParts.writtenIn(part).stream()
         .flatMap(
@@ -411,10 +427,14 @@ public final class OutcomeDecisions {
         .anyMatch(weights::isUnexplained);
   }
 
+  private List<TransactionPart> weighedParts(KeyEvaluation key) {
+    return key.unprovenParts().stream().filter(part -> !uncontested.contains(part)).toList();
+  }
+
   /** Parts without a proven outcome that a suspect key meets, or of which an end was lost. */
   private List<TransactionPart> openParts() {
     Set<TransactionPart> parts = new HashSet<>();
-    keys.forEach(key -> parts.addAll(key.unprovenParts()));
+    keys.forEach(key -> parts.addAll(weighedParts(key)));
     for (MarkerLoss loss : transactions.losses()) {
       if (loss.part().outcome() == Outcomes.Outcome.UNPROVEN) {
         parts.add(loss.part());

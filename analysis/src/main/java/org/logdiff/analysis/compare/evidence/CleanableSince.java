@@ -36,6 +36,9 @@ final class CleanableSince {
       List<PartitionEvent> events,
       OptionalLong clockErrorMs) {
     timesMs.forEach(timeMs -> offsets.put(timeMs, Long.MAX_VALUE));
+    if (offsets.lowerKey(Long.MAX_VALUE) == null) {
+      return;
+    }
     int epochBefore = -1;
     for (PartitionEvent event : events) {
       if (event.leaderEpoch() > epochBefore && event.kind() != PartitionEvent.Kind.SNAPSHOT) {

@@ -69,6 +69,7 @@ public final class EvidenceScan implements AutoCloseable {
   private PartitionEvidence gathered;
   private Suspects suspects;
   private KeyHistories histories;
+  private UncontestedCommits uncontested;
   private KeyGroups groups;
   private List<KeyGroups.Sample> samples;
   private TakenForCommitted taken;
@@ -266,7 +267,9 @@ public final class EvidenceScan implements AutoCloseable {
   }
 
   private boolean isSuspicious() {
-    return !suspects.isEmpty() || !transactions.losses().isEmpty() || transactions.hasDisputes();
+    return !suspects.isEmpty()
+        || !transactions.losses().isEmpty()
+        || !transactions.disputed().isEmpty();
   }
 
   private List<EndMissedByIndex> missedByIndex() {
@@ -360,7 +363,7 @@ public final class EvidenceScan implements AutoCloseable {
       groupKeys(context.with(ranges), gaps);
     }
     TransactionUse use = transactionUse();
-    taken = new TakenForCommitted(transactions, ranges, gaps, this::sequences);
+    taken = new TakenForCommitted(transactions, unprovenParts(), ranges, gaps, this::sequences);
 
     return evaluated(
         context.with(ranges),
@@ -372,9 +375,19 @@ public final class EvidenceScan implements AutoCloseable {
   }
 
   private void groupKeys(PartitionContext context, RecordGaps gaps) throws IOException {
+    uncontested = new UncontestedCommits(replicas, transactions);
+    if (transactions.hasOpenQuestions()) {
+      uncontested.findAmong(
+          histories,
+          request.listing().options().fewTransactions(),
+          new KeyProgress(request, "sorting the transactions", suspects.size()));
+    }
     groups =
         new KeyGroups(
-            histories, new RecordTraits(context, transactions, gaps), deletedSegments, request);
+            histories,
+            new RecordTraits(context, transactions, uncontested, gaps),
+            deletedSegments,
+            request);
     groups.form(
         request.listing().mostGroups(),
         new KeyProgress(request, "grouping the keys that differ", suspects.size()));
@@ -402,6 +415,7 @@ public final class EvidenceScan implements AutoCloseable {
         groups,
         key -> new KeyEvaluation(histories.of(key), 1, ranges, ledger, unseen, outages, taken),
         new KeysOfParts(keys, taken),
+        uncontested,
         gaps,
         unseen,
         outages,
@@ -469,7 +483,7 @@ public final class EvidenceScan implements AutoCloseable {
         .flatMap(sample -> sample.history().records().stream())
         .filter(KeyRecord::isTransactional)
         .flatMap(record -> ledger.partOf(record.producerId(), record.batchBaseOffset()).stream())
-        .filter(part -> part.outcome() == Outcomes.Outcome.UNPROVEN)
+        .filter(part -> part.outcome() == Outcomes.Outcome.UNPROVEN && !uncontested.contains(part))
         .distinct()
         .toList();
   }

@@ -84,7 +84,7 @@ final class KeySieve {
   private boolean differInAbortedRecordsOnly() {
     return !survey.lacksNonTransactional
         && !transactions.hasOpenQuestions()
-        && !transactions.hasDisputes()
+        && transactions.disputed().isEmpty()
         && survey.conflicts.listed().isEmpty()
         && Arrays.stream(survey.unknown).allMatch(OffsetRanges::isEmpty)
         && ranges.stream().allMatch(range -> range.unknown().isEmpty())

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.transaction.TransactionPart;
 
@@ -13,7 +14,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
  */
 public final class OutcomeReading {
   /** Speaks of no transaction. Records of such are left out. */
-  public static final OutcomeReading NONE = new Draft().reading();
+  public static final OutcomeReading NONE = new Draft(any -> false).reading();
 
   private final Draft shared;
   private final Map<TransactionPart, Boolean> changed;
@@ -22,6 +23,12 @@ public final class OutcomeReading {
   public static final class Draft {
     private final Map<TransactionPart, Boolean> committed = new HashMap<>();
     private final Map<Integer, Set<TransactionPart>> abortedByHolders = new HashMap<>();
+
+    private final Predicate<TransactionPart> isCommittedUnlessSet;
+
+    public Draft(Predicate<TransactionPart> isCommittedUnlessSet) {
+      this.isCommittedUnlessSet = isCommittedUnlessSet;
+    }
 
     public void set(TransactionPart part, boolean isCommitted) {
       committed.put(part, isCommitted);
@@ -46,7 +53,8 @@ public final class OutcomeReading {
   }
 
   public boolean isCommitted(TransactionPart part) {
-    return changed.getOrDefault(part, shared.committed.getOrDefault(part, false));
+    Boolean set = changed.getOrDefault(part, shared.committed.get(part));
+    return set == null ? shared.isCommittedUnlessSet.test(part) : set;
   }
 
   boolean isAborted(TransactionPart part) {

@@ -41,6 +41,7 @@ public record PartitionEvidence(
       KeyGroups groups,
       IntFunction<KeyEvaluation> evaluation,
       KeysOfParts keysOfParts,
+      UncontestedCommits uncontested,
       RecordGaps gaps,
       UnseenRecords unseen,
       Outages outages,

@@ -42,7 +42,7 @@ public final class PartitionTransactions implements Outcomes {
   private final List<KeptData.Kept> kept;
   private final Set<TransactionPart> keptParts = new HashSet<>();
 
-  private volatile boolean hasDisputes;
+  private final Queue<TransactionPart> disputed = new ConcurrentLinkedQueue<>();
   private volatile boolean hasUnproven;
 
   /**
@@ -96,7 +96,7 @@ public final class PartitionTransactions implements Outcomes {
       }
       boolean isDisputed = !findDisputants(part).isEmpty();
       if (isDisputed) {
-        hasDisputes = true;
+        disputed.add(part);
       }
       if (part.outcome() == Outcome.UNPROVEN) {
         hasUnproven = true;
@@ -151,9 +151,12 @@ public final class PartitionTransactions implements Outcomes {
     return !losses.isEmpty() || hasUnproven;
   }
 
-  /** Whether some replica's own log gives a transaction another outcome than the proven one. */
-  boolean hasDisputes() {
-    return hasDisputes;
+  /**
+   * The parts to which some replica's own log gives another outcome than the proven one, in any
+   * order.
+   */
+  public Collection<TransactionPart> disputed() {
+    return disputed;
   }
 
   /** Replicas that have data of a part, and whose own log ends it in the other way. */

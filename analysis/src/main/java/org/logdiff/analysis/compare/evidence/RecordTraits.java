@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -23,8 +22,6 @@ import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.RecentAnswers;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
-import org.logdiff.format.index.AbortedTxn;
-import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
  * Everything that the diagnosis can ask about a record, apart from its exact offset. A rule that
@@ -44,8 +41,7 @@ final class RecordTraits {
   /** Those, and the offsets of elections and restarts, with the last gaps below each. */
   private final long[] zoneBounds;
 
-  private final long[] abortedFirstOffsets;
-  private final Map<Long, List<ProducerEntry>> openInSnapshots;
+  private final UncontestedCommits uncontested;
   private final Map<List<Long>, Object> recentTransactions = new HashMap<>();
   private final RecentAnswers<Map.Entry<TransactionPart, Boolean>, Object> recentParts =
       new RecentAnswers<>(asked -> traitsOf(asked.getKey(), asked.getValue()));
@@ -56,7 +52,8 @@ final class RecordTraits {
   private final BatchLocator locator = new BatchLocator();
 
   /**
-   * @param transaction null without one, a {@link Committed}, or else its producer and first offset
+   * @param transaction null without one, a {@link Committed}, an {@link Uncontested}, or else its
+   *     producer and first offset
    * @param betweenSegments each replica and segment after whose last batch the record is missing
    */
   record Traits(
@@ -74,7 +71,14 @@ final class RecordTraits {
    */
   private record Committed(int holders, int withMarker, int endingWithCommit, int abortedLater) {}
 
-  RecordTraits(PartitionContext context, PartitionTransactions transactions, RecordGaps gaps) {
+  /** One of the {@link UncontestedCommits}. */
+  private record Uncontested(Committed traits, boolean isHintedByCoordinator) {}
+
+  RecordTraits(
+      PartitionContext context,
+      PartitionTransactions transactions,
+      UncontestedCommits uncontested,
+      RecordGaps gaps) {
     replicas = context.replicas();
     ranges = context.ranges();
     this.transactions = transactions;
@@ -96,18 +100,7 @@ final class RecordTraits {
             .sorted()
             .distinct()
             .toArray();
-    abortedFirstOffsets =
-        replicas.stream()
-            .flatMap(replica -> replica.abortedEntries().stream())
-            .mapToLong(AbortedTxn::firstOffset)
-            .sorted()
-            .toArray();
-    openInSnapshots =
-        replicas.stream()
-            .flatMap(replica -> replica.snapshots().stream())
-            .flatMap(snapshot -> snapshot.state().producerEntries().stream())
-            .filter(ProducerEntry::hasOpenTransaction)
-            .collect(Collectors.groupingBy(ProducerEntry::producerId));
+    this.uncontested = uncontested;
     segmentEnds =
         replicas.stream()
             .map(replica -> new long[replica.segments().size()])
@@ -251,6 +244,9 @@ final class RecordTraits {
   }
 
   private Object traitsOf(TransactionPart part, boolean isOfTombstone) {
+    if (uncontested.contains(part)) {
+      return new Uncontested(committed(part, isOfTombstone), part.decision().isPresent());
+    }
     return isUndisputed(part)
         ? committed(part, isOfTombstone)
         : List.of(part.producerId(), part.firstOffset());
@@ -258,20 +254,7 @@ final class RecordTraits {
 
   private boolean isUndisputed(TransactionPart part) {
     return transactions.of(part.producerId(), part.firstOffset()) == Outcomes.Outcome.COMMITTED
-        && !transactions.isKept(part)
-        && part.data().stream()
-            .noneMatch(data -> hasAbortedEntry(data.firstOffset(), data.lastOffset()))
-        && openInSnapshots.getOrDefault(part.producerId(), List.of()).stream()
-            .noneMatch(
-                open ->
-                    open.currentTxnFirstOffset() <= part.lastOffset()
-                        && open.lastOffset() >= part.lastOffset());
-  }
-
-  private boolean hasAbortedEntry(long first, long last) {
-    int found = Arrays.binarySearch(abortedFirstOffsets, first);
-    return found >= 0
-        || (~found < abortedFirstOffsets.length && abortedFirstOffsets[~found] <= last);
+        && !uncontested.hasTraceAgainst(part);
   }
 
   private Committed committed(TransactionPart part, boolean isOfTombstone) {

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,7 +21,6 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.MarkerLoss;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerEvent;
-import org.logdiff.analysis.transaction.ProducerTransaction;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
@@ -42,12 +43,14 @@ final class TakenForCommitted {
   private final Map<Map.Entry<TransactionPart, Integer>, Long> lastHidden = new HashMap<>();
 
   /** By replica: no part hides a record above this offset. */
-  private final long[] highestMissing;
+  private final long[] highestHidden;
 
-  private int openQuestions;
-
+  /**
+   * @param weighed the parts whose outcome the keys are asked about
+   */
   TakenForCommitted(
       PartitionTransactions transactions,
+      List<TransactionPart> weighed,
       List<ReplicaRange> ranges,
       RecordGaps gaps,
       PartitionEvidence.Sequences pass)
@@ -55,26 +58,31 @@ final class TakenForCommitted {
     this.transactions = transactions;
     this.ranges = ranges;
     this.gaps = gaps;
-    highestMissing = new long[ranges.size()];
-    Arrays.fill(highestMissing, -1);
+    highestHidden = new long[ranges.size()];
+    Arrays.fill(highestHidden, -1);
 
     Map<Long, List<OffsetRange>> asked = new HashMap<>();
-    for (ProducerTransaction transaction : transactions.ledger().transactions()) {
-      for (TransactionPart part : transaction.parts()) {
-        IntStream.range(0, ranges.size())
-            .filter(r -> isOpenQuestion(r, part))
-            .forEach(r -> note(r, part, asked));
-      }
+    Set<TransactionPart> parts = new HashSet<>(weighed);
+    parts.addAll(transactions.disputed());
+    transactions.losses().forEach(loss -> parts.add(loss.part()));
+    for (TransactionPart part : parts) {
+      IntStream.range(0, ranges.size())
+          .filter(r -> isOpenQuestion(r, part))
+          .forEach(r -> note(r, part, asked));
     }
     Map<Long, OffsetRanges> gapsOf = new HashMap<>();
     asked.forEach((producerId, list) -> gapsOf.put(producerId, OffsetRanges.of(list)));
     sequences = pass.of(gapsOf);
+    lastHidden.replaceAll((pair, unknown) -> lastHidden(pair.getKey(), pair.getValue()));
+    lastHidden.forEach(
+        (pair, last) ->
+            highestHidden[pair.getValue()] = Math.max(highestHidden[pair.getValue()], last));
   }
 
   /** Whether one of some parts {@link #isOn} a replica and {@link #hidesRecord} above an offset. */
   boolean isAnyHiding(
       int replica, long offset, OutcomeReading reading, Predicate<TransactionPart> among) {
-    return offset < highestMissing[replica]
+    return offset < highestHidden[replica]
         && Stream.concat(
                 provenAborted.getOrDefault(replica, List.of()).stream(),
                 reading.abortedOn(replica).filter(part -> isOpenQuestion(replica, part)))
@@ -99,8 +107,7 @@ final class TakenForCommitted {
    */
   boolean hidesRecord(TransactionPart part, int replica, long offset) {
 
-    return offset
-        < lastHidden.computeIfAbsent(Map.entry(part, replica), any -> lastHidden(part, replica));
+    return offset < lastHidden.getOrDefault(Map.entry(part, replica), -1L);
   }
 
   private long lastHidden(TransactionPart part, int replica) {
@@ -114,7 +121,7 @@ final class TakenForCommitted {
 
   /** For how many pairs of a replica and a part {@link #isOpenQuestion} holds. */
   int openQuestions() {
-    return openQuestions;
+    return lastHidden.size();
   }
 
   /**
@@ -147,11 +154,9 @@ final class TakenForCommitted {
     if (part.outcome() == Outcomes.Outcome.ABORTED) {
       provenAborted.computeIfAbsent(replica, r -> new ArrayList<>()).add(part);
     }
-    openQuestions++;
+    lastHidden.put(Map.entry(part, replica), -1L);
     Candidates missing = missingWithin(part, replica);
-    missing
-        .ranges()
-        .forEach(gap -> highestMissing[replica] = Math.max(highestMissing[replica], gap.last()));
+
     if (!missing.isEmpty() && !missing.isCut()) {
       asked.computeIfAbsent(part.producerId(), id -> new ArrayList<>()).addAll(missing.ranges());
     }

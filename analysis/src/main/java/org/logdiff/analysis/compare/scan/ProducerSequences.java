@@ -52,7 +52,8 @@ public final class ProducerSequences {
   private boolean mayHold(
       List<SequenceScan.SequencedBatch> batches, long producerId, OffsetRange gap) {
     SequenceScan.SequencedBatch before = null;
-    for (SequenceScan.SequencedBatch batch : batches) {
+    for (SequenceScan.SequencedBatch batch :
+        batches.subList(lastBelow(batches, gap), batches.size())) {
       if (batch.firstOffset() > gap.last()) {
         return before == null || missingBetween(before, batch) != 0;
       }
@@ -61,6 +62,21 @@ public final class ProducerSequences {
       }
     }
     return before == null || !endsWith(producerId, before);
+  }
+
+  /** The index of a batch that ends below a gap, as near to it as bisection finds; 0 for none. */
+  private static int lastBelow(List<SequenceScan.SequencedBatch> batches, OffsetRange gap) {
+    int low = 0;
+    int high = batches.size();
+    while (high - low > 1) {
+      int middle = (low + high) >>> 1;
+      if (batches.get(middle).lastOffset() < gap.first()) {
+        low = middle;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 
   /** Records of the producer that are gone between two batches; -1 if it cannot be said. */
