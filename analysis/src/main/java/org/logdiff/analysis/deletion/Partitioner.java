@@ -1,6 +1,6 @@
 package org.logdiff.analysis.deletion;
 
-import java.util.zip.CRC32;
+import org.logdiff.analysis.replica.key.ClientHashes;
 import org.logdiff.format.Bytes;
 
 /** The default partitioners of the common clients: a hash of the key, modulo the partitions. */
@@ -12,63 +12,17 @@ public enum Partitioner {
   /** Sarama's {@code hashPartitioner}: FNV-1a as a signed number, without its sign. */
   SARAMA;
 
-  private static final int SEED = 0x9747b28c;
-  private static final int MULTIPLIER = 0x5bd1e995;
-  private static final int SHIFT = 24;
-  private static final int FNV_OFFSET_BASIS = 0x811c9dc5;
-  private static final int FNV_PRIME = 0x01000193;
-
   /** Not negative. */
   public long hash(Bytes key) {
     return switch (this) {
-      case JAVA -> murmur2(key.toArray()) & 0x7fffffff;
-      case LIBRDKAFKA -> crc32(key.toArray());
-      case SARAMA -> Math.abs((long) fnv1a(key.toArray()));
+      case JAVA -> ClientHashes.java(key);
+      case LIBRDKAFKA -> ClientHashes.librdkafka(key);
+      case SARAMA -> ClientHashes.sarama(key);
     };
-  }
-
-  private static long crc32(byte[] data) {
-    CRC32 crc = new CRC32();
-    crc.update(data);
-    return crc.getValue();
-  }
-
-  private static int fnv1a(byte[] data) {
-    int hash = FNV_OFFSET_BASIS;
-    for (byte each : data) {
-      hash = (hash ^ (each & 0xff)) * FNV_PRIME;
-    }
-    return hash;
   }
 
   public int partitionOf(Bytes key, int partitions) {
     return (int) (hash(key) % partitions);
   }
 
-  private static int murmur2(byte[] data) {
-    int h = SEED ^ data.length;
-    int whole = data.length / 4 * 4;
-    for (int i = 0; i < whole; i += 4) {
-      int k =
-          (data[i] & 0xff)
-              | (data[i + 1] & 0xff) << 8
-              | (data[i + 2] & 0xff) << 16
-              | (data[i + 3] & 0xff) << 24;
-      k *= MULTIPLIER;
-      k ^= k >>> SHIFT;
-      k *= MULTIPLIER;
-      h *= MULTIPLIER;
-      h ^= k;
-    }
-    for (int i = data.length - 1; i >= whole; i--) {
-      h ^= (data[i] & 0xff) << 8 * (i - whole);
-    }
-    if (whole < data.length) {
-      h *= MULTIPLIER;
-    }
-    h ^= h >>> 13;
-    h *= MULTIPLIER;
-    h ^= h >>> 15;
-    return h;
-  }
 }
