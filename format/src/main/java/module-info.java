@@ -10,6 +10,8 @@ module org.logdiff.format {
   exports org.logdiff.format.batch;
   exports org.logdiff.format.checkpoint;
   exports org.logdiff.format.disk;
+  exports org.logdiff.format.failure to
+      org.logdiff.analysis;
   exports org.logdiff.format.index;
   exports org.logdiff.format.internal;
   exports org.logdiff.format.layout;

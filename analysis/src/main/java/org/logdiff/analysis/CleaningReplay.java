@@ -27,6 +27,7 @@ import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.UnknownEvidence;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.ReplicaChoice;
@@ -62,6 +63,7 @@ public final class CleaningReplay {
           Obstacle.Kind.OFFSET_MAP_FULL);
 
   private final EvidenceView view;
+  private final UnreadFiles unread;
   private final CleaningRequest request;
   private final Outputs outputs;
   private final BrokerNames names;
@@ -83,6 +85,7 @@ public final class CleaningReplay {
       BrokerNames names,
       Progress progress) {
     this.view = view;
+    unread = UnreadFiles.fromNowOn(view);
     this.names = names;
     this.request = request;
     this.outputs = outputs;
@@ -271,7 +274,7 @@ public final class CleaningReplay {
         passes.listed(),
         passes.notListed(),
         passes.explanation(),
-        failures,
+        unread.addedTo(failures, notes),
         notes,
         obstacles);
   }

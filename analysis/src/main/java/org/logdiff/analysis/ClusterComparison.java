@@ -33,6 +33,7 @@ import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.replica.request.Scope;
@@ -56,12 +57,14 @@ public final class ClusterComparison {
   private static final int MOST_OUTLINES = 100;
 
   private final EvidenceView view;
+  private UnreadFiles unread;
   private final ComparisonRequest request;
   private final PagePool memory;
   private final RequestResolver resolver;
   private final SortedMap<TopicPartition, List<ReplicaSource>> sources;
   private final Witnesses witnesses;
   private final NamedBrokers named;
+  private final boolean isAnyLogDirClosed;
 
   /**
    * What came of one partition.
@@ -113,6 +116,7 @@ public final class ClusterComparison {
 
   ClusterComparison(EvidenceView view, ComparisonRequest request, PagePool memory, Scope scope) {
     this.view = view;
+    unread = UnreadFiles.fromNowOn(view);
     this.memory = memory;
     resolver =
         new RequestResolver(
@@ -124,6 +128,7 @@ public final class ClusterComparison {
             request.ignoresIds(),
             scope);
     sources = resolver.resolve();
+    isAnyLogDirClosed = unread.closedDirectories().anyMatch(path -> mayBeLogDir(path, request));
     named = new NamedBrokers(request.statement(), resolver, sources.values());
     GivenConfig given =
         CollectedLines.addedTo(request.config().brokerLogs(), view, resolver.logDirs())
@@ -151,6 +156,12 @@ public final class ClusterComparison {
             given,
             resolver.given().fetched(),
             request.threads());
+  }
+
+  private boolean mayBeLogDir(Path path, ComparisonRequest given) {
+    return given.directories().stream().flatMap(List::stream).anyMatch(path::startsWith)
+        && !path.endsWith("lost+found")
+        && resolver.logDirs().keySet().stream().noneMatch(path::startsWith);
   }
 
   /** The next cluster, in the memory of this one: the JVM is slow to give that back. */
@@ -356,11 +367,13 @@ public final class ClusterComparison {
     List<Unfinished> examined = new ArrayList<>();
     for (int i = 0; i < jobs.size(); i++) {
       PartitionJob job = jobs.get(i);
+      UnreadFiles own = unread.in(directories(partitions.get(i)));
+      job.draft().ifPresent(draft -> noteUnreadableReplica(draft, own));
       examined.add(
           new Unfinished(
               partitions.get(i),
               job.draft(),
-              job.failures(),
+              own.addedTo(job.failures(), notesOf(job.draft(), job.notes())),
               job.draft().isPresent() ? List.of() : job.notes()));
     }
     return new Examined(examined, contradictions);
@@ -396,7 +409,48 @@ public final class ClusterComparison {
               each.failures(),
               each.notes()));
     }
+    failures.addAll(otherUnreadFiles(examined, failures, notes));
     return new Outcomes(outcomes, failures, notes);
+  }
+
+  /** The replica that could not be read may be the only correct one, so the plan waits for it. */
+  private void noteUnreadableReplica(PartitionDraft draft, UnreadFiles own) {
+    if (!draft.findings().isEmpty()
+        && (!own.withoutIndexes().isEmpty()
+            || (isAnyLogDirClosed && !draft.coverage().hasAllReplicas()))) {
+      draft.addNotes(
+          List.of(
+              new NotExamined(
+                      null,
+                      "the files that could not be read",
+                      "they may change which replica is correct",
+                      true)
+                  .withCause(NotExamined.Cause.UNREADABLE_REPLICA)));
+    }
+  }
+
+  private static List<NotExamined> notesOf(
+      Optional<PartitionDraft> draft, List<NotExamined> withoutDraft) {
+    return draft.map(PartitionDraft::notExamined).orElse(withoutDraft);
+  }
+
+  /** Those that no partition has reported. The next partitions begin with none. */
+  private List<String> otherUnreadFiles(
+      Collection<Unfinished> examined, List<String> failures, List<NotExamined> notes) {
+    UnreadFiles soFar = unread;
+    unread = UnreadFiles.fromNowOn(view);
+    if (soFar.isEmpty()) {
+      return List.of();
+    }
+    List<String> allFailures = new ArrayList<>(failures());
+    List<NotExamined> allNotes = new ArrayList<>(notes());
+    allFailures.addAll(failures);
+    allNotes.addAll(notes);
+    for (Unfinished each : examined) {
+      allFailures.addAll(each.failures());
+      allNotes.addAll(notesOf(each.draft(), each.notes()));
+    }
+    return soFar.beyond(allFailures, allNotes);
   }
 
   Witnesses witnesses() {

@@ -177,10 +177,11 @@ public final class Comparison {
                 .flatMap(List::stream)
                 .mapToLong(replica -> sizeBytes(view, replica))
                 .sum());
+    // First, so that the outcomes name the files that cannot be read here.
+    List<ClusterComparison.Uncompared> uncompared = cluster.uncompared();
     ClusterComparison.Outcomes outcomes =
         cluster.compare(cluster.partitions(), progress, chunkBytes, sequel);
-    return resultOf(
-        reportOf(cluster.failures(), cluster.notes(), outcomes, cluster.uncompared()), outcomes);
+    return resultOf(reportOf(cluster.failures(), cluster.notes(), outcomes, uncompared), outcomes);
   }
 
   /** Puts a report together. The first two arguments are about the directories that were given. */

@@ -19,6 +19,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.ReplicaChoice;
@@ -55,6 +56,7 @@ public final class TransactionListing {
   private static final int PASSES = 2;
 
   private final EvidenceView view;
+  private final UnreadFiles unread;
   private final TransactionsRequest request;
   private final OtherBrokers others;
   private final BrokerNames names;
@@ -75,6 +77,7 @@ public final class TransactionListing {
       BrokerNames names,
       Progress progress) {
     this.view = view;
+    unread = UnreadFiles.fromNowOn(view);
     this.names = names;
     this.others = others;
     this.request = request;
@@ -291,7 +294,7 @@ public final class TransactionListing {
         found.map(ReplicaTransactions::notListed).orElse(0L),
         found.flatMap(ReplicaTransactions::standstill),
         coordinator,
-        failures,
+        unread.addedTo(failures, notes),
         notes,
         sibling,
         placement,

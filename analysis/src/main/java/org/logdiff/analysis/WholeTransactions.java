@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -79,6 +80,7 @@ public final class WholeTransactions {
       TransactionFilter filter,
       int listed,
       BrokerNames names) {
+    UnreadFiles unread = UnreadFiles.fromNowOn(view);
     RequestResolver resolver = new RequestResolver(view, directories, names);
     Set<TopicPartition> held = resolver.held().keySet();
     List<String> failures = new ArrayList<>(resolver.failures());
@@ -167,14 +169,16 @@ public final class WholeTransactions {
                       new WholeFates.Ended(each.producerId(), each.producerEpoch(), each.endedMs()),
                       cause));
     }
+    WholeFates fates =
+        new WholeFates(outlooks(view, directories, shown, names), causes, List.copyOf(lost));
     return new WholeTransactionsReport(
         shown,
         all.size() - shown.size(),
-        failures,
+        unread.addedTo(failures, List.of()),
         Stream.of(resolver.notes(), coordinator.notes(), siblings.notes(), List.copyOf(undecided))
             .flatMap(List::stream)
             .toList(),
-        new WholeFates(outlooks(view, directories, shown, names), causes, List.copyOf(lost)));
+        fates);
   }
 
   private static Optional<AbortCause> causeOf(WholeTransaction whole, CoordinatorDigest digest) {

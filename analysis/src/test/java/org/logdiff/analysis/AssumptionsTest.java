@@ -1,6 +1,7 @@
 package org.logdiff.analysis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.EnumSet;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
@@ -75,6 +77,20 @@ class AssumptionsTest {
         CORRECT,
         correct(
             life.compare(Knowledge.METADATA, GivenConfig.of(List.of("delete.retention.ms=1000")))));
+  }
+
+  @Test
+  void aRebuildByAStatedRetentionSavesTheValuesFirst() throws Exception {
+    RealLife life = withLaterOutages(100);
+    assertTrue(
+        savesValues(
+            life.compare(Knowledge.METADATA, GivenConfig.of(List.of("delete.retention.ms=1000")))));
+    assertFalse(savesValues(life.compare(Knowledge.BROKER_LOGS)));
+  }
+
+  private static boolean savesValues(ComparisonReport report) {
+    return Comparison.resultOf(report).plan().actions().stream()
+        .anyMatch(action -> action.type() == ClusterAction.SAVE_VALUES);
   }
 
   @Test

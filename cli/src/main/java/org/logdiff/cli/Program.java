@@ -2,6 +2,7 @@ package org.logdiff.cli;
 
 import java.util.List;
 import java.util.function.Supplier;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
@@ -56,12 +57,16 @@ public final class Program {
   private static ExitStatus execute(
       Console console, Supplier<CommandLine> commands, String... arguments) {
     try {
+      UnreadFiles unread = UnreadFiles.fromNowOn(console.view());
       CommandLine tree = commands.get();
       Mishaps mishaps = new Mishaps(console);
       tree.setParameterExceptionHandler(mishaps);
       tree.setExecutionExceptionHandler(mishaps);
       tree.setExecutionStrategy(new BriefHelp.Strategy(tree.getExecutionStrategy()));
       ExitStatus status = ExitStatus.ofCode(tree.execute(arguments));
+      if (status == ExitStatus.CLEAN && !unread.isEmpty()) {
+        return reportUnread(console, unread, tree.getParseResult());
+      }
       if (status != ExitStatus.NOT_DONE) {
         tree.getParseResult().asCommandLineList().forEach(ConfigOption::reportUnused);
         tree.getParseResult().asCommandLineList().forEach(SchemaOptions::reportUnused);
@@ -70,6 +75,22 @@ public final class Program {
     } catch (Throwable problem) { // the last stop for errors of the JVM too
       return Mishap.of(problem, console);
     }
+  }
+
+  /** For the reads that belong to no report, such as those of {@code inspect} and the shell. */
+  private static ExitStatus reportUnread(Console console, UnreadFiles unread, ParseResult parsed) {
+    ParseResult command = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
+    if (command.hasMatchedOption("--redact")) {
+      console.complain("some files could not be read; a run without --redact names them");
+    } else {
+      unread.failures().forEach(console::complain);
+    }
+    // The status of a shard says only that its rows were stored, and that of a session that it
+    // ended.
+    boolean isVerdict =
+        !command.hasMatchedOption("--shard")
+            && !(command.commandSpec().name().equals("shell") && console.isInteractive());
+    return isVerdict ? ExitStatus.NOT_DONE : ExitStatus.CLEAN;
   }
 
   private static int finish(Console console, ExitStatus status) {

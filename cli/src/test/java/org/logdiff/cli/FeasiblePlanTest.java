@@ -1,6 +1,7 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
@@ -34,6 +36,8 @@ class FeasiblePlanTest {
 
   private final Random random = new Random(Long.getLong("logdiff.seed", 1));
 
+  private IntFunction<byte[]> keyAt = offset -> new byte[] {(byte) offset};
+
   private Path broker(int node) throws IOException {
     Path logDir = Files.createDirectories(folder.resolve("kafka" + node));
     Files.writeString(logDir.resolve("meta.properties"), "version=0\nbroker.id=" + node + "\n");
@@ -53,7 +57,7 @@ class FeasiblePlanTest {
         epochs.putIfAbsent(epoch, epoch + " " + offset + "\n");
         if (offset < end) {
           SimpleRecord record =
-              new SimpleRecord(WRITTEN_MS, new byte[] {(byte) offset}, new byte[] {(byte) epoch});
+              new SimpleRecord(WRITTEN_MS, keyAt.apply(offset), new byte[] {(byte) epoch});
           out.write(
               Utils.toArray(
                   MemoryRecords.withRecords(offset, Compression.NONE, epoch, record).buffer()));
@@ -156,7 +160,44 @@ class FeasiblePlanTest {
       log(node, "foo-1", END, offset -> 0);
     }
     assertEquals(List.of(), steps("start", broker(1), "--beside", broker(2)));
+    assertFalse(JsonRun.of("check", broker(1), broker(2)).toString().contains("byte for byte"));
     assertTrue(steps("start", broker(1)).contains("keep-stopped"));
+    closeTwoPartitions();
+    assertEquals(List.of(), steps("start", broker(1)));
+  }
+
+  private void closeTwoPartitions() throws IOException {
+    Files.writeString(
+        broker(1).resolve("recovery-point-offset-checkpoint"),
+        "0\n2\nfoo 0 " + END + "\nfoo 1 " + END + "\n");
+  }
+
+  @Test
+  void equalPartitionsAreNoBroadcastIfTheirKeysHashToOneOfThem() throws IOException {
+    List<byte[]> keys =
+        Stream.generate(() -> Utils.utf8("key" + random.nextInt()))
+            .filter(key -> Utils.toPositive(Utils.murmur2(key)) % 2 == 0)
+            .limit(END)
+            .toList();
+    keyAt = keys::get;
+    requireDoubtAboutEqualPartitions();
+  }
+
+  @Test
+  void equalPartitionsAreNoBroadcastIfAThirdHasOtherRecords() throws IOException {
+    log(1, "foo-2", END, offset -> 1);
+    requireDoubtAboutEqualPartitions();
+  }
+
+  private void requireDoubtAboutEqualPartitions() throws IOException {
+    for (int node : List.of(1, 2)) {
+      log(node, "foo-0", END, offset -> 0);
+      log(node, "foo-1", END, offset -> 0);
+    }
+    closeTwoPartitions();
+    assertTrue(
+        JsonRun.of("start", broker(1), "--beside", broker(2)).toString().contains("byte for byte"));
+    assertTrue(JsonRun.of("start", broker(1)).toString().contains("byte for byte"));
   }
 
   @Test
@@ -166,6 +207,8 @@ class FeasiblePlanTest {
     for (int latest : List.of(0, 1)) {
       log(2, "foo-0", END, offset -> offset == END ? latest : 0);
       List<String> steps = steps("start", broker(1), "--beside", broker(2));
+      assertEquals(latest == 0, steps.contains("recreate-topics"), steps::toString);
+      steps = steps("check", broker(1), broker(2));
       assertEquals(latest == 0, steps.contains("recreate-topics"), steps::toString);
     }
   }

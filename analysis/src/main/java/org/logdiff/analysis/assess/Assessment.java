@@ -198,7 +198,14 @@ public final class Assessment {
 
   /** The lost tombstones whose keys are deleted, whichever of the possible causes is true. */
   public List<Finding> deletedKeys() {
-    return DeletedKeys.of(facts.findings(), allFindings, facts.replicas());
+    return hasUnreadableReplica()
+        ? List.of()
+        : DeletedKeys.of(facts.findings(), allFindings, facts.replicas());
+  }
+
+  public boolean hasUnreadableReplica() {
+    return facts.comparison().notExamined().stream()
+        .anyMatch(note -> note.has(NotExamined.Cause.UNREADABLE_REPLICA));
   }
 
   /** Whether something was not examined that could change the verdict. */

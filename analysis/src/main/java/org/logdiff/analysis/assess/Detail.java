@@ -95,6 +95,8 @@ public record Detail(
     OUTAGE_MAY_BEGIN_EARLIER,
     /** The last outage of the timeline may have ended after the time that is given. */
     OUTAGE_MAY_END_LATER,
+    /** An outage counts as harmless by a delete.retention.ms that the operator has stated. */
+    RETENTION_WAS_STATED,
 
     /** The batches are intact, and out of order only because two segments overlap. */
     SEGMENTS_OVERLAP,

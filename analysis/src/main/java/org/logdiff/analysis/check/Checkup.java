@@ -30,6 +30,7 @@ import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
@@ -46,6 +47,7 @@ import org.logdiff.format.layout.LogDirectory;
 /** Checks replicas by themselves: each file against itself and against the others beside it. */
 public final class Checkup {
   private final EvidenceView view;
+  private final UnreadFiles unread;
   private final CheckRequest request;
   private final BrokerNames names;
   private final Progress progress;
@@ -57,6 +59,7 @@ public final class Checkup {
 
   private Checkup(EvidenceView view, CheckRequest request, BrokerNames names, Progress progress) {
     this.view = LogDirectory.keepingListings(view);
+    unread = UnreadFiles.fromNowOn(view);
     this.names = names;
     this.request = request;
     this.progress = progress;
@@ -175,7 +178,15 @@ public final class Checkup {
     List<CheckedLogDir> logDirs = new ArrayList<>();
     List<BrokerJob> jobs =
         targets.brokers().stream()
-            .map(broker -> BrokerJob.of(view, broker, request, names, progress))
+            .map(
+                broker ->
+                    BrokerJob.of(
+                        view,
+                        broker,
+                        logDirsBeside(broker, targets.brokers()),
+                        request,
+                        names,
+                        progress))
             .toList();
     WorkThreads.workOff(
         jobs.stream().flatMap(job -> job.replicas().stream()).toList(),
@@ -186,7 +197,7 @@ public final class Checkup {
     List<BrokersTogether> together = byCluster(jobs);
     together.forEach(BrokersTogether::addMisplacedGroups);
     for (BrokerJob job : jobs) {
-      logDirs(job.broker(), job.metadata())
+      logDirs(job.broker(), job.metadata(), logDirsBeside(job.broker(), targets.brokers()))
           .forEach(logDir -> logDirs.add(planned(logDir, job.broker())));
       for (ReplicaJob replica : job.replicas()) {
         failures.addAll(replica.failures());
@@ -215,7 +226,17 @@ public final class Checkup {
       failures.add("there is nothing to check");
     }
     return Results.of(
-        new CheckReport(request.level(), logDirs, partitions, failures, notes),
+        new CheckReport(
+            request.level(),
+            logDirs,
+            partitions,
+            unread.addedTo(
+                failures,
+                Stream.concat(
+                        notes.stream(),
+                        partitions.stream().flatMap(each -> each.notExamined().stream()))
+                    .toList()),
+            notes),
         Stream.concat(ofLogDirs.stream(), ofReplicas.stream()).toList());
   }
 
@@ -224,7 +245,7 @@ public final class Checkup {
     Map<String, List<BrokerJob>> byCluster = new LinkedHashMap<>();
     jobs.forEach(
         job ->
-            job.clusterId(view)
+            clusterIdOf(job.broker())
                 .ifPresent(id -> byCluster.computeIfAbsent(id, any -> new ArrayList<>()).add(job)));
     List<BrokersTogether> found = new ArrayList<>();
     for (List<BrokerJob> cluster : byCluster.values()) {
@@ -319,15 +340,11 @@ public final class Checkup {
       ClusterMetadataLog metadata,
       Coordinator coordinator,
       List<ReplicaJob> replicas) {
-    Optional<String> clusterId(EvidenceView view) {
-      return broker.paths().stream()
-          .findFirst()
-          .flatMap(logDir -> LogDir.clusterIdIn(view, logDir));
-    }
 
     static BrokerJob of(
         EvidenceView view,
         CheckTargets.Broker broker,
+        List<Path> others,
         CheckRequest request,
         BrokerNames names,
         Progress progress) {
@@ -338,7 +355,8 @@ public final class Checkup {
               isOfWholeBroker(broker, request) ? topic -> true : broker.topics()::contains,
               request.config().isMigrating());
       Coordinator coordinator = new Coordinator(view, broker.paths(), names);
-      Optional<BrokerAccount> account = Optional.of(accountOf(view, broker, metadata, request));
+      Optional<BrokerAccount> account =
+          Optional.of(accountOf(view, broker, metadata, request).beside(others));
       return new BrokerJob(
           broker,
           metadata,
@@ -352,7 +370,21 @@ public final class Checkup {
     }
   }
 
-  private List<CheckedLogDir> logDirs(CheckTargets.Broker broker, ClusterMetadataLog metadata) {
+  private List<Path> logDirsBeside(CheckTargets.Broker own, List<CheckTargets.Broker> all) {
+    return all.stream()
+        .filter(
+            other ->
+                !other.nodeId().equals(own.nodeId()) && clusterIdOf(other).equals(clusterIdOf(own)))
+        .flatMap(other -> other.paths().stream())
+        .toList();
+  }
+
+  private Optional<String> clusterIdOf(CheckTargets.Broker broker) {
+    return broker.paths().stream().findFirst().flatMap(logDir -> LogDir.clusterIdIn(view, logDir));
+  }
+
+  private List<CheckedLogDir> logDirs(
+      CheckTargets.Broker broker, ClusterMetadataLog metadata, List<Path> others) {
     List<CheckedLogDir> checked = new ArrayList<>();
     LogDirCheckup duplicates = new LogDirCheckup(broker.name(), broker.nodeId(), metadata);
     duplicates.duplicates(view, broker.whole());
@@ -371,7 +403,7 @@ public final class Checkup {
         hazards =
             StartFindings.ofKnownFormats(
                 Stream.concat(
-                        hazardsOf(broker.whole().get(i), broker, metadata).stream(),
+                        hazardsOf(broker.whole().get(i), broker, metadata, others).stream(),
                         (i == 0 ? sameDirectories(broker) : List.<Hazard>of()).stream())
                     .toList(),
                 checkup.notes());
@@ -400,12 +432,18 @@ public final class Checkup {
    * may be running deletes within a minute.
    */
   private List<Hazard> hazardsOf(
-      LogDirectory logDir, CheckTargets.Broker broker, ClusterMetadataLog metadata)
+      LogDirectory logDir,
+      CheckTargets.Broker broker,
+      ClusterMetadataLog metadata,
+      List<Path> others)
       throws IOException {
     return logDir.brokerFiles().isEmpty()
         ? List.of()
         : new LogDirStart(logDir, metadata)
-            .hazards(new BrokerAccount(view, broker.paths(), metadata, request.config())).stream()
+                .hazards(
+                    new BrokerAccount(view, broker.paths(), metadata, request.config())
+                        .beside(others))
+                .stream()
                 .filter(hazard -> hazard.cause() != Hazard.Cause.UNEXPLAINED_STRAY)
                 .filter(
                     hazard ->

@@ -24,5 +24,4 @@ public enum Partitioner {
   public int partitionOf(Bytes key, int partitions) {
     return (int) (hash(key) % partitions);
   }
-
 }

@@ -84,7 +84,7 @@ public final class ForeignLogs {
   private final Map<String, Map<ByteBuffer, List<Log>>> byFirstBatch = new HashMap<>();
 
   private boolean isListed;
- private List<Path> furtherLogDirs = List.of();
+  private List<Path> furtherLogDirs = List.of();
 
   /**
    * @param original the partition whose records these are; empty unless that is proven and a
@@ -113,10 +113,15 @@ public final class ForeignLogs {
     leaders = new LeadershipClaims(metadata);
   }
 
-  /** Adds log dirs that are searched only for the other replicas of a doubted log. Call it before this object is shared. */
- public void findReplicasIn(Collection<Path> others) { furtherLogDirs = List.copyOf(others); }
+  /**
+   * Adds log dirs that are searched only for the other replicas of a doubted log. Call it before
+   * this object is shared.
+   */
+  public void findReplicasIn(Collection<Path> others) {
+    furtherLogDirs = List.copyOf(others);
+  }
 
- public LeadershipClaims leaders() {
+  public LeadershipClaims leaders() {
     return leaders;
   }
 
@@ -169,10 +174,18 @@ public final class ForeignLogs {
     Standing theirs = standing(twin, other, last);
     long first = Math.max(replica.logStartOffset(), shared.get(0).baseOffset());
     long end = Math.min(replica.logEndOffset(), LogEnd.of(last));
-    if (ours.compareTo(theirs) > 0 || end <= first) { return Optional.empty(); }
- boolean isAlone = ours == Standing.UNKNOWN && theirs == Standing.UNKNOWN
-   && replica.lastStop().closedAtOffset().isPresent() && replica.logEndOffset() == other.logEndOffset();
- if ((ours == Standing.CONFIRMED || isAlone) && fitsTimeIndex(replica, last, new BatchLocator()) && !showsCopying(own, last, twin, other) && fitsBroadcast(own, twin, last, isAlone)) {
+    if (ours.compareTo(theirs) > 0 || end <= first) {
+      return Optional.empty();
+    }
+    boolean isAlone =
+        ours == Standing.UNKNOWN
+            && theirs == Standing.UNKNOWN
+            && replica.lastStop().closedAtOffset().isPresent()
+            && replica.logEndOffset() == other.logEndOffset();
+    if ((ours == Standing.CONFIRMED || isAlone)
+        && fitsTimeIndex(replica, last, new BatchLocator())
+        && !showsCopying(own, last, twin, other)
+        && fitsBroadcast(own, twin, last, isAlone)) {
       return Optional.empty();
     }
     OffsetRange offsets = new OffsetRange(first, end - 1);
@@ -187,7 +200,10 @@ public final class ForeignLogs {
                   + ", so one is probably a copy of the other"
                   + (ours == Standing.UNKNOWN
                       ? ", unless a producer writes the same records to both; another replica would tell"
-                      : ours == Standing.CONFIRMED ? ", unless a producer writes the same records to both" : ""), Optional.empty()));
+                      : ours == Standing.CONFIRMED
+                          ? ", unless a producer writes the same records to both"
+                          : ""),
+              Optional.empty()));
     }
     boolean hasOwnTail = end < replica.logEndOffset();
     for (Log sibling : siblingsOf(own)) {
@@ -203,25 +219,29 @@ public final class ForeignLogs {
   }
 
   /**
- * A producer that broadcasts writes to all partitions of the topic, whatever the keys hash to.
- *
- * @param isAlone whether no other replica confirms the log, so that the keys have to speak for it
- */
- private boolean fitsBroadcast(Log own, Log twin, Segment shared, boolean isAlone) throws IOException {
-   String topic = own.partition().topic();
-   int partitions = metadata.topic(topic).map(known -> known.partitions().size()).orElse(0);
-   for (Log log : logsOf(topic)) {
-     partitions = Math.max(partitions, log.partition().partition() + 1);
-     if (!log.partition().equals(own.partition()) && !log.partition().equals(twin.partition())
-         && list(log).stream().flatMap(listing -> listing.segments().stream()).anyMatch(segment -> segment.log().sizeBytes() > 0)) {
-       return false;
-     }
-   }
-   KeyPlacement keys = KeyPlacement.of(shared, Math.max(2, partitions));
-   return isAlone ? partitions == 2 && keys == KeyPlacement.CHOSEN : keys != KeyPlacement.HASHED;
- }
+   * A producer that broadcasts writes to all partitions of the topic, whatever the keys hash to.
+   *
+   * @param isAlone whether no other replica confirms the log, so that the keys have to speak for it
+   */
+  private boolean fitsBroadcast(Log own, Log twin, Segment shared, boolean isAlone)
+      throws IOException {
+    String topic = own.partition().topic();
+    int partitions = metadata.topic(topic).map(known -> known.partitions().size()).orElse(0);
+    for (Log log : logsOf(topic)) {
+      partitions = Math.max(partitions, log.partition().partition() + 1);
+      if (!log.partition().equals(own.partition())
+          && !log.partition().equals(twin.partition())
+          && list(log).stream()
+              .flatMap(listing -> listing.segments().stream())
+              .anyMatch(segment -> segment.log().sizeBytes() > 0)) {
+        return false;
+      }
+    }
+    KeyPlacement keys = KeyPlacement.of(shared, Math.max(2, partitions));
+    return isAlone ? partitions == 2 && keys == KeyPlacement.CHOSEN : keys != KeyPlacement.HASHED;
+  }
 
- /**
+  /**
    * Whether the files' times are those of a copy. Either the segment was written after the broker's
    * shutdown, or all files have the other partition's times to the millisecond, although a broker
    * writes and syncs the files of two partitions one after the other.
@@ -429,12 +449,12 @@ public final class ForeignLogs {
   }
 
   private List<Log> siblingsOf(Log log) throws IOException {
- List<Log> all = new ArrayList<>(logsOf(log.partition().topic()));
- for (Path logDir : furtherLogDirs) {
-  Log other = new Log(log.partition(), normal(logDir).resolve(log.partition().toString()));
-  list(other).ifPresent(any -> all.add(other));
- }
- return all.stream()
+    List<Log> all = new ArrayList<>(logsOf(log.partition().topic()));
+    for (Path logDir : furtherLogDirs) {
+      Log other = new Log(log.partition(), normal(logDir).resolve(log.partition().toString()));
+      list(other).ifPresent(any -> all.add(other));
+    }
+    return all.stream()
         .filter(other -> other.partition().equals(log.partition()) && !other.equals(log))
         .toList();
   }

@@ -31,7 +31,10 @@ enum KeyPlacement {
   static KeyPlacement of(Segment segment, int partitions) throws IOException {
     Set<Bytes> keys = firstKeysOf(segment);
     if (HASHES.stream()
-        .allMatch(hash -> keys.stream().map(key -> hash.applyAsLong(key) % partitions).distinct().count() > 1)) {
+        .allMatch(
+            hash ->
+                keys.stream().map(key -> hash.applyAsLong(key) % partitions).distinct().count()
+                    > 1)) {
       return CHOSEN;
     }
     return keys.size() < LEAST_KEYS ? UNKNOWN : HASHED;
@@ -42,7 +45,9 @@ enum KeyPlacement {
     SegmentCursor spans = new SegmentCursor();
     RecordCursor records = new RecordCursor();
     spans.open(segment.log(), segment.baseOffset());
-    while (keys.size() < MOST_KEYS && spans.next() == SpanKind.BATCH && spans.position() < MOST_BYTES) {
+    while (keys.size() < MOST_KEYS
+        && spans.next() == SpanKind.BATCH
+        && spans.position() < MOST_BYTES) {
       if (spans.isInMemory() && !spans.isControl() && records.open(spans.array(), spans.at())) {
         while (keys.size() < MOST_KEYS && records.next()) {
           records.key().ifPresent(keys::add);

@@ -11,8 +11,9 @@ import org.logdiff.analysis.config.ConfigValue;
 
 /**
  * The facts that a step or a script needs before it deletes, rebuilds, moves away, aborts or
- * commits, and the sources from which each fact may come. {@link ProofCheck} and {@link RescueProofCheck} hold the steps of a
- * plan against this list. The code that reads a setting asks here whether the setting counts.
+ * commits, and the sources from which each fact may come. {@link ProofCheck} and {@link
+ * RescueProofCheck} hold the steps of a plan against this list. The code that reads a setting asks
+ * here whether the setting counts.
  */
 public enum NeededFact {
   /** No possible cause blames the replica that is copied, and some cause fits all the evidence. */
@@ -45,15 +46,15 @@ public enum NeededFact {
   BROKER_CANNOT_BE_ELECTED(CHECK),
   QUORUM_HAS_THE_METADATA(CHECK),
   START_LOSES_NOTHING_ELSE(CHECK),
- /** A broker loads the salvaged log, and no replica that it replaces has a batch that it lacks. */
- NEW_LOG_IS_SOUND(EVIDENCE),
- /** No replica that was not given has the records that the salvaged log lacks. */
- NO_BETTER_COPY(EVIDENCE, CHECK),
- /** The export or the salvaged log has all readable records, or the operator gives the rest up. */
- NO_WANTED_RECORD_IS_LEFT_OUT(EVIDENCE, CHECK),
- /** No {@code -delete} directory of the topic is left where a starting broker erases it. */
- OLD_TOPIC_IS_SAVED(EVIDENCE, CHECK),
- TOPIC_IS_NOT_INTERNAL(EVIDENCE);
+  /** A broker loads the salvaged log, and no replica that it replaces has a batch that it lacks. */
+  NEW_LOG_IS_SOUND(EVIDENCE),
+  /** No replica that was not given has the records that the salvaged log lacks. */
+  NO_BETTER_COPY(EVIDENCE, CHECK),
+  /** The export or the salvaged log has all readable records, or the operator gives the rest up. */
+  NO_WANTED_RECORD_IS_LEFT_OUT(EVIDENCE, CHECK),
+  /** No {@code -delete} directory of the topic is left where a starting broker erases it. */
+  OLD_TOPIC_IS_SAVED(EVIDENCE, CHECK),
+  TOPIC_IS_NOT_INTERNAL(EVIDENCE);
 
   /** Where the knowledge of a fact comes from. */
   public enum Source {
@@ -97,10 +98,13 @@ public enum NeededFact {
   }
 
   void require(Source source, String stepId) {
- if (!accepts(source)) { throw new IllegalStateException("the step " + stepId + " was planned without proof of " + this); }
- }
+    if (!accepts(source)) {
+      throw new IllegalStateException(
+          "the step " + stepId + " was planned without proof of " + this);
+    }
+  }
 
- /** Such a fact decides which records or outages count, before there is a step. */
+  /** Such a fact decides which records or outages count, before there is a step. */
   boolean isOfSettings() {
     return this == OUTAGE_WAS_HARMLESS
         || this == RESTART_WAS_HARMLESS
@@ -124,26 +128,47 @@ public enum NeededFact {
   }
 
   /** The same for a step of {@code export} or {@code salvage}. */
- static List<NeededFact> of(RescueStep step) {
-  if (step instanceof RescueStep.OfSalvage salvage) {
-   return switch (salvage.action()) {
-    case REPLACE_DIRECTORY -> List.of(NEW_LOG_IS_SOUND, NO_BETTER_COPY, NO_WANTED_RECORD_IS_LEFT_OUT, OLD_TOPIC_IS_SAVED, BROKER_IS_STOPPED);
-    case START_REPLACED_BROKERS -> List.of(START_LOSES_NOTHING_ELSE);
-    case LEAVE_STOPPED -> salvage.replacement().brokers().size() > 1 ? List.of(START_LOSES_NOTHING_ELSE) : List.of();
-    case EXPORT_INSTEAD, DO_NOT_REPLACE, DECIDE_ON_DELETED_SEGMENTS, CHECK_OTHER_COPIES, TURN_RETENTION_OFF -> List.of();
-   };
+  static List<NeededFact> of(RescueStep step) {
+    if (step instanceof RescueStep.OfSalvage salvage) {
+      return switch (salvage.action()) {
+        case REPLACE_DIRECTORY ->
+            List.of(
+                NEW_LOG_IS_SOUND,
+                NO_BETTER_COPY,
+                NO_WANTED_RECORD_IS_LEFT_OUT,
+                OLD_TOPIC_IS_SAVED,
+                BROKER_IS_STOPPED);
+        case START_REPLACED_BROKERS -> List.of(START_LOSES_NOTHING_ELSE);
+        case LEAVE_STOPPED ->
+            salvage.replacement().brokers().size() > 1
+                ? List.of(START_LOSES_NOTHING_ELSE)
+                : List.of();
+        case EXPORT_INSTEAD,
+            DO_NOT_REPLACE,
+            DECIDE_ON_DELETED_SEGMENTS,
+            CHECK_OTHER_COPIES,
+            TURN_RETENTION_OFF ->
+            List.of();
+      };
+    }
+    if (step instanceof RescueStep.OfExport export) {
+      return switch (export.action()) {
+        case MOVE_DELETED_SEGMENTS ->
+            List.of(NO_WANTED_RECORD_IS_LEFT_OUT, START_LOSES_NOTHING_ELSE);
+        case PRODUCE_RECORDS -> List.of(NO_WANTED_RECORD_IS_LEFT_OUT, TOPIC_IS_NOT_INTERNAL);
+        case DO_NOT_PRODUCE_INTERNAL_RECORDS,
+            DO_NOT_PRODUCE_SERVED_RECORDS,
+            ACCEPT_REFUSED_RECORDS,
+            CHECK_RETENTION ->
+            List.of();
+      };
+    }
+    return step instanceof RescueStep.CreateTopic
+        ? List.of(OLD_TOPIC_IS_SAVED, START_LOSES_NOTHING_ELSE)
+        : List.of();
   }
-  if (step instanceof RescueStep.OfExport export) {
-   return switch (export.action()) {
-    case MOVE_DELETED_SEGMENTS -> List.of(NO_WANTED_RECORD_IS_LEFT_OUT, START_LOSES_NOTHING_ELSE);
-    case PRODUCE_RECORDS -> List.of(NO_WANTED_RECORD_IS_LEFT_OUT, TOPIC_IS_NOT_INTERNAL);
-    case DO_NOT_PRODUCE_INTERNAL_RECORDS, DO_NOT_PRODUCE_SERVED_RECORDS, ACCEPT_REFUSED_RECORDS, CHECK_RETENTION -> List.of();
-   };
-  }
-  return step instanceof RescueStep.CreateTopic ? List.of(OLD_TOPIC_IS_SAVED, START_LOSES_NOTHING_ELSE) : List.of();
- }
 
- private static List<NeededFact> onCluster(ClusterAction action) {
+  private static List<NeededFact> onCluster(ClusterAction action) {
     return switch (action) {
       case REBUILD_BY_REASSIGNMENT ->
           List.of(SOURCE_IS_CORRECT, SAME_TOPIC, SOURCE_LEADS, BACKUP_IS_COMPLETE);

@@ -5,6 +5,7 @@ import org.logdiff.analysis.report.Effect;
 
 /** Something to look at or to find out. It changes nothing, and has no command of Kafka's. */
 public enum Note implements ActionType {
+  MAKE_FILES_READABLE(Phase.QUESTION),
   RUN_START(Phase.DECIDE),
   FIND_METADATA(Phase.DECIDE),
   FIND_WRONG_FILE(Phase.DECIDE),

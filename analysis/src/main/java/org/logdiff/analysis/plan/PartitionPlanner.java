@@ -72,6 +72,11 @@ final class PartitionPlanner {
     assessment.facts().command().open().forEach(this::ofOpenTransaction);
     endEarlierPause();
     holdTopicOperator();
+    if (assessment.hasUnreadableReplica()
+        && actions.toList().stream()
+            .anyMatch(each -> each.type().effect() != ActionType.Effect.NONE)) { // x
+      actions.add(Note.MAKE_FILES_READABLE, null, grave);
+    }
     return actions.toList();
   }
 
@@ -170,7 +175,8 @@ final class PartitionPlanner {
       actions
           .add(REBUILD_BY_REASSIGNMENT, replica, lacks)
           .requiring(Precondition.SOURCE_COMPARED, !hasSource);
-      if (assessment.restsOnStatement()) {
+      if (assessment.restsOnStatement()
+          || lacks.stream().anyMatch(each -> each.detail().has(Detail.Fact.RETENTION_WAS_STATED))) {
         actions.add(ClusterAction.SAVE_VALUES, replica, lacks);
       }
       if (!hasSource) {

@@ -22,7 +22,8 @@ final class ProofCheck {
    */
   static void require(ActionType type, Target target) {
     for (NeededFact fact : NeededFact.of(type)) {
-      if (!fact.isOfSettings() ) { fact.require(sourceOf(fact, target), type.id());
+      if (!fact.isOfSettings()) {
+        fact.require(sourceOf(fact, target), type.id());
       }
     }
   }
@@ -38,8 +39,13 @@ final class ProofCheck {
       case KEY_IS_DELETED -> onlyIf(areDeleted(target), ofVerdict);
       case OUTAGE_WAS_HARMLESS, RESTART_WAS_HARMLESS, RECORDS_HAVE_EXPIRED ->
           throw new IllegalArgumentException(fact + " is checked where the setting is read");
-      case NEW_LOG_IS_SOUND, NO_BETTER_COPY, NO_WANTED_RECORD_IS_LEFT_OUT, OLD_TOPIC_IS_SAVED, TOPIC_IS_NOT_INTERNAL -> throw new IllegalArgumentException(fact + " is a fact of export and salvage");
-case RECORDS_ARE_NOT_NEEDED ->
+      case NEW_LOG_IS_SOUND,
+          NO_BETTER_COPY,
+          NO_WANTED_RECORD_IS_LEFT_OUT,
+          OLD_TOPIC_IS_SAVED,
+          TOPIC_IS_NOT_INTERNAL ->
+          throw new IllegalArgumentException(fact + " is a fact of export and salvage");
+      case RECORDS_ARE_NOT_NEEDED ->
           onlyIf(target.preconditions().contains(Precondition.RECORDS_NOT_NEEDED), Source.OWNER);
       case TRANSACTION_IS_ABANDONED -> onlyIf(isAbandoned(target), Source.EVIDENCE);
       case TRANSACTION_WAS_COMMITTED -> onlyIf(wasCommitted(target), Source.EVIDENCE);

@@ -67,7 +67,10 @@ public enum Provision {
   LIST_REPLICAS_BY_HAND(MOVE_LEADERSHIP, REBUILD_BY_REASSIGNMENT),
   CORRECT_REPLICA_ORDER(RESTORE_PREFERRED_LEADERS),
   RESTS_ON_STATEMENT(
-      REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK, ClusterAction.WRITE_TOMBSTONES),
+      REBUILD_BY_REASSIGNMENT,
+      ClusterAction.SAVE_VALUES,
+      ClusterAction.REBUILD_ON_DISK,
+      ClusterAction.WRITE_TOMBSTONES),
   /** No replica was read, so this is the warning of an outage, and each second counts. */
   PAUSE_AT_ONCE(PAUSE_COMPACTION),
   NOTE_DOWN_UNREAD_LAGS(PAUSE_COMPACTION),

@@ -58,7 +58,8 @@ public final class RescuePlanner {
             steps.add(step(ExportAction.CHECK_RETENTION, own, producer));
           }
         });
-    steps.add(step(ExportAction.PRODUCE_RECORDS, withRecords, producer)); return RescueProofCheck.checked(steps);
+    steps.add(step(ExportAction.PRODUCE_RECORDS, withRecords, producer));
+    return RescueProofCheck.checked(steps);
   }
 
   private static RescueStep step(
@@ -115,7 +116,8 @@ public final class RescuePlanner {
         new RescueStep.OfSalvage(
             keepsStopped ? SalvageAction.LEAVE_STOPPED : SalvageAction.START_REPLACED_BROKERS,
             replacement,
-            last)); return RescueProofCheck.checked(steps);
+            last));
+    return RescueProofCheck.checked(steps);
   }
 
   /** The way back for the same records that stops no broker; empty if there is none. */

@@ -42,7 +42,8 @@ final class RescueProofCheck {
         if (step instanceof RescueStep.OfExport export) {
           yield ofExport(fact, export.files());
         }
-        yield step instanceof RescueStep.CreateTopic creation && fact == NeededFact.OLD_TOPIC_IS_SAVED
+        yield step instanceof RescueStep.CreateTopic creation
+                && fact == NeededFact.OLD_TOPIC_IS_SAVED
             ? ofOldTopic(creation.topic(), creation.origin())
             : Source.ASSUMPTION;
       }
@@ -51,9 +52,12 @@ final class RescueProofCheck {
 
   private Source ofSalvage(NeededFact fact, Replacement replacement) {
     return switch (fact) {
-      case NEW_LOG_IS_SOUND -> replacement.objections().isEmpty() ? Source.EVIDENCE : Source.ASSUMPTION;
+      case NEW_LOG_IS_SOUND ->
+          replacement.objections().isEmpty() ? Source.EVIDENCE : Source.ASSUMPTION;
       case NO_BETTER_COPY ->
-          shownOr(replacement.nodesNotGiven().filter(List::isEmpty).isPresent(), SalvageAction.CHECK_OTHER_COPIES);
+          shownOr(
+              replacement.nodesNotGiven().filter(List::isEmpty).isPresent(),
+              SalvageAction.CHECK_OTHER_COPIES);
       case NO_WANTED_RECORD_IS_LEFT_OUT ->
           shownOr(replacement.deletedLeftOut().isEmpty(), SalvageAction.DECIDE_ON_DELETED_SEGMENTS);
       case OLD_TOPIC_IS_SAVED -> ofOldTopic(replacement.partition().topic(), replacement.origin());
@@ -64,9 +68,13 @@ final class RescueProofCheck {
   private Source ofExport(NeededFact fact, List<ExportedFile> files) {
     return switch (fact) {
       case NO_WANTED_RECORD_IS_LEFT_OUT ->
-          shownOr(files.stream().allMatch(ExportedFile::isComplete), ExportAction.ACCEPT_REFUSED_RECORDS);
+          shownOr(
+              files.stream().allMatch(ExportedFile::isComplete),
+              ExportAction.ACCEPT_REFUSED_RECORDS);
       case TOPIC_IS_NOT_INTERNAL ->
-          files.stream().anyMatch(file -> file.topic().startsWith("__")) ? Source.ASSUMPTION : Source.EVIDENCE;
+          files.stream().anyMatch(file -> file.topic().startsWith("__"))
+              ? Source.ASSUMPTION
+              : Source.EVIDENCE;
       default -> Source.ASSUMPTION;
     };
   }
@@ -80,7 +88,8 @@ final class RescueProofCheck {
   private Source shownOr(boolean isShown, Enum<?> check) {
     return isShown
         ? Source.EVIDENCE
-        : checkedBy(earlier.stream().map(RescueStep::id).anyMatch(ActionType.id(check.name())::equals));
+        : checkedBy(
+            earlier.stream().map(RescueStep::id).anyMatch(ActionType.id(check.name())::equals));
   }
 
   private boolean has(Operation.Type type) {

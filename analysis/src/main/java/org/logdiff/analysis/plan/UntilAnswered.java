@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * Row j of docs/reference/plan.md: while a question waits for its answer, a plan has only what is
- * safe under every answer. The plan that the answer gives has the rest.
+ * safe under every answer. The plan that the answer gives has the rest. Row x: the same holds while
+ * a replica cannot be read.
  */
 final class UntilAnswered {
   /** The partitions whose repair waits. */
@@ -22,7 +23,7 @@ final class UntilAnswered {
   private final Set<String> topics;
 
   private UntilAnswered(List<Action> actions) {
-    targets(actions, action -> action.type() == ClusterAction.DECIDE)
+    targets(actions, action -> action.phase() == Phase.QUESTION)
         .forEach(target -> partitions.add(target.partition()));
     brokers =
         targets(
@@ -66,6 +67,12 @@ final class UntilAnswered {
     Target target = action.targets().get(0);
     if (needsStoppedBroker(action)) {
       return false;
+    }
+    if (target.assessment().hasUnreadableReplica()) {
+      return action.phase() == Phase.KEEP_STOPPED
+          || action.phase() == Phase.PAUSE_OPERATOR
+          || action.phase() == Phase.PRESERVE
+          || (action.type() instanceof Note && action.phase() != Phase.WRITE);
     }
     // Its steps start every stopped broker.
     if (action.type() == FileAction.RECREATE_TOPICS) {

@@ -27,6 +27,7 @@ import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.intake.SameNode;
@@ -49,6 +50,7 @@ public final class Starts {
       ": is not a complete log dir; give the directory that has meta.properties and the checkpoints";
 
   private final EvidenceView view;
+  private final UnreadFiles unread;
   private final StartRequest request;
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
@@ -61,6 +63,7 @@ public final class Starts {
 
   public Starts(EvidenceView view, StartRequest request) {
     this.view = LogDirectory.keepingListings(view);
+    unread = UnreadFiles.fromNowOn(view);
     this.request = request;
   }
 
@@ -189,7 +192,7 @@ public final class Starts {
         started,
         copies,
         otherErrors,
-        failures,
+        unread.addedTo(failures, notes),
         notes,
         partitions,
         reading.isPresent(),

@@ -17,19 +17,22 @@ import org.logdiff.format.disk.EvidenceView;
  * @param leaderEpoch the latest that it knows; -1 for none
  * @param logEndOffset -1 if it cannot be read
  * @param extent its offsets and times, in words
+ * @param isRead false if a file could not be read, so that this copy may be the latest one
  */
-public record PartitionCopy(Path directory, int leaderEpoch, long logEndOffset, String extent) {
+public record PartitionCopy(
+    Path directory, int leaderEpoch, long logEndOffset, String extent, boolean isRead) {
   private static final Comparator<PartitionCopy> BY_LAST_USE =
       Comparator.comparingInt(PartitionCopy::leaderEpoch)
           .thenComparingLong(PartitionCopy::logEndOffset);
 
   public static PartitionCopy of(EvidenceView view, Path directory, TopicPartition partition) {
+    UnreadFiles unread = UnreadFiles.fromNowOn(view).in(List.of(directory)).withoutIndexes();
     ReplicaSource source =
         new ReplicaSource("", LogDir.unknown(view, directory), directory, partition);
     try (Replica replica =
         ReplicaOpener.open(source, new ArrayList<>(), new ArrayList<>()).orElse(null)) {
       if (replica == null) {
-        return new PartitionCopy(directory, -1, -1, "no segments");
+        return new PartitionCopy(directory, -1, -1, "no segments", unread.isEmpty());
       }
       DirectoryEntry last =
           view.describe(replica.segments().get(replica.segments().size() - 1).log().path());
@@ -40,9 +43,10 @@ public record PartitionCopy(Path directory, int leaderEpoch, long logEndOffset, 
           (replica.sizeBytes() == 0
                   ? "empty"
                   : "offsets " + replica.logStartOffset() + " to " + (replica.logEndOffset() - 1))
-              + (last == null ? "" : ", modified " + Instant.ofEpochMilli(last.lastModifiedMs())));
+              + (last == null ? "" : ", modified " + Instant.ofEpochMilli(last.lastModifiedMs())),
+          unread.isEmpty());
     } catch (IOException e) {
-      return new PartitionCopy(directory, -1, -1, Unreadable.why(e));
+      return new PartitionCopy(directory, -1, -1, Unreadable.why(e), false);
     }
   }
 
@@ -52,7 +56,7 @@ public record PartitionCopy(Path directory, int leaderEpoch, long logEndOffset, 
    */
   public static Optional<PartitionCopy> usedLast(List<PartitionCopy> copies) {
     List<PartitionCopy> sorted = latestFirst(copies);
-    return BY_LAST_USE.compare(sorted.get(0), sorted.get(1)) > 0
+    return areRead(copies) && BY_LAST_USE.compare(sorted.get(0), sorted.get(1)) > 0
         ? Optional.of(sorted.get(0))
         : Optional.empty();
   }
@@ -69,7 +73,14 @@ public record PartitionCopy(Path directory, int leaderEpoch, long logEndOffset, 
             copy ->
                 copy.directory()
                     + " counts: its leader epoch and log end offset show that it was in use last")
-        .orElse("their leader epochs and log ends do not tell which was in use last");
+        .orElse(
+            areRead(copies)
+                ? "their leader epochs and log ends do not tell which was in use last"
+                : "the one that could not be read may have been in use last");
+  }
+
+  private static boolean areRead(List<PartitionCopy> copies) {
+    return copies.stream().allMatch(PartitionCopy::isRead);
   }
 
   @Override

@@ -42,7 +42,9 @@ public record NotExamined(
     /** The replicas agree, but two files violate an invariant. */
     FILES_DISAGREE,
     /** Some replicas were not compared. The subject of the note only counts them. */
-    MISSING_REPLICAS
+    MISSING_REPLICAS,
+    /** A replica was given, and the file system did not let logdiff read all of it. */
+    UNREADABLE_REPLICA
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */

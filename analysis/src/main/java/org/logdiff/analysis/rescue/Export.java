@@ -14,6 +14,7 @@ import org.logdiff.analysis.plan.Origin;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.UnknownEvidence;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
@@ -338,7 +339,7 @@ public final class Export implements Closeable {
         balance(pass),
         aboveHighWatermark(pass),
         origin(),
-        notes);
+        UnreadFiles.ofWholeRun(given.replica().view()).addedTo(notes));
   }
 
   /** An empty export is never complete while files beside it hold records of the partition. */

@@ -26,6 +26,7 @@ import org.logdiff.analysis.examination.ComparedReplica;
 import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.plan.words.RescueWords;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
@@ -294,7 +295,7 @@ public final class Salvage {
   }
 
   private List<String> refusals(Draft draft) {
-    List<String> refusals = new ArrayList<>();
+    List<String> refusals = new ArrayList<>(unread().withoutIndexes().failures());
     if (given.replica().sizeBytes() == 0 && !draft.isFilled) {
       given.segments().leftOut().stream()
           .filter(
@@ -433,7 +434,11 @@ public final class Salvage {
         start,
         errors,
         replacement(draft, writer, start, errors),
-        notes);
+        unread().addedTo(notes));
+  }
+
+  private UnreadFiles unread() {
+    return UnreadFiles.ofWholeRun(given.replica().view());
   }
 
   private void noteTrust(Draft draft) {

@@ -29,6 +29,7 @@ import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.plan.SpacePlanner;
 import org.logdiff.analysis.replica.LogDir;
 import org.logdiff.analysis.replica.SmallFiles;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.request.DirectoryNames;
@@ -123,6 +124,7 @@ public final class Usage {
   }
 
   private final EvidenceView view;
+  private final UnreadFiles unread;
   private final UsageRequest request;
   private final Watcher watcher;
   private final List<String> failures = new ArrayList<>();
@@ -133,6 +135,7 @@ public final class Usage {
 
   private Usage(EvidenceView view, UsageRequest request, Watcher watcher) {
     this.view = view;
+    unread = UnreadFiles.fromNowOn(view);
     this.request = request;
     this.watcher = watcher;
   }
@@ -313,7 +316,7 @@ public final class Usage {
         request.isDeep(),
         byTopic(accounts),
         plan,
-        failures,
+        unread.addedTo(failures, notes),
         notes.stream().distinct().toList());
   }
 

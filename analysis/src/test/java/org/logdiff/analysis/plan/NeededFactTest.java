@@ -3,12 +3,10 @@ package org.logdiff.analysis.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.format.TopicPartition;
-import java.util.Optional;
-import java.util.Map;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +16,8 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.TopicPartition;
 
 class NeededFactTest {
   private static final Broker BROKER = new Broker("kafka1", 1);
@@ -68,18 +68,30 @@ class NeededFactTest {
   }
 
   @Test
- void aDirectoryIsReplacedOnlyAfterTheStepsThatSettleWhatIsUnknown() {
-  Replacement replacement = new Replacement(new TopicPartition("foo", 0), Path.of("salvaged"), 1,
-   new Origin(Replacement.Topic.CREATED_AGAIN, true, true, false, List.of(), Map.of()), true,
-   List.of(new Replacement.Copy(BROKER, 0)), Optional.empty(), List.of(), false, false, Optional.of(new OffsetRange(0, 9)), List.of());
-  List<RescueStep> steps = RescuePlanner.ofSalvage(replacement, false);
-  for (String needed : List.of("decide-on-deleted-segments", "check-other-copies", "save-deleted-topic")) {
-   List<RescueStep> others = steps.stream().filter(step -> !step.id().equals(needed)).toList();
-   assertThrows(IllegalStateException.class, () -> RescueProofCheck.checked(others), needed);
+  void aDirectoryIsReplacedOnlyAfterTheStepsThatSettleWhatIsUnknown() {
+    Replacement replacement =
+        new Replacement(
+            new TopicPartition("foo", 0),
+            Path.of("salvaged"),
+            1,
+            new Origin(Replacement.Topic.CREATED_AGAIN, true, true, false, List.of(), Map.of()),
+            true,
+            List.of(new Replacement.Copy(BROKER, 0)),
+            Optional.empty(),
+            List.of(),
+            false,
+            false,
+            Optional.of(new OffsetRange(0, 9)),
+            List.of());
+    List<RescueStep> steps = RescuePlanner.ofSalvage(replacement, false);
+    for (String needed :
+        List.of("decide-on-deleted-segments", "check-other-copies", "save-deleted-topic")) {
+      List<RescueStep> others = steps.stream().filter(step -> !step.id().equals(needed)).toList();
+      assertThrows(IllegalStateException.class, () -> RescueProofCheck.checked(others), needed);
+    }
   }
- }
 
- private static Action withoutFindings(ActionType type, List<Precondition> checks) {
+  private static Action withoutFindings(ActionType type, List<Precondition> checks) {
     Assessment partition =
         Assessment.of(
             PartitionFacts.ofDirectory(

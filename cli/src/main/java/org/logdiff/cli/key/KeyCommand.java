@@ -13,6 +13,7 @@ import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.KeyInquiry;
 import org.logdiff.analysis.deletion.TopicFacts;
 import org.logdiff.analysis.inspect.KeyFilter;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.cli.command.ConsoleCommand;
@@ -147,6 +148,7 @@ public final class KeyCommand extends ConsoleCommand {
 
   private RecordDecoder decoder;
   private Detail detail;
+  private UnreadFiles unread;
   private Optional<Salt> salt = Optional.empty();
   private Redaction redaction = Redaction.NONE;
 
@@ -156,6 +158,7 @@ public final class KeyCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
+    unread = UnreadFiles.fromNowOn(console.view());
     if (limit < 1) {
       throw problem("--limit must be at least 1");
     }
@@ -321,7 +324,7 @@ public final class KeyCommand extends ConsoleCommand {
       for (TopicFacts topic : diagnosis.topics()) {
         limits.add(new KeySearch(List.of(), 0, List.of(), topic.unread()));
       }
-      KeySearch search = KeySearch.joined(limits);
+      KeySearch search = withUnreadFiles(KeySearch.joined(limits));
       Answer total = TopicWords.of(diagnosis, remedyScript != null);
       // Only the JSON has an answer for each key, and there may be millions.
       Supplier<List<Answer>> answers =
@@ -355,12 +358,19 @@ public final class KeyCommand extends ConsoleCommand {
         FetchedEvidence.planRecords(console.view(), selection, brokers));
   }
 
+  private KeySearch withUnreadFiles(KeySearch search) {
+    List<String> named = Stream.concat(search.failures().stream(), search.gaps().stream()).toList();
+    return KeySearch.joined(
+        List.of(search, new KeySearch(List.of(), 0, unread.beyond(named, List.of()), List.of())));
+  }
+
   private int tell(KeySearch found, KeyQuestion question, KeyDiagnosis diagnosis) {
     KeySearch search =
-        found.histories().isEmpty()
-            ? KeySearch.joined(
-                List.of(found, new KeySearch(List.of(), 0, List.of(), decoder.undecodedKeys())))
-            : found;
+        withUnreadFiles(
+            found.histories().isEmpty()
+                ? KeySearch.joined(
+                    List.of(found, new KeySearch(List.of(), 0, List.of(), decoder.undecodedKeys())))
+                : found);
     List<Answer> answers = question.answers(diagnosis, search);
     return write(
         () -> answers,

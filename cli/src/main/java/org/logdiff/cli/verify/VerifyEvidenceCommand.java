@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
@@ -100,6 +101,7 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
         return ExitStatus.NOT_DONE.code();
       }
     }
+    UnreadFiles unread = UnreadFiles.fromNowOn(console.view());
     Intake intake = Intake.of(console.view(), brokers);
     for (Path path : brokers.stream().flatMap(List::stream).toList()) {
       if (Files.notExists(path)) {
@@ -127,6 +129,10 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
                         spec.commandLine(),
                         read.path("isRedacted").booleanValue(),
                         console::complain)));
+    if (!unread.isEmpty()) {
+      unread.failures().forEach(console::complain);
+      return refuse("the report cannot be verified without these files");
+    }
     boolean written =
         form.write(
             console,

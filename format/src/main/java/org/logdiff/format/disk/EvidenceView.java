@@ -1,6 +1,7 @@
 package org.logdiff.format.disk;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.logdiff.format.Internal;
+import org.logdiff.format.failure.FailedReads;
 
 /**
  * The file system as one run sees it: the archives that the run has unpacked, the files that it
@@ -29,6 +31,7 @@ public final class EvidenceView implements AutoCloseable {
   private final StandInTable standIns;
   private final Map<Path, Mounts.Store> mounts;
   private final Map<Class<?>, Object> attachments;
+  private final FailedReads failedReads;
 
   /** Absolute paths that listings leave out. */
   private final Set<Path> leftOut;
@@ -53,6 +56,7 @@ public final class EvidenceView implements AutoCloseable {
     standIns = new StandInTable(unpacking);
     mounts = new ConcurrentHashMap<>();
     attachments = new ConcurrentHashMap<>();
+    failedReads = new FailedReads();
     listings = null;
     this.leftOut = leftOut;
   }
@@ -62,6 +66,7 @@ public final class EvidenceView implements AutoCloseable {
     standIns = whole.standIns;
     mounts = whole.mounts;
     attachments = whole.attachments;
+    failedReads = whole.failedReads;
     pace = whole.pace;
     this.leftOut = leftOut;
   }
@@ -141,6 +146,23 @@ public final class EvidenceView implements AutoCloseable {
     return ReadOnlyFile.lastModifiedMsOnDisk(real(path));
   }
 
+  @Internal
+  @SuppressWarnings("exports")
+  public FailedReads failedReads() {
+    return failedReads;
+  }
+
+  /** On the local disk, only a {@link FileSystemException} comes from the operating system. */
+  private IOException recorded(Path path, IOException e, boolean isOfContent) {
+    Path real = real(path);
+    if (isMounted(real)) {
+      failedReads.add(path, e, isOfContent);
+    } else if (e instanceof FileSystemException && !ReadOnlyFile.liesBelowFile(real)) {
+      failedReads.add(path, e, isOfContent && ReadOnlyFile.isFileOnDisk(real));
+    }
+    return e;
+  }
+
   /** Removes the files that were unpacked for this view. */
   @Override
   public void close() {
@@ -171,9 +193,17 @@ public final class EvidenceView implements AutoCloseable {
     standIns.requireReadable(path);
     Path real = real(path);
     Mounts.Store store = storeOf(real);
-    return store != null
-        ? ReadOnlyFile.inStore(path, real, store)
-        : ReadOnlyFile.onDisk(path, real, wanted != null && wanted.appliesTo(path) ? wanted : null);
+    try {
+      ReadOnlyFile file =
+          store != null
+              ? ReadOnlyFile.inStore(path, real, store)
+              : ReadOnlyFile.onDisk(
+                  path, real, wanted != null && wanted.appliesTo(path) ? wanted : null);
+      file.recordFailuresIn(failedReads);
+      return file;
+    } catch (IOException e) {
+      throw recorded(path, e, true);
+    }
   }
 
   /** As {@link ReadOnlyFile#readAll}. */
@@ -204,12 +234,17 @@ public final class EvidenceView implements AutoCloseable {
   public List<DirectoryEntry> listAsItLies(Path directory) throws IOException {
     Path real = real(directory);
     Mounts.Store store = storeOf(real);
-    List<DirectoryEntry> entries =
-        store == null
-            ? ReadOnlyFile.listOnDisk(directory, real)
-            : store.list(real).stream()
-                .map(entry -> entry.at(directory.resolve(entry.name())))
-                .toList();
+    List<DirectoryEntry> entries;
+    try {
+      entries =
+          store == null
+              ? ReadOnlyFile.listOnDisk(directory, real)
+              : store.list(real).stream()
+                  .map(entry -> entry.at(directory.resolve(entry.name())))
+                  .toList();
+    } catch (IOException e) {
+      throw recorded(directory, e, false);
+    }
     // Each name is made once, and not for every comparison.
     List<Map.Entry<String, DirectoryEntry>> byName = new ArrayList<>(entries.size());
     for (DirectoryEntry entry : entries) {
@@ -225,11 +260,15 @@ public final class EvidenceView implements AutoCloseable {
   public DirectoryEntry describe(Path path) throws IOException {
     Path real = real(path);
     Mounts.Store store = storeOf(real);
-    if (store == null) {
-      return ReadOnlyFile.describeOnDisk(path, real);
+    try {
+      if (store == null) {
+        return ReadOnlyFile.describeOnDisk(path, real);
+      }
+      DirectoryEntry entry = store.describe(real);
+      return entry == null ? null : entry.at(path);
+    } catch (IOException e) {
+      throw recorded(path, e, false);
     }
-    DirectoryEntry entry = store.describe(real);
-    return entry == null ? null : entry.at(path);
   }
 
   /** As {@link ReadOnlyFile#ownerAndMode}. */

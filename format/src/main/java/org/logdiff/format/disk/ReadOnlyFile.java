@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import org.logdiff.format.Internal;
+import org.logdiff.format.failure.FailedReads;
 
 /**
  * The one door to the evidence. Every file is opened here, for reading only; directories are listed
@@ -68,6 +69,9 @@ public final class ReadOnlyFile implements Closeable {
 
   /** See {@link #zerosFrom}. */
   private volatile long zerosFrom = Long.MAX_VALUE;
+
+  /** Null until the view hands the file out. */
+  private volatile FailedReads failedReads;
 
   private ReadOnlyFile(Path path, Path real, FileChannel channel, ReadingPace pace, int blockBytes)
       throws IOException {
@@ -275,6 +279,21 @@ public final class ReadOnlyFile implements Closeable {
     return EvidenceView.shared().describe(path);
   }
 
+  void recordFailuresIn(FailedReads reads) {
+    failedReads = reads;
+  }
+
+  static boolean isFileOnDisk(Path real) {
+    return Files.isRegularFile(real);
+  }
+
+  /** Such a path is absent, but Java has no exception type for ENOTDIR. */
+  static boolean liesBelowFile(Path real) {
+    Path parent = real.getParent();
+    return parent != null
+        && (Files.exists(parent) ? !Files.isDirectory(parent) : liesBelowFile(parent));
+  }
+
   static long lastModifiedMsOnDisk(Path real) {
     try {
       return Files.getLastModifiedTime(real).toMillis();
@@ -404,6 +423,9 @@ public final class ReadOnlyFile implements Closeable {
       } catch (java.nio.channels.ClosedChannelException e) {
         throw e;
       } catch (IOException e) {
+        if (failedReads != null) {
+          failedReads.add(path, e, true);
+        }
         throw new IOException(
             path + ": cannot read at position " + (position + done) + ": " + e.getMessage(), e);
       }

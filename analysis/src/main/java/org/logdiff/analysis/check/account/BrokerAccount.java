@@ -121,9 +121,13 @@ public final class BrokerAccount {
   }
 
   /** Of the other brokers, takes only the replicas of a log that is set aside or doubted here. */
- public BrokerAccount beside(Collection<Path> otherLogDirs) { allLogDirs = List.copyOf(otherLogDirs); foreign.findReplicasIn(otherLogDirs); return this; }
+  public BrokerAccount beside(Collection<Path> otherLogDirs) {
+    allLogDirs = List.copyOf(otherLogDirs);
+    foreign.findReplicasIn(otherLogDirs);
+    return this;
+  }
 
- /** Takes the uploads that the caller has read, which may include those of other brokers. */
+  /** Takes the uploads that the caller has read, which may include those of other brokers. */
   public synchronized BrokerAccount knowing(UploadHistory history) {
     uploads = history;
     return this;

@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.plan.NeededFact.Source;
@@ -14,9 +15,11 @@ import org.logdiff.analysis.report.Finding;
  */
 final class RetentionAssumptions {
   private final List<String> assumptions = new ArrayList<>();
+  private final boolean isStated;
 
   RetentionAssumptions(PartitionContext context, DeleteRetention retention) {
-    if (rulesOutBy(Source.OPERATOR, context, retention)) {
+    isStated = rulesOutBy(Source.OPERATOR, context, retention);
+    if (isStated) {
       assumptions.add("delete.retention.ms was never lower than --config says");
     }
     // Where the value is only assumed, it is the delete horizons that rule a restart out.
@@ -38,7 +41,9 @@ final class RetentionAssumptions {
   Finding addedTo(Finding finding) {
     return assumptions.isEmpty() || finding.confidence() == Confidence.OBSERVED
         ? finding
-        : finding.inferredFrom(
-            Stream.concat(finding.assumptions().stream(), assumptions.stream()).toList());
+        : finding
+            .withDetail(finding.detail().with(Detail.Fact.RETENTION_WAS_STATED, isStated))
+            .inferredFrom(
+                Stream.concat(finding.assumptions().stream(), assumptions.stream()).toList());
   }
 }

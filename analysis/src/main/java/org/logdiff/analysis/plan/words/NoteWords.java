@@ -13,6 +13,12 @@ record NoteWords(Subject subject) {
     String broker = subject.broker();
     String partitions = subject.partitions();
     return switch (note) {
+      case MAKE_FILES_READABLE ->
+          note(
+              "Make the unreadable files readable, and run logdiff again for the repair of "
+                  + partitions,
+              "The replica that could not be read may be the only correct one. Run logdiff as the user that runs Kafka, or copy the files from a failing disk with a tool such as ddrescue.",
+              "If the disk is lost for good, run logdiff without that log dir.");
       case RUN_START ->
           note(
               "Run logdiff start on " + broker + ", and follow its plan",

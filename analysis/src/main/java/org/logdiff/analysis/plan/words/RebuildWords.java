@@ -336,7 +336,10 @@ record RebuildWords(Subject subject) {
                 + subject.partitions()
                 + " on "
                 + subject.broker()
-                + " (logdiff export), in case your statement is false")
+                + " (logdiff export), in case "
+                + (subject.action().has(Provision.RESTS_ON_STATEMENT)
+                    ? "your statement is false"
+                    : "your statement of delete.retention.ms is false"))
         .say(
             "Read them from its log dir, or from the backup. Each file gets the latest committed value of every key in this replica, also from behind an open transaction.",
             subject.targets().stream()

@@ -13,11 +13,17 @@ public final class ClientHashes {
 
   private ClientHashes() {}
 
-  public static long java(Bytes key) { return murmur2(key.toArray()) & 0x7fffffff; }
+  public static long java(Bytes key) {
+    return murmur2(key.toArray()) & 0x7fffffff;
+  }
 
-  public static long librdkafka(Bytes key) { return crc32(key.toArray()); }
+  public static long librdkafka(Bytes key) {
+    return crc32(key.toArray());
+  }
 
-  public static long sarama(Bytes key) { return Math.abs((long) fnv1a(key.toArray())); }
+  public static long sarama(Bytes key) {
+    return Math.abs((long) fnv1a(key.toArray()));
+  }
 
   private static long crc32(byte[] data) {
     CRC32 crc = new CRC32();

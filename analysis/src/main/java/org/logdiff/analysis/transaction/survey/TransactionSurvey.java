@@ -21,6 +21,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.NotExamined;
@@ -51,6 +52,7 @@ public final class TransactionSurvey {
           .thenComparing(each -> each.producerIds().get(0));
 
   private final EvidenceView view;
+  private final UnreadFiles unread;
   private final SurveyRequest request;
   private final List<Job> jobs = new ArrayList<>();
   private final Set<Long> open = new HashSet<>();
@@ -97,6 +99,7 @@ public final class TransactionSurvey {
    */
   public TransactionSurvey(EvidenceView view, SurveyRequest request) {
     this.view = view;
+    unread = UnreadFiles.fromNowOn(view);
     this.request = request;
   }
 
@@ -317,7 +320,7 @@ public final class TransactionSurvey {
             .toList(),
         producers(outlooks.digest()),
         List.of(),
-        failures,
+        unread.addedTo(failures, notes),
         notes.stream().distinct().toList());
   }
 

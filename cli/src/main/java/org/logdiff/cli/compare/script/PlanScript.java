@@ -148,7 +148,7 @@ public final class PlanScript {
       boolean isPauseDue = !paused.isEmpty();
       script.line("steps() {");
       boolean endsWithQuestion =
-          plan.actions().stream().anyMatch(action -> action.type() == ClusterAction.DECIDE);
+          plan.actions().stream().anyMatch(action -> action.phase() == Phase.QUESTION);
       for (Action action : plan.actions()) {
         if (endsWithQuestion && action.type() instanceof ClusterAction) {
           // The round that follows the answer compares them all, and only then undoes the changes.

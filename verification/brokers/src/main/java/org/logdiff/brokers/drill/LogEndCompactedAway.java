@@ -1,6 +1,5 @@
 package org.logdiff.brokers.drill;
 
-import org.logdiff.brokers.server.Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.logdiff.brokers.server.Server;
 
 /**
  * The cleaner removes the last batch before an empty active segment, and a second replica is added
@@ -43,7 +43,8 @@ final class LogEndCompactedAway implements Mishap {
         () -> Files.readAllLines(cleaned).contains(PRICES.topic() + " 0 " + (KEYED_RECORDS + 1)));
     cluster
         .admin()
-        .alterPartitionReassignments(Map.of(PRICES, Optional.of(new NewPartitionReassignment(List.of(1, 2)))))
+        .alterPartitionReassignments(
+            Map.of(PRICES, Optional.of(new NewPartitionReassignment(List.of(1, 2)))))
         .all()
         .get();
     awaitOnFollower(cluster, KEYED_RECORDS - 1);
@@ -58,7 +59,9 @@ final class LogEndCompactedAway implements Mishap {
     scene.expect(offsetsOutOfReach(scene.cluster) == 0, "the consumer still hangs");
     awaitOnFollower(scene.cluster, KEYED_RECORDS + 1);
     Answer afterwards = operator.ask(operator.allLogDirs() + " -p " + PRICES);
-    scene.expect(afterwards.status() == 0 && afterwards.findings().isEmpty(), "a finding outlasts the remedy");
+    scene.expect(
+        afterwards.status() == 0 && afterwards.findings().isEmpty(),
+        "a finding outlasts the remedy");
   }
 
   private static void write(Scene scene, int records) throws Exception {

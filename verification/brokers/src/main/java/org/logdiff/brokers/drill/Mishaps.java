@@ -43,8 +43,9 @@ enum Mishaps {
       MarkerLostOnAllReplicas::new, Need.PEER, Need.FROM_3_9, Need.RUNNING, Need.ALONE),
   PRODUCER_EPOCH_EXHAUSTED(
       ProducerEpochExhausted::new, Need.KRAFT, Need.UPGRADABLE, Need.RUNNING, Need.ALONE),
-  LOG_END_COMPACTED_AWAY(LogEndCompactedAway::new, Need.KRAFT, Need.BEFORE_4_0, Need.PEER, Need.RUNNING, Need.ALONE),
-MARKER_DESTROYED(MarkerDestroyed::new),
+  LOG_END_COMPACTED_AWAY(
+      LogEndCompactedAway::new, Need.KRAFT, Need.BEFORE_4_0, Need.PEER, Need.RUNNING, Need.ALONE),
+  MARKER_DESTROYED(MarkerDestroyed::new),
   CORRUPT_BATCH(CorruptBatch::new),
   DISK_FILLS_DURING_SWAP(DiskFillsDuringSwap::new, Need.ALL_DISKS),
   BOTH_REPLICAS_CORRUPT(BothReplicasCorrupt::new, Need.PEER, Need.INVOICES),
@@ -77,7 +78,7 @@ MARKER_DESTROYED(MarkerDestroyed::new),
     TIERED(Setup::tiered),
     FROM_3_9(setup -> !setup.release().equals("3.3")),
     BEFORE_4_0(setup -> setup.release().startsWith("3.")),
-FROM_4_0(setup -> !setup.release().startsWith("3.")),
+    FROM_4_0(setup -> !setup.release().startsWith("3.")),
     /** The broker can be upgraded to Kafka 4.2, and needs no plugin there. */
     UPGRADABLE(setup -> setup.release().equals("3.9") && !setup.tiered()),
 
