@@ -17,4 +17,6 @@ module org.logdiff.format {
   exports org.logdiff.format.layout;
   exports org.logdiff.format.message;
   exports org.logdiff.format.snapshot;
+  exports org.logdiff.format.privacy to
+      org.logdiff.analysis;
 }

@@ -47,6 +47,7 @@ import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * A comparison in steps, for more partitions than one report should hold. The log dirs are listed,
@@ -221,7 +222,7 @@ public final class ClusterComparison {
                                 broker ->
                                     new NotExamined(
                                         broker,
-                                        partition.toString(),
+                                        Shown.partition(partition),
                                         "its recovery-point-offset-checkpoint lists this partition, but the directory is"
                                             + " missing; check whether it was left out of the copy",
                                         true))
@@ -247,7 +248,10 @@ public final class ClusterComparison {
         missing
             .note()
             .filter(NotExamined::leavesVerdictOpen)
-            .map(note -> new NotExamined(null, partition + ": " + note.what(), note.why(), true))
+            .map(
+                note ->
+                    new NotExamined(
+                        null, Shown.partition(partition) + ": " + note.what(), note.why(), true))
             .stream()
             .toList());
   }

@@ -15,6 +15,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The comparison of some partitions on behalf of {@code txns} and {@code key}. One replica cannot
@@ -63,7 +64,7 @@ final class ComparedPartitions {
         notes.add(
             new NotExamined(
                 null,
-                partition,
+                Shown.partition(partition),
                 "whether a replica has missed a marker is not decided; compare all replicas with logdiff DIR DIR...",
                 false));
       }

@@ -25,6 +25,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /** Keeps the reports of a run's parts, and completes them as a {@link Comparison} does. */
 final class PartwiseComparison<R> implements ComparisonInParts<R> {
@@ -186,7 +187,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
       leftAside.add(
           new NotExamined(
               null,
-              outdated.toString(),
+              Shown.partition(outdated),
               "its answer rests on what you have stated, which the given directories contradict; run logdiff again without --away and --no-unclean-election",
               true));
     }

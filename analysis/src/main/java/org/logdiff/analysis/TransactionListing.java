@@ -49,6 +49,7 @@ import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /** Lists the transactions of one replica. */
 public final class TransactionListing {
@@ -183,7 +184,7 @@ public final class TransactionListing {
         }
       }
     } catch (IOException e) {
-      failures.add(choice.source().directory() + ": " + Unreadable.why(e));
+      failures.add(Shown.path(choice.source().directory()) + ": " + Unreadable.why(e));
     }
   }
 

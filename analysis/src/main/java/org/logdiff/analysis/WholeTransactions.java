@@ -34,6 +34,7 @@ import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /** Lists the transactions of a producer across partitions and replicas. */
 public final class WholeTransactions {
@@ -98,7 +99,7 @@ public final class WholeTransactions {
     if (producerIds.isEmpty() && failures.isEmpty()) {
       failures.add(
           "the transactional id '"
-              + transactionalId.orElse("")
+              + Shown.transactionalId(transactionalId.orElse(""))
               + "' is not in any __transaction_state in these log dirs; copy __transaction_state-*"
               + " from all brokers, or use --producer");
     }

@@ -34,6 +34,7 @@ import org.logdiff.cli.txns.TxnsCommand;
 import org.logdiff.cli.usage.UsageCommand;
 import org.logdiff.cli.verify.VerifyEvidenceCommand;
 import org.logdiff.cli.watch.WatchCommand;
+import org.logdiff.format.privacy.Shown;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IExecutionStrategy;
@@ -219,7 +220,12 @@ final class CommandTree {
       refuseTwoValues(command);
       FormOptions.recogniseStandardOutput(command);
       console.use(BrokerNames.byNodeId(command.hasMatchedOption("--redact")));
-      return ReadingOptions.atPace(command, console, new Last(parsed));
+      Shown.Scope names = Shown.begin();
+      try {
+        return ReadingOptions.atPace(command, console, new Last(parsed));
+      } finally {
+        names.end();
+      }
     }
   }
 

@@ -24,6 +24,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.MarkedNames;
 
 /**
  * Fetches evidence from a running cluster into a directory: all at once by {@link #run}, or part by
@@ -220,6 +221,11 @@ public final class ClusterFetch implements AutoCloseable {
     return omissions.notes();
   }
 
+  /** The same notes for a report, which may be redacted. */
+  public List<FetchManifest.Note> shownNotes() {
+    return omissions.markedNotes().stream().map(note -> note.with(MarkedNames::shown)).toList();
+  }
+
   /**
    * The topics that were deleted before all their partitions were copied, each with a clause that
    * says so. A comparison can do without them, and a backup cannot.
@@ -308,8 +314,11 @@ public final class ClusterFetch implements AutoCloseable {
       copyEvidence(topic, postponedState, true);
     } catch (ScratchSpace.FullException e) {
       omissions.add(
-          "some partitions of " + topic,
-          "they do not fit on the disk: " + scratch.limit() + "; " + scratch.wayOut(),
+          "some partitions of " + MarkedNames.topic(topic),
+          "they do not fit on the disk: "
+              + MarkedNames.foreign(scratch.limit())
+              + "; "
+              + scratch.wayOut(),
           false);
     }
     writeManifests();
@@ -360,14 +369,18 @@ public final class ClusterFetch implements AutoCloseable {
           if (forbiddenTopics.contains(topic)) {
             omissions.withoutCoordinator(topic);
           } else if (result.filter(each -> each.read().isEmpty()).isPresent()) {
-            omissions.add("some partitions of " + topic, "no broker served them", false);
+            omissions.add(
+                "some partitions of " + MarkedNames.topic(topic), "no broker served them", false);
           } else if (needsLeader
               && result
                   .filter(each -> !each.read().contains(each.described().leader()))
                   .isPresent()) {
             // A follower serves up to its own high watermark, which can be behind the leader's.
             copies.delete(partition.name());
-            omissions.add("some partitions of " + topic, "their leaders did not serve them", false);
+            omissions.add(
+                "some partitions of " + MarkedNames.topic(topic),
+                "their leaders did not serve them",
+                false);
           }
         });
   }
@@ -448,7 +461,7 @@ public final class ClusterFetch implements AutoCloseable {
   private void noteGone(String topic, String why) {
     if (goneTopics.putIfAbsent(topic, why) == null) {
       omissions.mention(List.of(topic));
-      omissions.add(topic, why, false);
+      omissions.add(MarkedNames.topic(topic), why, false);
     }
   }
 
@@ -570,7 +583,10 @@ public final class ClusterFetch implements AutoCloseable {
     try {
       return PartitionLister.settingsOn(brokers, node, topics);
     } catch (Refusal e) {
-      omissions.add("the settings on broker " + node, "that broker " + e.getMessage(), false);
+      omissions.add(
+          "the settings on broker " + node,
+          "that broker " + MarkedNames.foreign(e.getMessage()),
+          false);
       return Map.of();
     }
   }
@@ -596,12 +612,15 @@ public final class ClusterFetch implements AutoCloseable {
                     }));
       }
     } catch (ScratchSpace.FullException e) {
-      omissions.add(METADATA_LOG.topic(), "it does not fit on the disk: " + e.getMessage(), false);
+      omissions.add(
+          MarkedNames.topic(METADATA_LOG.topic()),
+          "it does not fit on the disk: " + MarkedNames.foreign(e.getMessage()),
+          false);
     } catch (Refusal e) {
       omissions.add(
-          METADATA_LOG.topic(),
+          MarkedNames.topic(METADATA_LOG.topic()),
           "the controller "
-              + e.getMessage()
+              + MarkedNames.foreign(e.getMessage())
               + (e.kind() == Refusal.Kind.NOT_AUTHORIZED
                   ? "; the ACL is: --operation ClusterAction --cluster"
                   : "; give the controller listeners of all controllers"),
@@ -679,7 +698,8 @@ public final class ClusterFetch implements AutoCloseable {
               partitions,
               hasMoreParts ? List.of() : omissions.notes(),
               hasMoreParts ? List.of() : topicsToHide(),
-              FetchManifest.operatorOf(listing.addresses().getOrDefault(node, ""))));
+              FetchManifest.operatorOf(listing.addresses().getOrDefault(node, "")),
+              hasMoreParts ? List.of() : omissions.markedNotes()));
     }
   }
 

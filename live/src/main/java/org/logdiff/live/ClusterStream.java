@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.MarkedNames;
 
 /**
  * Fetches a cluster part by part. The disk holds the coordinators' topics and one part: a few
@@ -161,9 +162,9 @@ public final class ClusterStream {
       fetch
           .omissions()
           .add(
-              topic + " as evidence",
+              MarkedNames.topic(topic) + " as evidence",
               "it does not fit beside the other partitions: "
-                  + scratch.limit()
+                  + MarkedNames.foreign(scratch.limit())
                   + "; "
                   + scratch.wayOut(),
               false);

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.fetched.FetchManifest.Note;
+import org.logdiff.format.privacy.MarkedNames;
 
 /** What was refused or left out. Each is told once, with the ACL that would help. */
 final class Omissions {
@@ -25,6 +26,7 @@ final class Omissions {
     this.areTopicsNamed = areTopicsNamed;
   }
 
+  /** The texts have {@link MarkedNames}, because a later run may redact them. */
   synchronized void add(String what, String why, boolean leavesVerdictOpen) {
     Note note = new Note(what, why, leavesVerdictOpen);
     if (!notes.contains(note)) {
@@ -56,12 +58,16 @@ final class Omissions {
     coordinators.add(topic);
   }
 
-  synchronized List<Note> notes() {
+  List<Note> notes() {
+    return markedNotes().stream().map(note -> note.with(MarkedNames::plain)).toList();
+  }
+
+  synchronized List<Note> markedNotes() {
     List<Note> all = new ArrayList<>();
     if (!unreadable.isEmpty()) {
       all.add(
           new Note(
-              names(unreadable),
+              marked(unreadable),
               "this client may not read " + acl(unreadable, "Read"),
               areTopicsNamed));
     }
@@ -70,7 +76,7 @@ final class Omissions {
     if (!read.isEmpty()) {
       all.add(
           new Note(
-              "the settings of " + names(read),
+              "the settings of " + marked(read),
               (areTopicsNamed ? "" : "fetched although it is not known to be compacted, because ")
                   + "this client may not describe the settings of "
                   + acl(read, "DescribeConfigs"),
@@ -79,12 +85,16 @@ final class Omissions {
     if (!coordinators.isEmpty()) {
       all.add(
           new Note(
-              names(coordinators),
+              marked(coordinators),
               "not created yet, or this client may not read " + acl(coordinators, "Read"),
               false));
     }
     all.addAll(notes);
     return all;
+  }
+
+  private static String marked(Collection<String> topics) {
+    return names(topics.stream().map(MarkedNames::topic).toList());
   }
 
   static String names(Collection<String> topics) {
@@ -98,6 +108,8 @@ final class Omissions {
         + operation
         + (topics.size() > MOST_NAMES
             ? " --topic '*'"
-            : topics.stream().map(topic -> " --topic " + topic).collect(Collectors.joining()));
+            : topics.stream()
+                .map(topic -> " --topic " + MarkedNames.topic(topic))
+                .collect(Collectors.joining()));
   }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
 import org.logdiff.live.OpenTransactions.Transaction;
 import org.logdiff.live.OpenTransactions.Unanswered;
 
@@ -208,7 +209,7 @@ final class OpenTransactionProbe {
           case UNSUPPORTED -> "brokers before Kafka 2.8 do not report them";
           case NOT_AUTHORIZED ->
               "this client may not read these topics; the ACL is: --operation Read --topic NAME";
-          default -> "broker " + node + " " + refusal.getMessage();
+          default -> "broker " + node + " " + Shown.foreign(refusal.getMessage(), "did not answer");
         };
     unanswered
         .computeIfAbsent(

@@ -22,6 +22,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.MarkedNames;
 
 /** Finds the partitions that a plan asks for, and their sizes. It stores no record. */
 final class PartitionLister {
@@ -155,9 +156,11 @@ final class PartitionLister {
               .map(TopicPartition::topic)
               .toList());
       omissions.add(
-          wanted,
+          MarkedNames.topic(wanted),
           "it does not exist, or this client may not describe it (the ACL is: --operation Read --topic NAME)"
-              + (nearest.isEmpty() ? "" : "; the nearest are " + String.join(", ", nearest)),
+              + (nearest.isEmpty()
+                  ? ""
+                  : "; the nearest are " + MarkedNames.foreign(String.join(", ", nearest))),
           true);
     }
   }

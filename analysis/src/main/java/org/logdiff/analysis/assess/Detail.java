@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.format.TopicPartition;
 
 /**
  * What a finding knows beyond its kind and its place, as far as the plan or the summary depends on
@@ -12,6 +13,7 @@ import java.util.Set;
  * @param hazard what the same file does to a start; null for nothing
  * @param aliases the fingerprints that the same fault gets from other evidence; see {@code
  *     Fingerprint.aliases}
+ * @param commits the offsets that a group has lost
  * @param further the findings that this one is the example of. Only a comparison has any, so they
  *     are not stored
  */
@@ -21,8 +23,10 @@ public record Detail(
     List<Citation> citations,
     LossDetail loss,
     List<String> aliases,
+    List<LostCommit> commits,
     @JsonIgnore FurtherKeys further) {
-  public static final Detail NONE = new Detail(null, Set.of(), List.of(), null, List.of(), null);
+  public static final Detail NONE =
+      new Detail(null, Set.of(), List.of(), null, List.of(), null, null);
 
   /**
    * A line of a broker's text log.
@@ -32,7 +36,11 @@ public record Detail(
    */
   public record Citation(String file, long line, String shows) {}
 
+  /** A committed offset that the group's coordinator no longer finds. */
+  public record LostCommit(String group, TopicPartition partition, long offset) {}
+
   public Detail {
+    commits = commits == null ? List.of() : commits;
     further = further == null ? FurtherKeys.NONE : further;
     facts = facts == null || facts.isEmpty() ? Set.of() : EnumSet.copyOf(facts);
     loss = loss == null ? LossDetail.NONE : loss;
@@ -126,15 +134,19 @@ public record Detail(
   }
 
   public static Detail of(Fact... facts) {
-    return new Detail(null, Set.copyOf(List.of(facts)), List.of(), null, List.of(), null);
+    return new Detail(null, Set.copyOf(List.of(facts)), List.of(), null, List.of(), null, null);
   }
 
   public static Detail of(Hazard hazard) {
-    return new Detail(hazard, Set.of(), List.of(), null, List.of(), null);
+    return new Detail(hazard, Set.of(), List.of(), null, List.of(), null, null);
   }
 
   public static Detail of(LossDetail loss) {
     return NONE.with(loss);
+  }
+
+  public static Detail ofCommits(List<LostCommit> commits) {
+    return new Detail(null, Set.of(), List.of(), null, List.of(), commits, null);
   }
 
   public boolean has(Fact fact) {
@@ -148,7 +160,7 @@ public record Detail(
     }
     Set<Fact> all = EnumSet.of(fact);
     all.addAll(facts);
-    return new Detail(hazard, all, citations, loss, aliases, further);
+    return new Detail(hazard, all, citations, loss, aliases, commits, further);
   }
 
   public Detail without(Fact fact) {
@@ -158,27 +170,28 @@ public record Detail(
         citations,
         loss,
         aliases,
+        commits,
         further);
   }
 
   /** The same with another hazard. */
   public Detail with(Hazard other) {
-    return new Detail(other, facts, citations, loss, aliases, further);
+    return new Detail(other, facts, citations, loss, aliases, commits, further);
   }
 
   public Detail with(LossDetail other) {
-    return new Detail(hazard, facts, citations, other, aliases, further);
+    return new Detail(hazard, facts, citations, other, aliases, commits, further);
   }
 
   public Detail citing(List<Citation> lines) {
-    return new Detail(hazard, facts, List.copyOf(lines), loss, aliases, further);
+    return new Detail(hazard, facts, List.copyOf(lines), loss, aliases, commits, further);
   }
 
   public Detail withAliases(List<String> others) {
-    return new Detail(hazard, facts, citations, loss, List.copyOf(others), further);
+    return new Detail(hazard, facts, citations, loss, List.copyOf(others), commits, further);
   }
 
   public Detail with(FurtherKeys others) {
-    return new Detail(hazard, facts, citations, loss, aliases, others);
+    return new Detail(hazard, facts, citations, loss, aliases, commits, others);
   }
 }

@@ -31,6 +31,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /** Finds out what the paths of a request are, and which replicas to check. */
 final class CheckTargets {
@@ -109,7 +110,7 @@ final class CheckTargets {
         } catch (AccessDeniedException e) {
           failures.add(Unreadable.why(e));
         } catch (IOException e) {
-          failures.add(path + ": " + Unreadable.why(e));
+          failures.add(Shown.path(path) + ": " + Unreadable.why(e));
         }
       }
       argument.broker().ifPresent(brokers::add);
@@ -125,13 +126,13 @@ final class CheckTargets {
             .toList();
     for (String wanted : request.partitions()) {
       if (found.stream().noneMatch(partition -> partition.toString().equals(wanted))) {
-        failures.add(wanted + ": no such partition in any of the directories");
+        failures.add(Shown.partition(wanted) + ": no such partition in any of the directories");
       }
     }
     for (String glob : request.topicGlobs()) {
       Pattern pattern = Glob.pattern(glob);
       if (found.stream().noneMatch(partition -> pattern.matcher(partition.topic()).matches())) {
-        failures.add(glob + ": no such topic in any of the directories");
+        failures.add(Shown.topic(glob) + ": no such topic in any of the directories");
       }
     }
   }
@@ -197,7 +198,7 @@ final class CheckTargets {
     void read(Path path) throws IOException {
       DirectoryEntry entry = view.describe(path);
       if (entry == null) {
-        failures.add(path + ": does not exist");
+        failures.add(Shown.path(path) + ": does not exist");
       } else if (!entry.isDirectory()) {
         file(path.toAbsolutePath().normalize());
       } else {
@@ -208,7 +209,8 @@ final class CheckTargets {
     private void directory(Path path) throws IOException {
       FetchManifest.requireBrokersOwn(view, path, "check");
       LogDirectory listing =
-          LogDirectory.list(view, path).orElseThrow(() -> new IOException(path + ": has vanished"));
+          LogDirectory.list(view, path)
+              .orElseThrow(() -> new IOException(Shown.path(path) + ": has vanished"));
       boolean hasLogs =
           listing.entries().stream()
               .anyMatch(e -> LogFileName.parse(e.name()).kind() == LogFileName.Kind.LOG);
@@ -217,7 +219,8 @@ final class CheckTargets {
       } else if (hasLogs) {
         partition(path, Optional.empty());
       } else {
-        failures.add(path + ": is neither a broker's log dir nor a partition directory");
+        failures.add(
+            Shown.path(path) + ": is neither a broker's log dir nor a partition directory");
       }
     }
 
@@ -250,7 +253,7 @@ final class CheckTargets {
               .flatMap(n -> PartitionDirectoryName.parse(n.toString()));
       if (partition.isEmpty()) {
         failures.add(
-            path
+            Shown.path(path)
                 + ": has segments, but is not named like a partition directory, such as foo-0; rename"
                 + " a copy of it");
         return;
@@ -276,7 +279,8 @@ final class CheckTargets {
         fileNames.add(fileName);
         whole.add(LogDirectory.list(view, directory).orElseThrow());
       } else if (kind.kind() == LogFileName.Kind.UNRECOGNISED || !kind.isInUse()) {
-        failures.add(path + ": not a file that a broker uses; look at it with logdiff inspect");
+        failures.add(
+            Shown.path(path) + ": not a file that a broker uses; look at it with logdiff inspect");
       } else {
         partition(directory, Optional.of(path));
       }

@@ -43,6 +43,7 @@ import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /** Checks replicas by themselves: each file against itself and against the others beside it. */
 public final class Checkup {
@@ -408,7 +409,7 @@ public final class Checkup {
                     .toList(),
                 checkup.notes());
       } catch (IOException e) {
-        failures.add(path + ": " + Unreadable.why(e));
+        failures.add(Shown.path(path) + ": " + Unreadable.why(e));
       }
       notes.addAll(checkup.notes());
       List<Finding> findings =
@@ -468,7 +469,7 @@ public final class Checkup {
     notes.add(
         new NotExamined(
             null,
-            path.toString(),
+            Shown.path(path),
             "taken from the check that logdiff collect ran on the broker; --quick, --deep and --config change nothing here",
             request.level() == CheckLevel.DEEP,
             true));

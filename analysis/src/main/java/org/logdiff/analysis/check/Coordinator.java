@@ -27,6 +27,7 @@ import org.logdiff.analysis.transaction.survey.Outlooks;
 import org.logdiff.analysis.transaction.survey.RunningBrokers;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * What {@code __transaction_state} in the given log dirs says, read once and only when a
@@ -85,7 +86,7 @@ final class Coordinator {
     return new NotExamined(
         source.name(),
         "whether the open transaction of producer %d in %s will end"
-            .formatted(producer.producerId(), source.partition()),
+            .formatted(producer.producerId(), Shown.partition(source.partition())),
         "it begins at offset %d, below the log start, and holds the last stable offset at %d; see logdiff txns --open with the log dirs of all brokers"
             .formatted(producer.openFirstOffset(), replica.logStartOffset()),
         false);

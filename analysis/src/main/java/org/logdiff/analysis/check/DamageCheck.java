@@ -4,6 +4,7 @@ import java.io.IOException;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.Damage;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * A kind of damage in a log that the scan has found. Spans of it that follow each other directly
@@ -79,7 +80,7 @@ abstract class DamageCheck implements ReplicaCheck {
         draft(first, length, latest.reachesEnd() && context().isActive(latest.segment()))
             .about(damage.position())
             .observed(
-                first.file().getFileName()
+                Shown.fileName(first.file())
                     + ", position "
                     + damage.position()
                     + ": "

@@ -18,7 +18,7 @@ final class DamagedBatchCheck extends DamageCheck {
   @Override
   boolean isOfKind(WalkedSpan span) {
     return !OffsetOrderCheck.isOutOfOrder(span.damage())
-        && !OffsetOverflowCheck.isOverflow(span.damage())
+        && !span.isOffsetOverflow()
         && SegmentTraces.behind(context().replica(), span.file(), span.damage()).isEmpty();
   }
 

@@ -19,6 +19,7 @@ import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Small files of a partition directory that are damaged by themselves: transaction indexes,
@@ -110,7 +111,7 @@ final class DamagedFiles {
     Damage first = what.damages().get(0);
     int more = what.damages().size() - 1;
     FindingDraft draft =
-        new FindingDraft(context, what.kind(), "the file " + name + " is damaged")
+        new FindingDraft(context, what.kind(), "the file " + Shown.fileName(name) + " is damaged")
             .about(name.hashCode())
             .observed(first + (more > 0 ? "; and " + more + " more" : ""))
             .exhibit(file, first.position(), first.length(), null, first.field());

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.Damage;
+import org.logdiff.format.privacy.Shown;
 
 /** An offset or time index that contradicts itself, whatever the log says. */
 final class DamagedIndex {
@@ -29,7 +30,7 @@ final class DamagedIndex {
   private static FindingDraft common(ReplicaFindings findings, Path file, long position) {
     String name = file.getFileName().toString();
     return findings
-        .draft(FindingKind.DAMAGED_INDEX, "the index " + name + " is damaged")
+        .draft(FindingKind.DAMAGED_INDEX, "the index " + Shown.fileName(name) + " is damaged")
         .about(position)
         .effect("reads that use the index may be slow, fail or begin at the wrong place");
   }

@@ -17,6 +17,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.index.OffsetIndexEntry;
 import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Each segment has its offset and time index, and the offset index has an entry about every {@code
@@ -103,7 +104,7 @@ final class IndexDensityCheck implements IndexCheck {
             .draft(
                 FindingKind.MISSING_INDEX, "the segment at " + of.baseOffset() + " has no " + what)
             .about(kind.ordinal() * 31L + of.baseOffset())
-            .observed(SegmentPath.of(of, kind).getFileName() + " is not there")
+            .observed(Shown.fileName(SegmentPath.of(of, kind)) + " is not there")
             .effect(
                 isBuiltAnew
                     ? "none: " + AtStart.BUILDS_OFFSET_INDEX.words()

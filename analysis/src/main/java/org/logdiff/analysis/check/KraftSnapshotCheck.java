@@ -15,6 +15,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The snapshots of {@code __cluster_metadata} ({@code .checkpoint}). One finding for each file, the
@@ -129,7 +130,9 @@ final class KraftSnapshotCheck implements ReplicaCheck {
     String name = file.getFileName().toString();
     findings.add(
         findings
-            .draft(FindingKind.DAMAGED_METADATA_SNAPSHOT, "the snapshot " + name + " is damaged")
+            .draft(
+                FindingKind.DAMAGED_METADATA_SNAPSHOT,
+                "the snapshot " + Shown.fileName(name) + " is damaged")
             .about(name.hashCode())
             .observed(what)
             .effect(EFFECT)

@@ -9,6 +9,7 @@ import org.logdiff.format.layout.LeftoverSuffix;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Files that a cleaning, a split or a deletion has left. A running broker always has some: it keeps
@@ -63,7 +64,7 @@ final class LeftoversCheck implements ReplicaCheck {
             .draft(kind, summary)
             .about(first.getFileName().toString().hashCode())
             .observed(
-                first.getFileName()
+                Shown.fileName(first)
                     + (files.size() > 1 ? " and " + (files.size() - 1) + " more" : ""));
     files.stream()
         .limit(10)

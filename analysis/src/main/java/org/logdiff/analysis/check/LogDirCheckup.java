@@ -23,6 +23,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /** Checks the files of a broker's log dirs that belong to no partition, and the names in them. */
 final class LogDirCheckup {
@@ -94,7 +95,7 @@ final class LogDirCheckup {
     }
     Damage first = damages.get(0);
     drafts.add(
-        new FindingDraft(context, kind, "the file " + file.getFileName() + " is damaged")
+        new FindingDraft(context, kind, "the file " + Shown.fileName(file) + " is damaged")
             .about(file.getFileName().toString().hashCode())
             .observed(first + (damages.size() > 1 ? "; and " + (damages.size() - 1) + " more" : ""))
             .effect(effect)
@@ -119,7 +120,9 @@ final class LogDirCheckup {
       if (what != null) {
         drafts.add(
             new FindingDraft(
-                    context, FindingKind.LEFTOVER_FILES, "the directory " + name + " is left over")
+                    context,
+                    FindingKind.LEFTOVER_FILES,
+                    "the directory " + Shown.fileName(name.name()) + " is left over")
                 .about(name.name().hashCode())
                 .observed("its name marks it as " + what)
                 .exhibit(logDir.path().resolve(name.name()), 0, 0, null, "the directory"));
@@ -153,7 +156,7 @@ final class LogDirCheckup {
                 new FindingDraft(
                         context,
                         FindingKind.TOPIC_ID_MISMATCH,
-                        "partitions of " + topic + " have different topic ids")
+                        "partitions of " + Shown.topic(topic) + " have different topic ids")
                     .about(topic.hashCode())
                     .derived(
                         "all partitions of a topic share one id, so one of these belongs to a deleted topic of the same name",
@@ -161,7 +164,7 @@ final class LogDirCheckup {
                     .effect("the broker refuses to serve the partition with the wrong id");
             ids.forEach(
                 (id, partition) -> {
-                  draft.observed(partition + " has topic id " + id);
+                  draft.observed(Shown.partition(partition) + " has topic id " + id);
                   draft.exhibit(
                       logDir.path().resolve(partition.toString()).resolve("partition.metadata"),
                       0,
@@ -197,7 +200,10 @@ final class LogDirCheckup {
         new FindingDraft(
                 context,
                 FindingKind.DUPLICATE_PARTITION_DIRECTORY,
-                "the broker has " + found.copies().size() + " directories of " + partition)
+                "the broker has "
+                    + found.copies().size()
+                    + " directories of "
+                    + Shown.partition(partition))
             .about(partition.toString().hashCode())
             .effect("the broker does not start while it has both");
     draft.detail(found.addedTo(Detail.NONE));

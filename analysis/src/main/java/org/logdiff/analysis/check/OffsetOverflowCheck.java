@@ -1,8 +1,6 @@
 package org.logdiff.analysis.check;
 
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.format.Damage;
-import org.logdiff.format.DamageKind;
 
 /**
  * Offsets of a segment lie at most 2^31 - 1 above its base offset, for indexes hold four bytes of
@@ -14,15 +12,9 @@ final class OffsetOverflowCheck extends DamageCheck {
     super(findings);
   }
 
-  static boolean isOverflow(Damage damage) {
-    return damage.kind() == DamageKind.FIELD
-        && (damage.field().equals("baseOffset") || damage.field().equals("offset"))
-        && damage.expected().startsWith("at most ");
-  }
-
   @Override
   boolean isOfKind(WalkedSpan span) {
-    return isOverflow(span.damage());
+    return span.isOffsetOverflow();
   }
 
   @Override

@@ -66,8 +66,8 @@ public record QuotedCheck(
   }
 
   CheckedPartition ofTarget(SlimCopy copy, CheckTarget target) throws IOException {
-    CheckedPartition there =
-        partitions.get(copy.originalOf(target.source().directory()).toString());
+    String directory = copy.originalOf(target.source().directory()).toString();
+    CheckedPartition there = partitions.get(directory);
     if (there == null) {
       throw new IOException(
           "it was not checked when the slim copy was made; run logdiff check on the broker");
@@ -78,7 +78,9 @@ public record QuotedCheck(
         there.partition(),
         there.topicId(),
         ReplicaSummaries.renamed(there.replica(), name, there.replica().directory()),
-        named(there.findings(), name).stream().filter(target::isAsked).toList(),
+        named(EarlierCommits.addedTo(there.findings(), copy, directory), name).stream()
+            .filter(target::isAsked)
+            .toList(),
         there.findingsNotListed(),
         there.notExamined().stream().map(QuotedCheck::withCause).toList());
   }

@@ -18,6 +18,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /** The check of one replica, which may run beside others, and what came of it. */
 final class ReplicaJob {
@@ -123,14 +124,18 @@ final class ReplicaJob {
         checked = null;
         notes.add(
             new NotExamined(
-                target.source().name(), name, "the broker has deleted it since", false));
+                target.source().name(),
+                Shown.partition(name),
+                "the broker has deleted it since",
+                false));
       }
     } catch (IOException e) {
-      failures.add(name + " of " + target.source().name() + ": " + Unreadable.why(e));
+      failures.add(
+          Shown.partition(name) + " of " + target.source().name() + ": " + Unreadable.why(e));
       notes.add(
           new NotExamined(
               target.source().name(),
-              target.source().directory().toString(),
+              Shown.path(target.source().directory()),
               Unreadable.why(e),
               true));
     }

@@ -161,6 +161,7 @@ final class ReplicaWalk {
             spans.position(),
             spans.length(),
             spans.damage(),
+            spans.hasOffsetOverflow(),
             hasHeader ? spans.baseOffset() : WalkedLog.NONE,
             due,
             spans.position() + spans.length() == spans.file().sizeBytes());

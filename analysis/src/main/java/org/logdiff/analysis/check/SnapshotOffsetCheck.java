@@ -3,6 +3,7 @@ package org.logdiff.analysis.check;
 import org.logdiff.analysis.replica.AtStart;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.format.privacy.Shown;
 import org.logdiff.format.snapshot.ProducerSnapshot;
 
 /**
@@ -28,7 +29,7 @@ final class SnapshotOffsetCheck implements ReplicaCheck {
                     "a producer snapshot is beyond the log end offset")
                 .at(snapshot.offset())
                 .observed(
-                    snapshot.file().getFileName()
+                    Shown.fileName(snapshot.file())
                         + ", and the log ends at "
                         + replica.logEndOffset())
                 .derived(

@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * What the checkpoints of the log dir say of the partition lies within its log.
@@ -114,7 +115,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
                 0,
                 0,
                 cleanedTo.getAsLong(),
-                "the line of " + findings.context().partition()));
+                "the line of " + Shown.partition(findings.context().partition())));
   }
 
   /**
@@ -157,7 +158,7 @@ final class StoredOffsetsCheck implements ReplicaCheck {
                 0,
                 0,
                 offset.getAsLong(),
-                "the line of " + findings.context().partition());
+                "the line of " + Shown.partition(findings.context().partition()));
     findings.add(effect == null ? draft : draft.effect(effect));
   }
 }

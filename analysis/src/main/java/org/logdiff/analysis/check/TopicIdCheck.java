@@ -10,6 +10,7 @@ import org.logdiff.analysis.witness.RecordPoint;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The topic id of {@code partition.metadata} is the one that {@code __cluster_metadata} in the same
@@ -53,7 +54,8 @@ final class TopicIdCheck implements ReplicaCheck {
         findings
             .draft(
                 FindingKind.TOPIC_ID_MISMATCH,
-                "the directory's topic id differs from the cluster's for " + topic.name())
+                "the directory's topic id differs from the cluster's for "
+                    + Shown.topic(topic.name()))
             .about(stored.hashCode())
             .observed("partition.metadata says " + stored)
             .observed("__cluster_metadata says " + topic.topicId() + created(topic.created()));

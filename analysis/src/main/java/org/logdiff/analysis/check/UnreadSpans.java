@@ -8,6 +8,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.FormatLimits;
 import org.logdiff.format.batch.Compression;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.privacy.Shown;
 
 /** Notes what of a log is intact and was not decoded. */
 final class UnreadSpans implements ReplicaCheck {
@@ -46,7 +47,7 @@ final class UnreadSpans implements ReplicaCheck {
     unread.add(
         new NotExamined(
             replica,
-            file.getFileName() + ", position " + position + ", " + length + " bytes",
+            Shown.fileName(file) + ", position " + position + ", " + length + " bytes",
             why,
             true));
   }

@@ -20,6 +20,7 @@ record WalkedSpan(
     long position,
     long length,
     Damage damage,
+    boolean isOffsetOverflow,
     long offset,
     long expectedOffset,
     boolean reachesEnd) {}

@@ -2,6 +2,7 @@ package org.logdiff.analysis.check;
 
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * No closed segment's log ends in zeros. Space that was preallocated ({@code log.preallocate}) is
@@ -27,7 +28,7 @@ final class ZerosInLogCheck implements ReplicaCheck {
                 "the log of a closed segment ends in " + span.length() + " bytes of zeros")
             .about(span.position())
             .observed(
-                span.file().getFileName()
+                Shown.fileName(span.file())
                     + ", from position "
                     + span.position()
                     + " to its end: zeros")

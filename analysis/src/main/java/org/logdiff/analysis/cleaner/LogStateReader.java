@@ -30,6 +30,7 @@ import org.logdiff.format.index.TransactionIndex;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Reads what a pass asks of a replica. The high watermark is taken to be the log end, as if the
@@ -58,7 +59,8 @@ public final class LogStateReader {
       SegmentFiles of = files.get(segment.baseOffset());
       if (of == null) {
         throw new IOException(
-            segment.log().path() + ": disappeared while it was being read; the broker is running");
+            Shown.path(segment.log().path())
+                + ": disappeared while it was being read; the broker is running");
       }
       segments.add(segment(replica.view(), segment, of));
     }

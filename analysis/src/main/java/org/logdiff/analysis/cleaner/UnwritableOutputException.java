@@ -3,6 +3,7 @@ package org.logdiff.analysis.cleaner;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.logdiff.format.Internal;
+import org.logdiff.format.privacy.Shown;
 
 /** What a pass leaves cannot be written. Nothing is wrong with the evidence. */
 @Internal
@@ -13,6 +14,7 @@ public final class UnwritableOutputException extends IOException {
    * @param output file or directory
    */
   public UnwritableOutputException(Path output, String reason, IOException cause) {
-    super("cannot write " + output + ": " + reason + "; the output is incomplete", cause);
+    super(
+        "cannot write " + Shown.path(output) + ": " + reason + "; the output is incomplete", cause);
   }
 }

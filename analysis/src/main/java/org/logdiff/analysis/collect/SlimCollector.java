@@ -3,6 +3,7 @@ package org.logdiff.analysis.collect;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -28,6 +29,7 @@ import org.logdiff.analysis.check.start.QuotedStart;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.GivenFiles;
+import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.intake.Intake;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -48,6 +50,9 @@ import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.MarkedNames;
+import org.logdiff.format.privacy.Naming;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Makes the slim copy of one broker: opens all segments, writes them, and takes the log dirs' own
@@ -340,7 +345,9 @@ public final class SlimCollector {
                 .flatMap(List::stream)
                 .toList()),
         sources.stream().flatMap(source -> source.notes.stream()).toList(),
-        check.map(CheckReport::failures).orElse(List.of()));
+        check.map(CheckReport::failures).orElse(List.of()).stream()
+            .map(MarkedNames::plain)
+            .toList());
   }
 
   private void copy(OpenedDirectory directory, Treatments treatments, CopyWriter copy)
@@ -379,6 +386,31 @@ public final class SlimCollector {
 
   /** Adds what only the originals can tell. */
   private CheckReport quote(List<CopyWriter> copies) throws IOException {
+    Shown.Scope scope = Shown.begin();
+    try {
+      Shown.use(
+          (kind, name) ->
+              MarkedNames.mark(
+                  kind,
+                  kind == Naming.Kind.GROUP || kind == Naming.Kind.TRANSACTIONAL_ID
+                      ? hashes.name(name)
+                      : name));
+      return quoteWithMarks(copies);
+    } catch (IOException e) {
+      throw new IOException(MarkedNames.plain(Unreadable.why(e)), e);
+    } finally {
+      scope.end();
+    }
+  }
+
+  private static void store(CopyWriter copy, String name, Object result) throws IOException {
+    byte[] plain = SlimJson.write(result, MarkedNames::plain);
+    byte[] marked = SlimJson.write(result, UnaryOperator.identity());
+    copy.own(name, plain);
+    copy.own(name + SlimCopy.MARKED_SUFFIX, Arrays.equals(plain, marked) ? new byte[0] : marked);
+  }
+
+  private CheckReport quoteWithMarks(List<CopyWriter> copies) throws IOException {
     List<Path> logDirs = sources.stream().map(source -> source.listing.path()).toList();
     CheckReport check =
         Checkup.result(
@@ -393,9 +425,7 @@ public final class SlimCollector {
                 BrokerNames.byNodeId(true),
                 progress)
             .report();
-    byte[] quotedCheck =
-        SlimJson.write(
-            QuotedCheck.of(check), text -> TransactionalIds.replaced(text, hashes::name));
+
     ClusterMetadataLog metadata =
         ClusterMetadataLog.read(
             view,
@@ -409,12 +439,11 @@ public final class SlimCollector {
     for (int i = 0; i < sources.size(); i++) {
       Source source = sources.get(i);
       CopyWriter copy = copies.get(i);
-      copy.own(SlimCopy.CHECK, quotedCheck);
-      copy.own(
+      store(copy, SlimCopy.CHECK, QuotedCheck.of(check));
+      store(
+          copy,
           SlimCopy.START,
-          SlimJson.write(
-              QuotedStart.of(source.listing, selection, account, metadata, request.config(), atMs),
-              UnaryOperator.identity()));
+          QuotedStart.of(source.listing, selection, account, metadata, request.config(), atMs));
     }
     return check;
   }

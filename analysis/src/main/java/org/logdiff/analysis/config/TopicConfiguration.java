@@ -14,6 +14,7 @@ import org.logdiff.analysis.witness.ConfigSetting;
 import org.logdiff.analysis.witness.RecordPoint;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.Internal;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The configuration of one topic on any of its brokers, at any time, resolved as a broker does it
@@ -392,7 +393,10 @@ public final class TopicConfiguration {
           key.read(setting.name(), setting.value().get());
         } catch (InvalidConfigException e) {
           notes.add(
-              "__cluster_metadata at offset " + setting.at().offset() + ": " + e.getMessage());
+              "__cluster_metadata at offset "
+                  + setting.at().offset()
+                  + ": "
+                  + Shown.foreign(e.getMessage()));
         }
       }
     }

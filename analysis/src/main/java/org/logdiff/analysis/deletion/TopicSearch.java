@@ -30,6 +30,7 @@ import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
+import org.logdiff.format.privacy.Shown;
 
 /** Follows some keys through the partitions of a topic, which may be given one after another. */
 final class TopicSearch {
@@ -136,7 +137,7 @@ final class TopicSearch {
   TopicFacts facts() {
     List<String> reasons = new ArrayList<>(unread);
     if (topicIds.size() > 1) {
-      reasons.add("the replicas of " + topic + " have different topic ids");
+      reasons.add("the replicas of " + Shown.topic(topic) + " have different topic ids");
     }
     return new TopicFacts(
         topic,
@@ -181,7 +182,7 @@ final class TopicSearch {
   }
 
   private void unread(ReplicaSource source, String why) {
-    unread.add(source.partition() + " on " + source.name() + ": " + why);
+    unread.add(Shown.partition(source.partition()) + " on " + source.name() + ": " + why);
   }
 
   private void identify(ReplicaSource source) throws IOException {

@@ -10,8 +10,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.privacy.MarkedNames;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * What the cluster reported about one broker's fetched replicas. It lies in that broker's
@@ -22,8 +26,9 @@ import org.logdiff.format.disk.EvidenceView;
  * @param partitions those that were asked for and have a replica on this broker, or of which no
  *     replica could be read; other directories are internal topics that are there as evidence only
  * @param notes what was refused or left out
- * @param topicsInNotes the names that a redacted report must hide in them
+ * @param topicsInNotes for the redaction of logdiff 0.3.0 and earlier
  * @param operator {@link #STRIMZI} if the broker's address shows that; else null
+ * @param markedNotes the notes with {@link MarkedNames}; null in the manifests of those releases
  */
 public record FetchManifest(
     int version,
@@ -35,7 +40,8 @@ public record FetchManifest(
     Map<String, Partition> partitions,
     List<Note> notes,
     List<String> topicsInNotes,
-    String operator) {
+    String operator,
+    List<Note> markedNotes) {
   public static final String STRIMZI = "strimzi";
   public static final String FILE_NAME = "logdiff-broker.json";
   public static final int VERSION = 1;
@@ -69,7 +75,20 @@ public record FetchManifest(
         partitions,
         notes,
         topicsInNotes,
+        null,
         null);
+  }
+
+  /** The notes for a report. Any word of a note without marks may be a name. */
+  public List<Note> shownNotes() {
+    return markedNotes != null
+        ? markedNotes.stream().map(note -> note.with(MarkedNames::shown)).toList()
+        : notes.stream()
+            .map(
+                note ->
+                    note.with(
+                        text -> InternalTopic.of(text).isPresent() ? text : Shown.foreign(text)))
+            .toList();
   }
 
   /**
@@ -135,7 +154,9 @@ public record FetchManifest(
                   (same.getValue().size() > 1 ? "each of brokers " : "broker ")
                       + String.join(", ", same.getValue())
                       + " "
-                      + same.getKey())
+                      + Shown.foreign(
+                          same.getKey(),
+                          "was not read; run logdiff without --redact for the reason"))
           .collect(Collectors.joining("; "));
     }
   }
@@ -145,6 +166,10 @@ public record FetchManifest(
     public Note {
       Objects.requireNonNull(what, "what");
       Objects.requireNonNull(why, "why");
+    }
+
+    public Note with(UnaryOperator<String> change) {
+      return new Note(change.apply(what), change.apply(why), leavesVerdictOpen);
     }
   }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The manifests as JSON. People keep evidence, so the components of the records keep their names.
@@ -29,7 +30,8 @@ final class ManifestJson {
       JsonNode tree = MAPPER.readTree(view.readAll(file, LONGEST_FILE_BYTES));
       int version = tree.path("version").asInt();
       if (version > FetchManifest.VERSION) {
-        throw new IOException(file + " has version " + version + "; read it with a later logdiff");
+        throw new IOException(
+            Shown.path(file) + " has version " + version + "; read it with a later logdiff");
       }
       if (version < 1) {
         throw damaged(file, null);
@@ -42,6 +44,7 @@ final class ManifestJson {
 
   private static IOException damaged(Path file, Exception cause) {
     return new IOException(
-        file + " is damaged; copy the evidence again, or run logdiff collect again", cause);
+        Shown.path(file) + " is damaged; copy the evidence again, or run logdiff collect again",
+        cause);
   }
 }

@@ -20,6 +20,7 @@ import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.privacy.Shown;
 
 /** Shows what is in files and directories of a broker. Judges nothing. */
 public final class Inspection {
@@ -70,7 +71,7 @@ public final class Inspection {
     try {
       List<Path> paths = PathPattern.expand(view, given);
       if (paths.isEmpty()) {
-        listener.failed(given + ": no file or directory matches");
+        listener.failed(Shown.path(given) + ": no file or directory matches");
       }
       paths.forEach(this::taken);
     } catch (IOException e) {
@@ -85,7 +86,7 @@ public final class Inspection {
     intake.entries().stream()
         .filter(entry -> entry.path().equals(path) && entry.mayHideFault())
         .filter(entry -> !entry.why().isEmpty())
-        .forEach(entry -> listener.failed(path + ": " + entry.why()));
+        .forEach(entry -> listener.failed(Shown.path(path) + ": " + entry.why()));
     for (Path found : intake.brokers().stream().flatMap(List::stream).toList()) {
       SlimCopies.of(view)
           .holding(found)
@@ -101,7 +102,7 @@ public final class Inspection {
     try {
       DirectoryEntry entry = view.describe(path);
       if (entry == null) {
-        listener.failed(path + ": no such file or directory");
+        listener.failed(Shown.path(path) + ": no such file or directory");
       } else if (entry.isDirectory()) {
         directory(path);
       } else {
@@ -116,13 +117,13 @@ public final class Inspection {
     LogDirectory logDir = LogDirectory.list(view, path).orElse(null);
     PartitionDirectory partition = PartitionDirectory.list(view, path).orElse(null);
     if (logDir == null || partition == null) {
-      listener.failed(path + ": no such directory");
+      listener.failed(Shown.path(path) + ": no such directory");
     } else if (isPartition(partition, logDir)) {
       partition(partition);
     } else if (logDir.hasMetaProperties() || !logDir.partitions().isEmpty()) {
       logDir(logDir);
     } else {
-      listener.failed(path + ": neither a log dir nor a partition directory");
+      listener.failed(Shown.path(path) + ": neither a log dir nor a partition directory");
     }
   }
 
@@ -188,7 +189,7 @@ public final class Inspection {
                 .map(id -> name.get().state().suffix().substring(1))));
     for (DirectoryEntry entry : directory.unrecognised()) {
       if (entry.isDirectory() && isNameOfFile(entry.name())) {
-        listener.failed(entry.path() + ": expected a file, found a directory");
+        listener.failed(Shown.path(entry.path()) + ": expected a file, found a directory");
       }
     }
     if (!request.selection().isNarrowed()) {
@@ -238,7 +239,7 @@ public final class Inspection {
   }
 
   private static String leadsNowhere(DirectoryEntry link) {
-    return link.path() + ": a broken symbolic link";
+    return Shown.path(link.path()) + ": a broken symbolic link";
   }
 
   private static LogPart part(SegmentFiles files, boolean isClosed) {
@@ -264,7 +265,8 @@ public final class Inspection {
       } else if (what.kind() == FileKind.UNRECOGNISED) {
         listener.found(new Item.Listed(path, what.kind(), sizeBytes, OptionalInt.empty()));
         if (isGiven) {
-          listener.failed(path + ": neither its name nor its content is that of a Kafka file");
+          listener.failed(
+              Shown.path(path) + ": neither its name nor its content is that of a Kafka file");
         }
       } else {
         listener.found(

@@ -24,6 +24,7 @@ import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Holds the directories of all given nodes against the metadata log. It reads only small files, and
@@ -183,7 +184,7 @@ public final class ClusterWitnesses {
                         .formatted(
                             first.isOnZooKeeper() ? "is from a migration, and " : "",
                             topics.size() == 1 ? "the topic" : "the topics",
-                            Words.some(topics, NAMED),
+                            Words.some(topics.stream().map(Shown::topic).toList(), NAMED),
                             first.node()),
                     false));
   }
@@ -229,7 +230,7 @@ public final class ClusterWitnesses {
             "broker %d holds %s (%s), but the partition is assigned to %s %s, and no given replica there has these records"
                 .formatted(
                     each.node(),
-                    each.partition(),
+                    Shown.partition(each.partition()),
                     each.copy().extent(),
                     last.replicas().size() == 1 ? "broker" : "brokers",
                     Words.and(last.replicas().stream().map(String::valueOf).toList())),

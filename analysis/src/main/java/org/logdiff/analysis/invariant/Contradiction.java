@@ -7,6 +7,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Two files that violate an invariant.
@@ -52,9 +53,9 @@ public record Contradiction(
   /** The path from the name of its log dir on. */
   static String brief(Path path) {
     Path absolute = path.toAbsolutePath().normalize();
-    int count = absolute.getNameCount();
+
     int names = isPartition(absolute.getParent()) && isInPartition(absolute) ? 3 : 2;
-    return absolute.subpath(Math.max(0, count - names), count).toString();
+    return Shown.tail(absolute, names);
   }
 
   private static boolean isPartition(Path path) {

@@ -39,6 +39,7 @@ import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Finds directories that hold segments of another partition. A segment does not name its partition,
@@ -191,7 +192,8 @@ public final class ForeignLogs {
     OffsetRange offsets = new OffsetRange(first, end - 1);
     String same =
         "its batches there are byte for byte those of %s in %s"
-            .formatted(twin.partition(), twin.directory().getParent().getFileName());
+            .formatted(
+                Shown.partition(twin.partition()), Shown.fileName(twin.directory().getParent()));
     if (ours == theirs || ours == Standing.SHARED) {
       return Optional.of(
           new Suspicion(

@@ -15,6 +15,7 @@ import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.privacy.Shown;
 
 /** Finds paths that are one file or one directory ({@link Invariant#DISTINCT_FILES}). */
 public final class LinkedFiles {
@@ -39,9 +40,9 @@ public final class LinkedFiles {
                           Invariant.DISTINCT_FILES,
                           later,
                           earlier,
-                          earlier
+                          Shown.path(earlier)
                               + " and "
-                              + later
+                              + Shown.path(later)
                               + " are one directory, by a link or a second mount",
                           false)));
     }

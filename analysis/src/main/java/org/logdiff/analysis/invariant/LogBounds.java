@@ -17,6 +17,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Where a log begins and ends by the files beside its segments ({@link Invariant#LOG_BOUNDS}).
@@ -204,7 +205,7 @@ public record LogBounds(
                 : agreeing.get().directory(),
             "only the first says that %s reached offset %d, and %s at offset %d"
                 .formatted(
-                    log.partition(),
+                    Shown.partition(log.partition()),
                     claim.offset(),
                     isClosedHere ? "the broker has closed the log" : "the other replica ends too",
                     end),

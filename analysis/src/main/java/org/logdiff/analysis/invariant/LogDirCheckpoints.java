@@ -15,6 +15,7 @@ import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Holds a log against the checkpoints of its log dir, which stay behind when somebody moves the
@@ -44,7 +45,7 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
               later.get().file(),
               log.others().get(0).directory(),
               "only the first says that %s begins at offset %d"
-                  .formatted(log.partition(), later.get().offset()),
+                  .formatted(Shown.partition(log.partition()), later.get().offset()),
               false));
     }
     if (later.isPresent()) {
@@ -54,7 +55,10 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
               own.path().resolve(OffsetCheckpoint.Kind.LOG_START.fileName()),
               later.get().file(),
               "the log start offset of %s was raised to %d, but this broker would serve the deleted records from offset %d on"
-                  .formatted(log.partition(), later.get().offset(), replica.logStartOffset()),
+                  .formatted(
+                      Shown.partition(log.partition()),
+                      later.get().offset(),
+                      replica.logStartOffset()),
               true));
     }
     if (isStartUnconfirmed(own)) {
@@ -65,7 +69,7 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
               log.epochsFile(),
               "the log start offset of %s is %d by the leader epochs, and no other replica begins later, but this broker would delete the records below offset %d"
                   .formatted(
-                      log.partition(),
+                      Shown.partition(log.partition()),
                       epochs.firstStartOffset().orElseThrow(),
                       replica.logStartOffset()),
               true));
@@ -83,7 +87,9 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
                 own.path().resolve(OffsetCheckpoint.Kind.RECOVERY_POINT.fileName()),
                 "the broker did not have %s in this log dir when it last ran, so nothing shows whether offsets %d to %d are the whole log"
                     .formatted(
-                        log.partition(), replica.logStartOffset(), replica.logEndOffset() - 1),
+                        Shown.partition(log.partition()),
+                        replica.logStartOffset(),
+                        replica.logEndOffset() - 1),
                 true));
   }
 

@@ -16,6 +16,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.privacy.Shown;
 
 /** Whether a log is newer than the metadata log, or older than its topic. */
 record MetadataAge(LogWitnesses log) {
@@ -61,7 +62,7 @@ record MetadataAge(LogWitnesses log) {
         epochsFile,
         last.at().sighting().file().getParent(),
         "%s has leader epoch %d, but the metadata log has reached only epoch %d"
-            .formatted(partition, epoch, last.leaderEpoch()),
+            .formatted(Shown.partition(partition), epoch, last.leaderEpoch()),
         doubtsRecords);
   }
 

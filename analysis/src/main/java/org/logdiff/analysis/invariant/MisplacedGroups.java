@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.finding.Fingerprint;
@@ -30,18 +28,12 @@ import org.logdiff.analysis.witness.group.GroupPlacement;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.privacy.Shown;
 
 /** The findings of {@link Invariant#COORDINATOR_PARTITION} for consumer groups. */
 public final class MisplacedGroups {
 
   private static final int NAMED = 3;
-  private static final String BEFORE_GROUP = "group ";
-  private static final String AFTER_GROUP = " has committed offset ";
-
-  private static final String ALL_COMMITS = "the group's latest commits are offset ";
-  private static final String PARTITION = "[A-Za-z0-9._-]+-[0-9]+\\b";
-  private static final Pattern COMMIT = Pattern.compile("(?<=[0-9] of )" + PARTITION);
-  private static final Pattern OFFSET = Pattern.compile("([0-9]+) of (" + PARTITION + ")");
 
   private MisplacedGroups() {}
 
@@ -109,23 +101,15 @@ public final class MisplacedGroups {
                 true));
   }
 
-  /**
-   * The offsets that these findings have lost, by group. They are read from the findings' text, so
-   * that the plan of a redacted report has the redacted names.
-   */
+  /** The offsets that these findings have lost, by group. */
   public static SortedMap<String, SortedMap<TopicPartition, Long>> offsetsIn(
       List<Finding> findings) {
     SortedMap<String, SortedMap<TopicPartition, Long>> byGroup = new TreeMap<>();
     for (Finding finding : findings) {
-      for (Step step : finding.reasoning()) {
-        Matcher commit = OFFSET.matcher(step.statement());
-        while (step.statement().startsWith(ALL_COMMITS) && commit.find()) {
-          byGroup
-              .computeIfAbsent(groupIn(finding.summary()), any -> new TreeMap<>())
-              .put(
-                  TopicPartition.parse(commit.group(2)).orElseThrow(),
-                  Long.parseLong(commit.group(1)));
-        }
+      for (Detail.LostCommit commit : finding.detail().commits()) {
+        byGroup
+            .computeIfAbsent(commit.group(), any -> new TreeMap<>())
+            .put(commit.partition(), commit.offset());
       }
     }
     return byGroup;
@@ -136,58 +120,32 @@ public final class MisplacedGroups {
     return first.kind() == PartitionEvent.Kind.CREATED ? first.timestampMs() : -1;
   }
 
-  private static String groupIn(String summary) {
-    return summary.substring(BEFORE_GROUP.length(), summary.lastIndexOf(AFTER_GROUP));
-  }
-
-  /** The summary with another name for the group, which no other part of the finding names. */
-  public static String withGroup(String summary, UnaryOperator<String> renaming) {
-    return BEFORE_GROUP
-        + renaming.apply(groupIn(summary))
-        + summary.substring(summary.lastIndexOf(AFTER_GROUP));
-  }
-
-  /**
-   * A text of these findings with other names for the committed partitions; other texts as they
-   * are.
-   */
-  public static String withPartitions(String text, UnaryOperator<TopicPartition> renaming) {
-    return text.contains(AFTER_GROUP) || text.startsWith(ALL_COMMITS)
-        ? COMMIT
-            .matcher(text)
-            .replaceAll(
-                name ->
-                    TopicPartition.parse(name.group())
-                        .map(renaming)
-                        .map(Object::toString)
-                        .orElse(name.group()))
-        : text;
-  }
-
   private static Finding finding(
       GroupPlacement.Stored stored, Map<String, GroupPosition> commits, int count) {
     List<String> offsets =
         commits.entrySet().stream()
-            .map(each -> each.getValue().offset() + " of " + each.getKey())
+            .map(each -> each.getValue().offset() + " of " + Shown.partition(each.getKey()))
             .toList();
     FindingKind kind = FindingKind.MISPLACED_GROUP_OFFSETS;
     return new FindingBuilder(
             kind,
             Fingerprint.of(kind, stored.log() + " " + stored.group(), null, "", null, 0),
             null,
-            BEFORE_GROUP
-                + stored.group()
-                + AFTER_GROUP
-                + "%s in %s, but its coordinator now reads %s-%d"
+            "group "
+                + Shown.group(stored.group())
+                + " has committed offset %s in %s, but its coordinator now reads %s-%d"
                     .formatted(
                         Words.some(offsets, NAMED),
-                        stored.log(),
+                        Shown.partition(stored.log()),
                         GroupPlacement.TOPIC,
                         InternalTopic.partitionFor(stored.group(), count)))
         .confidence(Confidence.DERIVED)
         .reasoning(
             List.of(
-                new Step(Confidence.OBSERVED, ALL_COMMITS + Words.and(offsets), null),
+                new Step(
+                    Confidence.OBSERVED,
+                    "the group's latest commits are offset " + Words.and(offsets),
+                    null),
                 new Step(
                     Confidence.DERIVED,
                     "%s now has %d partitions, and in a healthy cluster %s"
@@ -198,6 +156,19 @@ public final class MisplacedGroups {
                     null)))
         .assumptions(List.of(Invariant.COORDINATOR_PARTITION.tolerance()))
         .exhibits(commits.values().stream().limit(1).map(GroupPosition::exhibit).toList())
+        .detail(
+            Detail.ofCommits(
+                commits.entrySet().stream()
+                    .flatMap(
+                        each ->
+                            TopicPartition.parse(each.getKey()).stream()
+                                .map(
+                                    partition ->
+                                        new Detail.LostCommit(
+                                            Shown.group(stored.group()),
+                                            partition,
+                                            each.getValue().offset())))
+                    .toList()))
         .build();
   }
 }

@@ -14,6 +14,7 @@ import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Holds a broker's logs against the partitions that the cluster has assigned to it. A disk that was
@@ -117,7 +118,7 @@ final class AssignedLogs {
     if (!canLead || future.logEndOffset() <= future.logStartOffset()) {
       return Optional.empty();
     }
-    String copy = future.directory().getFileName().toString();
+    String copy = Shown.fileName(future.directory());
     return Optional.of(
         new Hazard(
             Hazard.Cause.SOURCE_OF_MOVE_IS_GONE,

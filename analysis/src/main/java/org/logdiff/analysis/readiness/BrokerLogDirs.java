@@ -19,6 +19,7 @@ import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SmallFile;
+import org.logdiff.format.privacy.Shown;
 
 /** The log dirs of one node, with what their own small files say; no log is loaded for it. */
 final class BrokerLogDirs {
@@ -152,7 +153,7 @@ final class BrokerLogDirs {
                 new NotExamined(
                     name,
                     "whether its logs have lost committed records",
-                    "there is no " + file + " in " + listing.path(),
+                    "there is no " + file + " in " + Shown.path(listing.path()),
                     false));
   }
 

@@ -60,6 +60,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The start of one broker with all its log dirs, and whether it can be elected with less than was
@@ -328,7 +329,7 @@ final class BrokerStart {
                         add(
                             directory.getFileName().toString(),
                             finding.withSummary(
-                                directory.getFileName() + ": " + finding.summary()))));
+                                Shown.fileName(directory) + ": " + finding.summary()))));
     List<Finding> all = new ArrayList<>(compared.asFollower(nodeId()));
     all.addAll(served.join(findings, this::brokerOf));
     List<StartReport.StartedLogDir> started =
@@ -564,7 +565,7 @@ final class BrokerStart {
                 notes.add(
                     new NotExamined(
                         name,
-                        hazard.path().toString(),
+                        Shown.path(hazard.path()),
                         hazard.seen() + "; " + HazardWords.happens(hazard),
                         true)));
   }
@@ -585,7 +586,7 @@ final class BrokerStart {
                             + found.copies()
                             + "; "
                             + found.whichCounts(),
-                        found.copies().stream().map(copy -> copy.directory().toString()).toList(),
+                        found.copies().stream().map(copy -> Shown.path(copy.directory())).toList(),
                         null),
                     partition.toString(),
                     found::addedTo));
@@ -635,7 +636,9 @@ final class BrokerStart {
       notes.add(
           new NotExamined(
               name,
-              "whether it can be elected leader of " + Words.some(ofUnknownIsr, PARTITIONS_NAMED),
+              "whether it can be elected leader of "
+                  + Words.some(
+                      ofUnknownIsr.stream().map(Shown::partition).toList(), PARTITIONS_NAMED),
               "no metadata shows the ISR. Start it only if kafka-topics.sh"
                   + " --describe shows another leader; on ZooKeeper, give that output with --config",
               true));
@@ -694,7 +697,7 @@ final class BrokerStart {
       notes.add(
           new NotExamined(
               name,
-              Words.some(elsewhere, PARTITIONS_NAMED),
+              Words.some(elsewhere.stream().map(Shown::partition).toList(), PARTITIONS_NAMED),
               "assigned to this broker, but not in the given log dirs. Its properties file names %d directories; give them all"
                   .formatted(configured),
               true));
@@ -809,14 +812,14 @@ final class BrokerStart {
       notes.add(
           new NotExamined(
               name,
-              future.directory().toString(),
+              Shown.path(future.directory()),
               "it is the unfinished copy of a move between log dirs, and the replica that it was copied from is in none of the given log dirs. Give all log dirs of the broker; without that replica, the broker may begin an empty log",
               true));
     } else if (isShorter && (assigned.isEmpty() || request.beside().isEmpty())) {
       notes.add(
           new NotExamined(
               name,
-              future.directory().toString(),
+              Shown.path(future.directory()),
               "it replaces the replica if the controller has since assigned the partition to this log dir, which newer metadata would show (--beside); "
                   + ends,
               true));

@@ -28,6 +28,7 @@ import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
 
 /** Sorts what the comparison has found by whose start it concerns. No error is left out. */
 record ComparedReplicas(
@@ -146,7 +147,9 @@ record ComparedReplicas(
         : Optional.of(
             new NotExamined(
                 null,
-                "whether the replicas of " + Words.some(open, PARTITIONS_NAMED) + " agree",
+                "whether the replicas of "
+                    + Words.some(open.stream().map(Shown::partition).toList(), PARTITIONS_NAMED)
+                    + " agree",
                 "the comparison is undetermined; run logdiff compare on the same directories to see why",
                 true));
   }
@@ -208,7 +211,7 @@ record ComparedReplicas(
                 || partitions.stream().anyMatch(each -> each.partition().equals(partition)));
     return new StartReport.ReplicaError(
         partition,
-        finding.withSummary(partition + ": " + finding.summary()),
+        finding.withSummary(Shown.partition(partition) + ": " + finding.summary()),
         metadata.replicas(name).size() != 1
             && !isOnAllReplicas
             && preferredLeader(name).filter(node -> node.equals(nodeId)).isPresent());
@@ -231,7 +234,8 @@ record ComparedReplicas(
           selected.add(
               new StartReport.ReplicaError(
                   partition.partition(),
-                  finding.withSummary(partition.partition() + ": " + finding.summary()),
+                  finding.withSummary(
+                      Shown.partition(partition.partition()) + ": " + finding.summary()),
                   preferred.isPresent()
                       && finding.replica() != null
                       && concerns(partition, finding, preferred)));

@@ -22,6 +22,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Whether the user that a broker runs as may open its files. That user is the owner of the log dirs
@@ -202,7 +203,9 @@ final class FilePermissions {
         .formatted(
             user,
             (first.bits() & WRITE) == 0 ? "read" : "write to",
-            first.isLogDir() ? first.path() : first.logDir().relativize(first.path()),
+            first.isLogDir()
+                ? Shown.path(first.path())
+                : Shown.tail(first.path(), first.logDir().relativize(first.path()).getNameCount()),
             first.access().userId(),
             first.access().mode(),
             all.size() == 1 ? "" : " and " + (all.size() - 1) + " more");

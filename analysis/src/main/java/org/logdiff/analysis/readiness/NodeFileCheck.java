@@ -16,6 +16,7 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Holds a node's properties file against its directories and its metadata log. Source: {@code
@@ -170,7 +171,7 @@ final class NodeFileCheck {
     }
     if (!listed.notGiven().isEmpty()) {
       note(
-          Words.some(listed.notGiven(), NAMED),
+          Words.some(listed.notGiven().stream().map(Shown::path).toList(), NAMED),
           (file.setsLogDirs()
                   ? "the properties file makes the node use this, and no given directory has that name"
                   : "the properties file has no log.dirs, so the node uses this default")
@@ -184,8 +185,8 @@ final class NodeFileCheck {
             listing,
             "neither log.dirs nor metadata.log.dir names this directory",
             hasReplicas(listing)
-                ? "log.dirs=" + String.join(",", file.logDirs()) + "," + listing.path()
-                : "metadata.log.dir=" + listing.path());
+                ? "log.dirs=" + shownLogDirs() + "," + Shown.path(listing.path())
+                : "metadata.log.dir=" + Shown.path(listing.path()));
       } else if (hasReplicas(listing)
           && listed
               .nameOf(listing.path())
@@ -194,13 +195,14 @@ final class NodeFileCheck {
         notLoaded(
             listing,
             "only metadata.log.dir names this directory",
-            "log.dirs="
-                + String.join(",", file.logDirs())
-                + ","
-                + listed.nameOf(listing.path()).get());
+            "log.dirs=" + shownLogDirs() + "," + Shown.path(listed.nameOf(listing.path()).get()));
       }
       listed.nameOf(listing.path()).ifPresent(name -> checkMetadataPlace(listing, name));
     }
+  }
+
+  private String shownLogDirs() {
+    return file.logDirs().stream().map(Shown::path).collect(Collectors.joining(","));
   }
 
   private void checkMetadataPlace(LogDirectory listing, String name) {
@@ -211,12 +213,12 @@ final class NodeFileCheck {
           listing.path(),
           "__cluster_metadata-0 is in %s, but %s makes %s the metadata directory"
               .formatted(
-                  name,
+                  Shown.path(name),
                   file.sets(NodeFile.METADATA_LOG_DIR)
                       ? NodeFile.METADATA_LOG_DIR
                       : "the order of log.dirs",
-                  expected),
-          isOnlyOne ? new String[] {"metadata.log.dir=" + name} : new String[0]);
+                  Shown.path(expected)),
+          isOnlyOne ? new String[] {"metadata.log.dir=" + Shown.path(name)} : new String[0]);
     }
   }
 
@@ -234,7 +236,7 @@ final class NodeFileCheck {
                         || (expected == file.logDirs().size() && !BrokerLogDirs.hasData(listing)))
             .orElse(true);
     note(
-        "whether __cluster_metadata-0 is in " + file.directories().get(expected),
+        "whether __cluster_metadata-0 is in " + Shown.path(file.directories().get(expected)),
         "the given directories have other names than those in the properties file"
             + (fits ? "" : ". Give them under those names, or in the order of log.dirs"),
         !fits);
@@ -246,7 +248,9 @@ final class NodeFileCheck {
         new Hazard(
                 Hazard.Cause.LOG_DIR_NOT_LOADED,
                 listing.path(),
-                why + ", so the node does not load " + Words.some(names, NAMED))
+                why
+                    + ", so the node does not load "
+                    + Words.some(names.stream().map(Shown::fileName).toList(), NAMED))
             .withSettings(setting));
   }
 

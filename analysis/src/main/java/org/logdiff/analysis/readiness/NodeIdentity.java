@@ -19,6 +19,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Whether the {@code meta.properties} of a node agree with each other, and with what the cluster
@@ -47,13 +48,15 @@ record NodeIdentity(BrokerLogDirs own, ClusterMetadataLog metadata, Quorum quoru
             new Hazard(
                 Hazard.Cause.META_PROPERTIES,
                 fileOf(logDir),
-                "%s has %s, but %s has %s".formatted(logDir, ids(meta), first, ids(expected))));
+                "%s has %s, but %s has %s"
+                    .formatted(Shown.path(logDir), ids(meta), Shown.path(first), ids(expected))));
       } else if (same != null) {
         hazards.add(
             new Hazard(
                 Hazard.Cause.DUPLICATE_DIRECTORY_ID,
                 fileOf(logDir),
-                "%s and %s have the same directory.id".formatted(same, logDir)));
+                "%s and %s have the same directory.id"
+                    .formatted(Shown.path(same), Shown.path(logDir))));
       }
     }
     return hazards;
@@ -73,7 +76,7 @@ record NodeIdentity(BrokerLogDirs own, ClusterMetadataLog metadata, Quorum quoru
                     Hazard.Cause.DIRECTORY_OF_OTHER_NODE,
                     fileOf(logDir),
                     "it says node.id=%d, but the metadata log has the directory.id of %s for node %d"
-                        .formatted(meta.get().nodeId().getAsInt(), logDir, owner.get()))
+                        .formatted(meta.get().nodeId().getAsInt(), Shown.path(logDir), owner.get()))
                 .withSettings("node.id=" + owner.get()));
       }
     }
@@ -100,7 +103,7 @@ record NodeIdentity(BrokerLogDirs own, ClusterMetadataLog metadata, Quorum quoru
                 own.name(),
                 "whether node.id=" + node + " is right",
                 "no broker %d is registered, and the metadata log assigns %s to %s. If the id was changed, put the old one back in meta.properties and the properties file; otherwise the start renames every partition to -stray"
-                    .formatted(node, partition, metadata.replicas(partition)),
+                    .formatted(node, Shown.partition(partition), metadata.replicas(partition)),
                 true));
       }
     }

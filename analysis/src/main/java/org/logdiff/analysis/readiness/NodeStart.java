@@ -15,6 +15,7 @@ import org.logdiff.analysis.replica.intake.SameNode;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * What a node needs before it loads any log: one identity, a properties file that fits its
@@ -56,7 +57,9 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
           .flatMap(log -> ofDistribution(own, log, request.release()))
           .ifPresent(notes::add);
       newDisks.forEach(
-          path -> hazards.add(new Hazard(Hazard.Cause.NOT_FORMATTED, path, path + " is empty")));
+          path ->
+              hazards.add(
+                  new Hazard(Hazard.Cause.NOT_FORMATTED, path, Shown.path(path) + " is empty")));
     }
     hazards.addAll(
         new FilePermissions(view, own, path -> FilePermissions.FileAccess.of(view, path))

@@ -16,6 +16,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /** Loads the metadata log of each node that was given, for the {@link Quorum}. */
 final class QuorumNodes {
@@ -79,7 +80,7 @@ final class QuorumNodes {
             .map(
                 first ->
                     "its metadata log is damaged (%s: %s); run logdiff start for that node too"
-                        .formatted(first.path().getFileName(), first.seen()))
+                        .formatted(Shown.fileName(first.path()), first.seen()))
             .orElse(
                 "its metadata log changed while it was read, or its slim copy lacks the details"),
         hazard.isPresent());

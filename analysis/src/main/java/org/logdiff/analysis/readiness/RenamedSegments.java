@@ -9,6 +9,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Segments that logdiff has read although they are compressed or have another ending. That can have
@@ -37,6 +38,6 @@ final class RenamedSegments {
     return log.segments().stream()
         .map(segment -> LogFileName.of(LogFileName.Kind.LOG, segment.baseOffset()).name())
         .flatMap(name -> view.standInAt(directory.resolve(name)).stream())
-        .map(found -> directory.getFileName() + "/" + found.source().getFileName());
+        .map(found -> Shown.fileName(directory) + "/" + Shown.fileName(found.source()));
   }
 }

@@ -26,6 +26,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Joins what the check and the comparison have found in one broker's logs to the findings of its
@@ -95,7 +96,11 @@ final class ServedReplicas {
           && !note.has(NotExamined.Cause.ABSENT_OFFSETS)
           && damage.log().hazards().isEmpty()) {
         notes.add(
-            new NotExamined(broker.name(), note.what() + " of " + partition, note.why(), true));
+            new NotExamined(
+                broker.name(),
+                note.what() + " of " + Shown.partition(partition),
+                note.why(),
+                true));
       }
     }
   }

@@ -43,6 +43,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /** Finds the brokers of a request, and replays the start of each. */
 public final class Starts {
@@ -258,14 +259,14 @@ public final class Starts {
         notes.add(
             new NotExamined(
                 brokers.get(0).name(),
-                path.toString(),
+                Shown.path(path),
                 "it is empty, and is taken for a new disk. If the old disk is only unmounted, mount it first"
                     + (isAssignmentUnknown
                         ? ". To see which partitions were on it, give the output of kafka-topics.sh --describe with --config"
                         : ""),
                 isAssignmentUnknown));
       } else {
-        failures.add(path + INCOMPLETE);
+        failures.add(Shown.path(path) + INCOMPLETE);
       }
     }
     return isAdmitted;
@@ -294,7 +295,7 @@ public final class Starts {
         if (!copies.isEmpty()) {
           throw new IOException(
               "%s and %s are the same log dir or copies of it; join them with a comma if both are in log.dirs, and otherwise give each broker once"
-                  .formatted(copies.get(0), copies.get(1)));
+                  .formatted(Shown.path(copies.get(0)), Shown.path(copies.get(1))));
         }
       }
       nodes.add(node);
@@ -313,12 +314,12 @@ public final class Starts {
       for (Path path : paths) {
         DirectoryEntry entry = view.describe(path);
         if (entry == null) {
-          failures.add(path + ": does not exist");
+          failures.add(Shown.path(path) + ": does not exist");
         } else if (!entry.isDirectory()
             || LogDirectory.list(view, path)
                 .filter(own -> !own.brokerFiles().isEmpty())
                 .isEmpty()) {
-          failures.add(path + INCOMPLETE);
+          failures.add(Shown.path(path) + INCOMPLETE);
         }
       }
       if (failures.size() == failed) {

@@ -20,6 +20,7 @@ import org.logdiff.format.disk.StandIns.StandIn;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /** What is to be said of a partition's files that have not the name or form that a broker gives. */
 public final class GivenFiles {
@@ -49,7 +50,7 @@ public final class GivenFiles {
       notes.add(
           new NotExamined(
               replica,
-              first.source().getFileName().toString()
+              Shown.fileName(first.source())
                   + (others.size() > 1 ? " and " + (others.size() - 1) + " more" : ""),
               "read " + (first.isUnpacked() ? "unpacked, " : "") + "as " + nameOf(first),
               false,
@@ -62,7 +63,10 @@ public final class GivenFiles {
               trouble ->
                   notes.add(
                       new NotExamined(
-                          replica, other.source().getFileName().toString(), trouble, true)));
+                          replica,
+                          Shown.fileName(other.source()),
+                          Shown.foreign(trouble, "was not unpacked completely"),
+                          true)));
     }
     directory.unrecognised().stream()
         .filter(entry -> !entry.name().equals(SlimCopy.GUARD))
@@ -71,7 +75,7 @@ public final class GivenFiles {
   }
 
   private static String nameOf(StandIn standIn) {
-    return standIn.shown().getFileName().toString();
+    return Shown.fileName(standIn.shown());
   }
 
   /** The segments of another partition must not be mixed with those of this one. */
@@ -91,7 +95,8 @@ public final class GivenFiles {
     LogFileName name = LogFileName.parse(entry.name());
     if (name.kind() != LogFileName.Kind.UNRECOGNISED) {
       boolean isSegment = name.kind() == LogFileName.Kind.LOG && name.isInUse();
-      return new NotExamined(replica, entry.name(), "expected a file, found a directory", true)
+      return new NotExamined(
+              replica, Shown.fileName(entry.path()), "expected a file, found a directory", true)
           .withCause(isSegment ? NotExamined.Cause.ABSENT_OFFSETS : NotExamined.Cause.OTHER);
     }
     if (entry.isDirectory()) {
@@ -99,7 +104,7 @@ public final class GivenFiles {
           hasOtherSegments(view, entry.path(), entry.path().getParent(), NESTED_LEVELS);
       return new NotExamined(
           replica,
-          entry.name(),
+          Shown.fileName(entry.path()),
           hasRecords
               ? "a directory with segments that the broker does not load. " + whereItBelongs(entry)
               : "not a file that a broker creates",
@@ -107,8 +112,10 @@ public final class GivenFiles {
     }
     return new NotExamined(
         replica,
-        entry.name(),
-        view.unpackingRefusal(entry.path()).orElse("not a file that a broker creates"),
+        Shown.fileName(entry.path()),
+        view.unpackingRefusal(entry.path())
+            .map(why -> Shown.foreign(why, "cannot be unpacked"))
+            .orElse("not a file that a broker creates"),
         mayHaveOtherRecords(view, entry, entry.path().getParent()));
   }
 

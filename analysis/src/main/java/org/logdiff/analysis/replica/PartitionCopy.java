@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * One of several directories that a broker has of one partition, with what tells them apart.
@@ -71,7 +72,7 @@ public record PartitionCopy(
     return usedLast(copies)
         .map(
             copy ->
-                copy.directory()
+                Shown.path(copy.directory())
                     + " counts: its leader epoch and log end offset show that it was in use last")
         .orElse(
             areRead(copies)
@@ -85,6 +86,6 @@ public record PartitionCopy(
 
   @Override
   public String toString() {
-    return directory + " (" + extent + ")";
+    return Shown.path(directory) + " (" + extent + ")";
   }
 }

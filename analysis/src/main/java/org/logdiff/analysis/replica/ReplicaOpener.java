@@ -19,6 +19,7 @@ import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.privacy.Shown;
 import org.logdiff.format.snapshot.ProducerEntry;
 import org.logdiff.format.snapshot.ProducerSnapshot;
 
@@ -112,7 +113,7 @@ public final class ReplicaOpener {
       Optional<PartitionDirectory> directory =
           attempt == 1 ? firstListing : PartitionDirectory.list(source.view(), source.directory());
       if (directory.isEmpty()) {
-        notes.add(open(source, source.directory().toString(), "the directory has vanished"));
+        notes.add(open(source, Shown.path(source.directory()), "the directory has vanished"));
         return Optional.empty();
       }
       SlimCopies.of(source.view()).requireWhole(directory.get());
@@ -131,11 +132,11 @@ public final class ReplicaOpener {
                     source,
                     "segments that were created or deleted while they were opened",
                     "a broker is changing "
-                        + source.directory()
+                        + Shown.path(source.directory())
                         + "; read a copy, or stop the broker"));
           }
           if (segments.isEmpty()) {
-            found.add(open(source, source.directory().toString(), "holds no .log file"));
+            found.add(open(source, Shown.path(source.directory()), "holds no .log file"));
             notes.addAll(found);
             return Optional.empty();
           }
@@ -275,7 +276,7 @@ public final class ReplicaOpener {
         .orElseThrow(
             () ->
                 new IOException(
-                    source.directory()
+                    Shown.path(source.directory())
                         + " is not as it was fetched; copy the evidence again, or run logdiff collect again"));
   }
 
@@ -341,7 +342,7 @@ public final class ReplicaOpener {
         notes.add(
             new NotExamined(
                 source.name(),
-                files.log().path().getFileName().toString(),
+                Shown.fileName(files.log().path()),
                 "left by a cleaner pass that was running when this was copied or the broker stopped;"
                     + " not part of the log",
                 false));

@@ -19,6 +19,7 @@ import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The segments that a broker uses when it starts on a partition directory, whatever a crash during
@@ -178,7 +179,7 @@ public final class SegmentsAtStart {
       notes.add(
           new NotExamined(
               replica,
-              swap.log().path().getFileName().toString(),
+              Shown.fileName(swap.log().path()),
               isAmbiguous
                   ? "files of a swap that the broker did not finish: "
                       + AtStart.FINISHES_SWAP.words()
@@ -193,7 +194,7 @@ public final class SegmentsAtStart {
       notes.add(
           new NotExamined(
               replica,
-              swap.log().path().getFileName().toString(),
+              Shown.fileName(swap.log().path()),
               "files of an unfinished segment replacement; " + AtStart.DELETES_LEFTOVERS.words(),
               false));
     }
@@ -201,7 +202,7 @@ public final class SegmentsAtStart {
       notes.add(
           new NotExamined(
               replica,
-              old.log().path().getFileName().toString(),
+              Shown.fileName(old.log().path()),
               "copied while compaction merged it into an earlier segment, which was copied too and has its remaining records",
               false));
     }
@@ -212,7 +213,7 @@ public final class SegmentsAtStart {
     return replaced.isEmpty()
         ? "segments that are gone already"
         : replaced.stream()
-            .map(segment -> segment.log().path().getFileName().toString())
+            .map(segment -> Shown.fileName(segment.log().path()))
             .collect(Collectors.joining(", "));
   }
 }

@@ -9,6 +9,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.Damage;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.SmallFile;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Reads the small files of a log dir or a partition directory. What is wrong with one is said, and
@@ -65,7 +66,7 @@ public final class SmallFiles {
       return Optional.of(content);
     } catch (IOException e) {
       failures.add(name + ": " + Unreadable.why(e));
-      notes.add(new NotExamined(name, file.getFileName().toString(), Unreadable.why(e), true));
+      notes.add(new NotExamined(name, Shown.fileName(file), Unreadable.why(e), true));
       return Optional.empty();
     }
   }
@@ -74,7 +75,7 @@ public final class SmallFiles {
   public static NotExamined laterVersion(String name, Path file, Damage version) {
     return new NotExamined(
             name,
-            file.getFileName().toString(),
+            Shown.fileName(file),
             "a later format than Kafka 4.4 writes, or damaged: " + version,
             true)
         .withCause(NotExamined.Cause.LATER_FORMAT);
@@ -85,9 +86,7 @@ public final class SmallFiles {
     if (later.isPresent()) {
       notes.add(laterVersion(name, file, later.get()));
     } else if (!damages.isEmpty()) {
-      notes.add(
-          new NotExamined(
-              name, file.getFileName().toString(), "damaged: " + damages.get(0), false));
+      notes.add(new NotExamined(name, Shown.fileName(file), "damaged: " + damages.get(0), false));
     }
   }
 

@@ -14,6 +14,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.failure.FailedReads;
 import org.logdiff.format.failure.FailedReads.Failure;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The evidence that could not be read since some work began. A reader may go on without a file,
@@ -92,7 +93,7 @@ public final class UnreadFiles {
     return all()
         .filter(
             each -> {
-              String name = each.path() + ": ";
+              String name = Shown.path(each.path()) + ": ";
               return Stream.concat(
                       failures.stream(),
                       notes.stream().filter(NotExamined::leavesVerdictOpen).map(NotExamined::why))
@@ -118,7 +119,7 @@ public final class UnreadFiles {
   }
 
   private static String messageOf(Failure failure) {
-    return (failure.cause() instanceof FileSystemException ? "" : failure.path() + ": ")
+    return (failure.cause() instanceof FileSystemException ? "" : Shown.path(failure.path()) + ": ")
         + Unreadable.why(failure.cause());
   }
 }

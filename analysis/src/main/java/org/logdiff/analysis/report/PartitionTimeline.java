@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.logdiff.format.Internal;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * When things happened to a partition: what its findings tell, who was the leader, and who read.
@@ -63,7 +64,10 @@ public record PartitionTimeline(List<Moment> moments) {
                     new Moment(
                         new TimelineEntry(
                             Confidence.INFERRED,
-                            "group " + reader.group() + " had read from " + reader.replica(),
+                            "group "
+                                + Shown.group(reader.group())
+                                + " had read from "
+                                + reader.replica(),
                             null,
                             reader.atMs()),
                         List.of())));

@@ -21,6 +21,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The controller's word: what {@code __cluster_metadata-0} in some log dirs says of topics and
@@ -129,7 +130,7 @@ public final class ClusterMetadataLog {
         notes.add(
             new NotExamined(
                 null,
-                copy.directory().path().toString(),
+                Shown.path(copy.directory().path()),
                 "this broker is on ZooKeeper (meta.properties has version 0), so its metadata log may be stale, and nothing was taken from it. If a migration to KRaft is in progress, add --config zookeeper.metadata.migration.enable=true",
                 false));
         continue;
@@ -141,7 +142,10 @@ public final class ClusterMetadataLog {
                   notes.add(
                       new NotExamined(
                           null,
-                          PARTITION + " from offset " + replay.nextOffset() + " on",
+                          Shown.partition(PARTITION)
+                              + " from offset "
+                              + replay.nextOffset()
+                              + " on",
                           why,
                           false)));
       if (best == null || replay.nextOffset() > best.nextOffset()) {
@@ -206,7 +210,7 @@ public final class ClusterMetadataLog {
         }
       } catch (IOException e) {
         notes.add(
-            new NotExamined(null, path.toString(), "cannot be read: " + e.getMessage(), false));
+            new NotExamined(null, Shown.path(path), "cannot be read: " + Shown.message(e), false));
       }
     }
     // Each node rolls its segments at its own offsets, and then their names and sizes say nothing.

@@ -5,6 +5,7 @@ import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.internal.TransactionStatus;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * One record of {@code __transaction_state}: what the coordinator wrote at a change, and where.
@@ -91,7 +92,7 @@ public record CoordinatorEntry(
         .map(
             sighting ->
                 new Exhibit(
-                    sighting.logDir().getFileName().toString(),
+                    Shown.fileName(sighting.logDir()),
                     sighting.file(),
                     sighting.position(),
                     sighting.length(),
@@ -103,7 +104,8 @@ public record CoordinatorEntry(
   /** What it says of the producer's epoch, as the beginning of a sentence. */
   public String statement() {
     return "the transaction coordinator's log has %s for producer %d at epoch %d (transactional id %s)"
-        .formatted(status(), producerId(), producerEpoch(), transactionalId());
+        .formatted(
+            status(), producerId(), producerEpoch(), Shown.transactionalId(transactionalId()));
   }
 
   /**

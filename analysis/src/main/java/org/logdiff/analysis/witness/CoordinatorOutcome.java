@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * How a transaction ended by the word of its coordinator, and why it is that transaction.
@@ -47,7 +48,9 @@ public record CoordinatorOutcome(
         + (isCommit ? "COMMIT" : "ABORT")
         + (entries.isEmpty()
             ? ""
-            : " (transactional id " + entries.get(entries.size() - 1).transactionalId() + ")");
+            : " (transactional id "
+                + Shown.transactionalId(entries.get(entries.size() - 1).transactionalId())
+                + ")");
   }
 
   /** Where its entries lie, one place for each. */

@@ -24,6 +24,7 @@ import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The partitions of {@code __consumer_offsets} and {@code __share_group_state} in some log dirs.
@@ -70,7 +71,7 @@ public final class GroupLogs {
               add(logDir.get(), broker);
             }
           } catch (IOException e) {
-            note(path.toString(), Unreadable.why(e));
+            note(Shown.path(path), Unreadable.why(e));
           }
         });
   }
@@ -108,9 +109,11 @@ public final class GroupLogs {
                 new GroupRecords(
                     InternalTopic.of(partition.topic()).orElseThrow(), copy.broker, sinks);
             new RecordWalk(view, records).walk(copy.directory.segments());
-            records.firstTrouble().ifPresent(why -> note(partition + " on " + copy.broker, why));
+            records
+                .firstTrouble()
+                .ifPresent(why -> note(Shown.partition(partition) + " on " + copy.broker, why));
           } catch (IOException e) {
-            note(partition.toString(), Unreadable.why(e));
+            note(Shown.partition(partition), Unreadable.why(e));
           }
         });
   }

@@ -19,6 +19,7 @@ import org.logdiff.format.message.InternalTopic;
 import org.logdiff.format.message.MessageReading;
 import org.logdiff.format.message.MessageValue;
 import org.logdiff.format.message.RecordReading;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Makes positions of the records of one partition of {@code __consumer_offsets} or {@code
@@ -74,7 +75,7 @@ final class GroupRecords implements RecordVisitor {
   @Override
   public boolean trouble(Path file, long position, String why) {
     if (firstTrouble == null) {
-      firstTrouble = file.getFileName() + " at byte " + position + ": " + why;
+      firstTrouble = Shown.fileName(file) + " at byte " + position + ": " + why;
     }
     return true;
   }

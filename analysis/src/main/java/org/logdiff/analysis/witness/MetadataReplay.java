@@ -15,6 +15,7 @@ import org.logdiff.format.internal.MetadataRecord;
 import org.logdiff.format.internal.MetadataRecordType;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Replays one copy of {@code __cluster_metadata-0}: from its beginning, or from the oldest snapshot
@@ -72,7 +73,7 @@ final class MetadataReplay implements RecordVisitor {
         new RecordWalk(directory.view(), replay).walk(directory.segments());
       }
     } catch (IOException e) {
-      replay.fallSilent("cannot be read: " + e.getMessage());
+      replay.fallSilent("cannot be read: " + Shown.message(e));
     }
     return replay;
   }
@@ -95,7 +96,10 @@ final class MetadataReplay implements RecordVisitor {
         snapshot.isPresent() ? snapshot.get().open(directory.view()) : Optional.empty();
     if (opened.isEmpty()) {
       fallSilent(
-          directory.path() + ": the log begins at offset " + firstOffset + " without a snapshot");
+          Shown.path(directory.path())
+              + ": the log begins at offset "
+              + firstOffset
+              + " without a snapshot");
       return false;
     }
     nextOffset = snapshot.get().name().offset().orElse(0);
@@ -131,7 +135,7 @@ final class MetadataReplay implements RecordVisitor {
                 && decoded.get().type().map(NEEDED::contains).orElse(false));
     if (!isUnderstood || state.isFull()) {
       fallSilent(
-          batch.file().path()
+          Shown.path(batch.file().path())
               + " at byte "
               + batch.position()
               + ", offset "
@@ -183,7 +187,7 @@ final class MetadataReplay implements RecordVisitor {
 
   @Override
   public boolean trouble(Path file, long position, String why) {
-    fallSilent(file + " at byte " + position + ": " + why);
+    fallSilent(Shown.path(file) + " at byte " + position + ": " + why);
     return false;
   }
 

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.witness;
 
 import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * A record of {@code __cluster_metadata}: when it was written and where it is.
@@ -13,7 +14,7 @@ public record RecordPoint(long offset, long timestampMs, boolean isSnapshot, Sig
   /** The record as an exhibit of a finding. */
   public Exhibit exhibit(String shows) {
     return new Exhibit(
-        sighting.logDir().getFileName().toString(),
+        Shown.fileName(sighting.logDir()),
         sighting.file(),
         sighting.position(),
         sighting.length(),

@@ -22,6 +22,7 @@ import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * One broker's copy of a partition of {@code __transaction_state}: its entries about the producer
@@ -88,7 +89,7 @@ final class StateLogCopy implements RecordVisitor {
                     nodeId.orElse(-1), epochs.latest().orElse(-1), stored.get()));
       }
     } catch (IOException e) {
-      note(directory.path().toString(), "cannot be read: " + e.getMessage());
+      note(Shown.path(directory.path()), "cannot be read: " + Shown.message(e));
     }
   }
 
@@ -146,7 +147,9 @@ final class StateLogCopy implements RecordVisitor {
           at(batch),
           "record at offset "
               + record.offset()
-              + (decoded == null ? " is damaged" : " was written by a newer Kafka: " + decoded));
+              + (decoded == null
+                  ? " is damaged"
+                  : " was written by a newer Kafka: " + Shown.foreign(decoded.toString())));
       return;
     }
     readable.add(record.offset(), record.offset());
@@ -171,12 +174,12 @@ final class StateLogCopy implements RecordVisitor {
 
   @Override
   public boolean trouble(Path file, long position, String why) {
-    note(file + " at byte " + position, why);
+    note(Shown.path(file) + " at byte " + position, why);
     return true;
   }
 
   private static String at(SegmentCursor batch) {
-    return batch.file().path() + " at byte " + batch.position();
+    return Shown.path(batch.file().path()) + " at byte " + batch.position();
   }
 
   private void note(String what, String why) {

@@ -24,6 +24,7 @@ import org.logdiff.format.internal.TransactionLogRecord;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * All partitions of {@code __transaction_state} in some log dirs, with an index by producer id. The
@@ -130,7 +131,7 @@ final class StateTopic {
   }
 
   private static NotExamined cannotRead(Path path, IOException why) {
-    return new NotExamined(null, path.toString(), "cannot be read: " + why.getMessage(), false);
+    return new NotExamined(null, Shown.path(path), "cannot be read: " + Shown.message(why), false);
   }
 
   private static Read read(

@@ -51,6 +51,10 @@ class MisplacedGroupsTest {
   }
 
   private List<String> summaries() {
+    return findings().stream().map(Finding::summary).toList();
+  }
+
+  private List<Finding> findings() {
     return MisplacedGroups.in(
             EvidenceView.shared(),
             Map.of(logDir, "kafka1"),
@@ -59,7 +63,6 @@ class MisplacedGroupsTest {
         .values()
         .stream()
         .flatMap(List::stream)
-        .map(Finding::summary)
         .toList();
   }
 
@@ -78,13 +81,8 @@ class MisplacedGroupsTest {
         " has committed offset 5 of foo-0 in __consumer_offsets-0, but its coordinator now reads __consumer_offsets-1";
     assertEquals(List.of("group " + moved + rest), summaries());
     assertEquals(
-        "group x" + rest,
-        MisplacedGroups.withGroup(summaries().get(0), name -> name.replace(moved, "x")));
-
-    assertEquals(
-        "group " + moved + rest.replace("foo-0", "bar-0"),
-        MisplacedGroups.withPartitions(
-            summaries().get(0), partition -> new TopicPartition("bar", 0)));
+        Map.of(moved, Map.of(new TopicPartition("foo", 0), 5L)),
+        MisplacedGroups.offsetsIn(List.of(findings().get(0).withSummary("in other words"))));
 
     InternalLog added = new InternalLog();
     commit(added, 0, moved, 9, 5000);

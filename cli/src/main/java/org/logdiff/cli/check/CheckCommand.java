@@ -103,7 +103,7 @@ public final class CheckCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console, request.paths());
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     Result<CheckReport> found;
     try (ProgressLine progress = console.progress()) {
@@ -115,8 +115,7 @@ public final class CheckCommand extends ConsoleCommand {
         found.report().logDirs().isEmpty()
             && found.report().partitions().isEmpty()
             && found.report().notExamined().isEmpty());
-    Redaction redaction =
-        privacy.redaction(console.view(), request.paths(), partitions.given(spec.commandLine()));
+    Redaction redaction = privacy.redaction();
     Result<CheckReport> unknown =
         PlannedStarts.addedTo(
             console.view(),
@@ -129,7 +128,12 @@ public final class CheckCommand extends ConsoleCommand {
             fingerprints);
     // A redacted report has fingerprints of its own.
     KnownInReport inRedacted = new KnownInReport(fingerprints);
-    CheckReport report = inRedacted.without(redaction.of(unknown.report(), CheckReport.class));
+    CheckReport report =
+        inRedacted.without(
+            redaction.of(
+                unknown.report(),
+                CheckReport.class,
+                each -> Checkup.resultOf(console.view(), each)));
     Result<CheckReport> shown =
         Results.revised(
             unknown,

@@ -222,7 +222,8 @@ public final class CompareCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
+    RedactOptions.Privacy privacy =
+        redact.given(spec.commandLine(), console, request.directories());
     KeyDisclosure keys =
         evidence
             .keys(output.showsKeys(), privacy.salt())
@@ -322,9 +323,7 @@ public final class CompareCommand extends ConsoleCommand {
       keeper.accept(recipe, finished);
     }
     evidence.unrevealed(finished.report(), keys).ifPresent(console::complain);
-    Redaction redaction =
-        privacy.redaction(
-            console.view(), request.directories(), partitions.given(spec.commandLine()));
+    Redaction redaction = privacy.redaction().numbering(console.view(), request.directories());
     Result<ComparisonReport> shown = recipe.redacted(console.view(), finished, redaction);
     Function<String, PartitionReport> originals =
         PageCleaners.originals(finished.report(), shown.report());

@@ -129,7 +129,12 @@ public record ReportRecipe(
         ? finished
         : Results.revised(
             finished,
-            redaction.of(finished.report()).without(known),
+            redaction
+                .of(
+                    finished.report(),
+                    ComparisonReport.class,
+                    report -> Comparison.resultOf(view, report))
+                .without(known),
             new KnownInReport(known).without(redaction.ofStarts(finished)),
             report -> Comparison.resultOf(view, report));
   }

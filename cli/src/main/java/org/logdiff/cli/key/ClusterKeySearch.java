@@ -17,6 +17,7 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.key.history.KeySearch;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 import org.logdiff.live.ClusterFetch;
 import org.logdiff.live.ClusterStream;
 
@@ -62,7 +63,7 @@ final class ClusterKeySearch {
   static KeySearch omissions(ClusterFetch fetch, PartitionSelection selection) {
     List<String> failures = new ArrayList<>();
     List<String> gaps = new ArrayList<>();
-    fetch.notes().stream()
+    fetch.shownNotes().stream()
         .filter(note -> note.leavesVerdictOpen() || fetch.goneTopics().containsKey(note.what()))
         .forEach(
             note ->
@@ -70,7 +71,7 @@ final class ClusterKeySearch {
     if (selection.takesAll()) {
       fetch
           .forbiddenTopics()
-          .forEach(topic -> gaps.add("this client may not read the topic " + topic));
+          .forEach(topic -> gaps.add("this client may not read the topic " + Shown.topic(topic)));
     }
     Map<String, List<String>> partitionsByReason = new LinkedHashMap<>();
     fetch
@@ -82,11 +83,10 @@ final class ClusterKeySearch {
                     .computeIfAbsent(
                         FetchManifest.Partition.inWords(described.unread()),
                         any -> new ArrayList<>())
-                    .add(partition.toString());
+                    .add(Shown.partition(partition));
               }
             });
-    partitionsByReason.forEach(
-        (why, partitions) -> gaps.add(Words.some(partitions, 5) + ": " + why));
+    partitionsByReason.forEach((why, shown) -> gaps.add(Words.some(shown, 5) + ": " + why));
     return new KeySearch(List.of(), 0, failures, gaps);
   }
 }

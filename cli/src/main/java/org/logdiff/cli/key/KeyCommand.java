@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.KeyInquiry;
 import org.logdiff.analysis.deletion.TopicFacts;
@@ -43,7 +42,6 @@ import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.Salt;
-import org.logdiff.cli.output.redact.HiddenNames;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.live.ClusterStream;
 import org.logdiff.live.FetchSchedule;
@@ -179,7 +177,7 @@ public final class KeyCommand extends ConsoleCommand {
     List<List<Path>> brokers = brokers(given);
     detail = details.given(spec.commandLine(), console);
     if (redactingSecret != null) {
-      redact(brokers, selection);
+      redact(brokers);
     }
     decoder = schemas.decoder(console, brokers);
     KeyFilter filter = listsMisdirected ? null : filter();
@@ -205,23 +203,15 @@ public final class KeyCommand extends ConsoleCommand {
     }
   }
 
-  private void redact(List<List<Path>> brokers, PartitionSelection selection) {
+  private void redact(List<List<Path>> brokers) {
     if (showsValues || remedyScript != null) {
       throw problem(
           "--redact hides what " + (showsValues ? "--show-values" : "--remedy-script") + " shows");
     }
     salt = Optional.of(read("--redact", redactingSecret));
     redaction =
-        new Redaction(
-            salt.get(),
-            HiddenNames.of(
-                    console.view(), brokers, selection, salt.get(), false, console.brokerNames())
-                .withBrokers(
-                    brokers,
-                    HeldReplicas.of(console.view(), brokers, console.brokerNames())
-                        .replicas()
-                        .stream()
-                        .map(HeldReplicas.HeldReplica::broker)));
+        Redaction.begin(salt.get(), false, console.brokerNames())
+            .numbering(console.view(), brokers);
   }
 
   private Salt read(String option, Path file) {
@@ -230,14 +220,6 @@ public final class KeyCommand extends ConsoleCommand {
     } catch (IOException e) {
       throw problem(option + " " + file + ": " + OutputFile.reason(e));
     }
-  }
-
-  private List<Answer> shown(List<Answer> answers) {
-    return answers.stream().map(answer -> answer.rewritten(redaction::ofSentence)).toList();
-  }
-
-  private KeySearch shown(KeySearch search) {
-    return search.rewritten(redaction::ofSentence);
   }
 
   private int trace(
@@ -251,7 +233,7 @@ public final class KeyCommand extends ConsoleCommand {
           KeySearch.run(console.view(), brokers, selection, filter, limit, console.brokerNames());
       question.followInFiles(brokers, selection, found);
       question.compare(console, brokers, found);
-      return tell(found, question, redaction.of(question.diagnosis()));
+      return tell(found, question, question.diagnosis());
     }
     try (FetchedEvidence fetched = connect(selection, brokers)) {
       ClusterStream stream = fetched.stream(FetchSchedule.ALL);
@@ -277,7 +259,7 @@ public final class KeyCommand extends ConsoleCommand {
                       limit,
                       console.brokerNames(),
                       question));
-      return tell(found, question, redaction.of(withGroups(question)));
+      return tell(found, question, withGroups(question));
     }
   }
 
@@ -320,7 +302,7 @@ public final class KeyCommand extends ConsoleCommand {
       }
       limits.add(KeySearch.withoutKey(console.view(), brokers, selection, console.brokerNames()));
       inquiry.findMisdirected(brokers, selection::takes);
-      KeyDiagnosis diagnosis = redaction.of(inquiry.diagnosis());
+      KeyDiagnosis diagnosis = inquiry.diagnosis();
       for (TopicFacts topic : diagnosis.topics()) {
         limits.add(new KeySearch(List.of(), 0, List.of(), topic.unread()));
       }
@@ -338,14 +320,7 @@ public final class KeyCommand extends ConsoleCommand {
           answers,
           diagnosis,
           search,
-          text ->
-              renderer()
-                  .render(
-                      total.rewritten(redaction::ofSentence),
-                      diagnosis,
-                      shown(search),
-                      limit,
-                      text));
+          text -> renderer().render(total, diagnosis, search, limit, text));
     }
   }
 
@@ -373,10 +348,7 @@ public final class KeyCommand extends ConsoleCommand {
                 : found);
     List<Answer> answers = question.answers(diagnosis, search);
     return write(
-        () -> answers,
-        diagnosis,
-        search,
-        text -> renderer().render(shown(answers), shown(search), limit, text));
+        () -> answers, diagnosis, search, text -> renderer().render(answers, search, limit, text));
   }
 
   private int write(
@@ -388,12 +360,7 @@ public final class KeyCommand extends ConsoleCommand {
             json ->
                 JsonDocument.write(
                     KeyHistoryJson.of(
-                        shown(answers.get()),
-                        diagnosis,
-                        shown(search),
-                        tool(redaction),
-                        keys(),
-                        showsValues),
+                        answers.get(), diagnosis, search, tool(redaction), keys(), showsValues),
                     console.brokerNames(),
                     json),
             asText);

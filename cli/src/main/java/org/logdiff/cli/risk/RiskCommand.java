@@ -166,7 +166,8 @@ public final class RiskCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
+    RedactOptions.Privacy privacy =
+        redact.given(spec.commandLine(), console, request.comparison().directories());
     request =
         new RiskRequest(
             privacy.settingApart(
@@ -313,17 +314,14 @@ public final class RiskCommand extends ConsoleCommand {
             new PlannedStarts.Given(
                 given.directories(), request.config(), given.namesNodes(), console.brokerNames()),
             request.known());
-    Redaction redaction =
-        privacy.redaction(
-            console.view(),
-            request.comparison().directories(),
-            partitions.given(spec.commandLine()));
+    Redaction redaction = privacy.redaction().numbering(console.view(), given.directories());
     KeyDisclosure keys =
         new KeyDisclosure(output.showsKeys(), Optional.empty(), privacy.salt()).decodedBy(decoder);
     Result<RiskReport> shown =
         Results.revised(
             result,
-            redaction.of(report, RiskReport.class),
+            redaction.of(
+                report, RiskReport.class, each -> RiskAssessment.resultOf(console.view(), each)),
             redaction.ofStarts(result),
             each -> RiskAssessment.resultOf(console.view(), each));
     return ExitStatus.of(report).and(write(shown, keys, tool(redaction), detail)).code();

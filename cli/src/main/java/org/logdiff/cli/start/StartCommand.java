@@ -18,7 +18,6 @@ import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.readiness.StartRequest;
 import org.logdiff.analysis.readiness.Starts;
 import org.logdiff.analysis.replica.Unreadable;
-import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
@@ -159,7 +158,7 @@ public final class StartCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
+    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console, all);
     fingerprints = known.given(spec.commandLine(), console::complain);
     if (!cluster.isGiven(spec.commandLine())) {
       ComparisonRequest given = comparison(all, request.config(), privacy);
@@ -220,18 +219,10 @@ public final class StartCommand extends ConsoleCommand {
     StartReport found = result.report();
     form.reportFailures(
         console, found.failures(), found.brokers().isEmpty() && found.notExamined().isEmpty());
-    Redaction redaction =
-        privacy.redaction(
-            console.view(),
-            comparison.directories(),
-            new PartitionSelection(
-                found.brokers().stream()
-                    .flatMap(broker -> broker.absent().stream())
-                    .map(Object::toString)
-                    .toList(),
-                List.of()));
+    Redaction redaction = privacy.redaction().numbering(console.view(), comparison.directories());
     StartReport redacted =
-        redaction.of(new KnownInReport(fingerprints).without(found), StartReport.class);
+        redaction.of(
+            new KnownInReport(fingerprints).without(found), StartReport.class, Starts::resultOf);
     // A redacted report has fingerprints of its own.
     StartReport report = new KnownInReport(fingerprints).without(redacted);
     Result<StartReport> shown = Results.revised(result, report, Starts::resultOf);

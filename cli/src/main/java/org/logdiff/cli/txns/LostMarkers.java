@@ -15,6 +15,7 @@ import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.analysis.transaction.survey.BlockedPartition;
 import org.logdiff.analysis.transaction.survey.SurveyReport;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
 import org.logdiff.live.FollowerTransactions;
 import org.logdiff.live.state.ClusterState;
 import org.logdiff.live.state.StateFile;
@@ -95,7 +96,7 @@ record LostMarkers(
             each ->
                 new NotExamined(
                     null,
-                    "the other replicas of " + each.getKey(),
+                    "the other replicas of " + Shown.partition(each.getKey()),
                     "the transaction is stuck only on broker %s; --broker ID lists another replica"
                         .formatted(
                             Words.and(each.getValue().stream().map(Object::toString).toList())),
@@ -116,7 +117,9 @@ record LostMarkers(
         : List.of(
             new NotExamined(
                 null,
-                "whether the outcomes in " + Words.some(names, 3) + " are right",
+                "whether the outcomes in "
+                    + Words.some(names.stream().map(Shown::partition).toList(), 3)
+                    + " are right",
                 "the state file has a lost marker there that is not repaired; the comparison with --state has the plan",
                 true));
   }

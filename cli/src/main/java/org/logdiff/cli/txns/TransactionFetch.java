@@ -24,6 +24,7 @@ import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 import org.logdiff.live.ClusterFetch;
 import org.logdiff.live.ClusterStream;
 import org.logdiff.live.ClusterTransactions;
@@ -246,7 +247,7 @@ public final class TransactionFetch implements AutoCloseable {
   }
 
   private static String names(List<TopicPartition> partitions) {
-    return Words.some(partitions.stream().map(Object::toString).toList(), 3);
+    return Words.some(partitions.stream().map(Shown::partition).toList(), 3);
   }
 
   /** A report with the partitions that were only asked, and with those that did not answer. */
@@ -255,7 +256,15 @@ public final class TransactionFetch implements AutoCloseable {
     answer
         .unanswered()
         .forEach(
-            (partition, why) -> notes.add(new NotExamined(null, partition.toString(), why, true)));
+            (partition, why) ->
+                notes.add(
+                    new NotExamined(
+                        null,
+                        Shown.partition(partition),
+                        Shown.foreign(
+                            why,
+                            "its leader did not answer; run logdiff without --redact for the reason"),
+                        true)));
     if (evidence.isEmpty()) {
       answer
           .unmatched()
@@ -264,7 +273,7 @@ public final class TransactionFetch implements AutoCloseable {
                   notes.add(
                       new NotExamined(
                           null,
-                          name,
+                          Shown.topic(name),
                           "it does not exist, or this client may not describe it",
                           true)));
       if (answer.asked() == 0 && notes.isEmpty()) {
@@ -274,7 +283,7 @@ public final class TransactionFetch implements AutoCloseable {
       }
     }
     evidence.stream()
-        .flatMap(each -> each.fetch().notes().stream())
+        .flatMap(each -> each.fetch().shownNotes().stream())
         .forEach(
             note ->
                 notes.add(

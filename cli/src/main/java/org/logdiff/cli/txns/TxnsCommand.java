@@ -152,6 +152,8 @@ public final class TxnsCommand extends ConsoleCommand {
 
   @Mixin private RedactOptions redact;
 
+  private Redaction redaction;
+
   @Mixin private ThreadsOption threads;
 
   @Mixin private ReadingOptions reading;
@@ -176,10 +178,11 @@ public final class TxnsCommand extends ConsoleCommand {
     if (stateFile != null && !directories.isEmpty()) {
       throw problem("--state needs --bootstrap-server HOST:PORT");
     }
+    List<List<Path>> brokers = brokers(directories);
+    redaction = redact.given(spec.commandLine(), console, brokers).redaction();
     if (directories.isEmpty()) {
       return ofCluster(selection, nodeId, detail);
     }
-    List<List<Path>> brokers = brokers(directories);
     if (metrics != null) {
       return survey(brokers, selection, detail);
     }
@@ -234,14 +237,9 @@ public final class TxnsCommand extends ConsoleCommand {
       if (objection != null) {
         return refuse(objection);
       }
-      RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
       SurveyReport found =
           fetch.survey(surveyRequest(List.of(), PartitionSelection.ALL, fetch.statePartitions()));
-      return tell(
-          lost.addedTo(found),
-          fetch.directories().stream().map(List::of).toList(),
-          privacy,
-          detail);
+      return tell(lost.addedTo(found), fetch.directories().stream().map(List::of).toList(), detail);
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
@@ -265,25 +263,22 @@ public final class TxnsCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     SurveyReport found;
     try (ProgressLine progress = console.progress()) {
       found = TransactionListing.survey(console.view(), request, progress);
     }
-    return tell(found, brokers, privacy, detail);
+    return tell(found, brokers, detail);
   }
 
   /**
    * @param brokers none if a running cluster has no open transaction
    */
-  private int tell(
-      SurveyReport found, List<List<Path>> brokers, RedactOptions.Privacy privacy, Detail detail) {
+  private int tell(SurveyReport found, List<List<Path>> brokers, Detail detail) {
     found.failures().forEach(console::complain);
     if (found.failures().isEmpty() && found.isIncomplete()) {
       console.complain("not everything could be examined; what is listed may be incomplete");
     }
-    Redaction redaction =
-        privacy.redaction(console.view(), brokers, partitions.given(spec.commandLine()), found);
+    redaction.numbering(console.view(), brokers);
     SurveyReport report = redaction.of(found, SurveyReport.class);
     Result<SurveyReport> result = OpenTransactionResults.of(console.view(), report);
     ExitStatus status = report.isIncomplete() ? ExitStatus.NOT_DONE : ExitStatus.CLEAN;
@@ -324,7 +319,6 @@ public final class TxnsCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     TransactionsReport report;
     try (ProgressLine progress = console.progress()) {
       report =
@@ -336,7 +330,7 @@ public final class TxnsCommand extends ConsoleCommand {
     if (report.failures().isEmpty() && report.isIncomplete()) {
       console.complain("not everything could be examined; what is listed may be wrong");
     }
-    Redaction redaction = privacy.redaction(console.view(), request, report);
+    redaction.numbering(console.view(), List.of(request.directories()));
     return ExitStatus.of(report)
         .and(
             write(redaction.of(report, TransactionsReport.class), request, tool(redaction), detail))
@@ -354,7 +348,6 @@ public final class TxnsCommand extends ConsoleCommand {
       console.complain(objection);
       return ExitStatus.NOT_DONE;
     }
-    RedactOptions.Privacy privacy = redact.given(spec.commandLine(), console);
     WholeTransactionsReport found =
         WholeTransactions.run(
             console.view(),
@@ -364,8 +357,6 @@ public final class TxnsCommand extends ConsoleCommand {
             limit,
             console.brokerNames());
     found.failures().forEach(console::complain);
-    Redaction redaction =
-        privacy.redaction(console.view(), brokers, Optional.ofNullable(transactionalId), found);
     WholeTransactionsReport report = redaction.of(found, WholeTransactionsReport.class);
     boolean written =
         output.write(

@@ -62,7 +62,8 @@ final class NewComparison implements Verifier.Comparer {
     Optional<Salt> secret = salt.filter(any -> document.path("isRedacted").booleanValue());
     ReportRecipe recipe = request.recipe(brokers, config, logs, names);
     boolean isIncident = EvidenceSchema.isIncident(document);
-    RedactOptions.Privacy privacy = new RedactOptions.Privacy(secret, false, names);
+    Redaction redaction = request.redaction(brokers, secret, names);
+    RedactOptions.Privacy privacy = new RedactOptions.Privacy(secret, redaction);
     recipe =
         recipe.withRequest(
             privacy.settingApart(
@@ -70,7 +71,6 @@ final class NewComparison implements Verifier.Comparer {
                 privacy.settingApart(
                     recipe.known(),
                     recipe.request().withLosses(ScratchFile.forLosses(!isIncident)))));
-    Redaction redaction = request.redaction(brokers, secret, names);
     Result<ComparisonReport> compared;
     try (ProgressLine progress = console.progress()) {
       compared = Comparison.result(console.view(), recipe.request(), progress);
@@ -80,7 +80,7 @@ final class NewComparison implements Verifier.Comparer {
           new ReportRecipe(
               recipe.request(),
               recipe.requiresAllReplicas(),
-              knownIn(document, redaction.of(compared.report())),
+              knownIn(document, redaction.of(compared.report(), ComparisonReport.class)),
               List.of());
     }
     Instant at = startOf(document);

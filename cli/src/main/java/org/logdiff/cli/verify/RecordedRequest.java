@@ -23,7 +23,6 @@ import org.logdiff.cli.option.BrokerLogsOption;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.EvidenceOptions;
 import org.logdiff.cli.option.PartitionOptions;
-import org.logdiff.cli.option.RedactOptions;
 import org.logdiff.cli.option.StatementOptions;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.Salt;
@@ -235,8 +234,9 @@ final class RecordedRequest {
   }
 
   Redaction redaction(List<List<Path>> brokers, Optional<Salt> salt, BrokerNames names) {
-    return new RedactOptions.Privacy(salt, redactsTopics, names)
-        .redaction(view, brokers, selection);
+    return salt.map(secret -> Redaction.begin(secret, redactsTopics, names))
+        .orElse(Redaction.NONE)
+        .numbering(view, brokers);
   }
 
   KeyDisclosure keys(Optional<Salt> salt) {

@@ -17,7 +17,7 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.Salt;
-import org.logdiff.cli.output.redact.HiddenNames;
+import org.logdiff.cli.output.redact.Pseudonyms;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine.ParameterException;
@@ -65,7 +65,7 @@ final class Verifier {
   Verification verify(List<List<Path>> brokers, Comparer comparer) {
     List<Path> directories = brokers.stream().flatMap(List::stream).toList();
     UnaryOperator<String> reveal =
-        salt.map(secret -> HiddenNames.revealing(view, directories, secret))
+        salt.map(secret -> Pseudonyms.revealing(view, directories, secret))
             .orElse(UnaryOperator.identity());
     DocumentCheck inside = new DocumentCheck();
     FilesCheck outside = new FilesCheck(view, directories, salt, reveal);
@@ -119,9 +119,11 @@ final class Verifier {
     JsonNode today = comparer.compare(document, request, brokers.get());
     Set<String> found = new HashSet<>(fingerprints(today));
     reproduced = (int) fingerprints(document).stream().filter(found::contains).count();
-    Relocation relocation = new Relocation(document, today);
+    JsonNode claimed =
+        salt.isPresent() && !isOfThisBuild ? EarlierRedaction.updated(document) : document;
+    Relocation relocation = new Relocation(claimed, today);
     List<Problem> differences =
-        new ArrayList<>(Differences.of(document, today, relocation, isOfThisBuild));
+        new ArrayList<>(Differences.of(claimed, today, relocation, isOfThisBuild));
     if (isOfThisBuild && !request.hasRequest()) {
       differences.add(0, new Problem("/request", "the report lacks it"));
     }

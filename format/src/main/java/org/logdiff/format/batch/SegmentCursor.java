@@ -8,6 +8,7 @@ import org.logdiff.format.BigEndian;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.FormatLimits;
+import org.logdiff.format.Internal;
 import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
@@ -92,6 +93,7 @@ public final class SegmentCursor {
   private long position;
   private long length;
   private Damage damage;
+  private Damage overflow;
 
   /** Whether the current batch is of magic 0 or 1, and what is then not in its header. */
   private boolean isLegacy;
@@ -482,7 +484,9 @@ public final class SegmentCursor {
     // Last, because the offsets of a segment that has really overflowed are in order.
     if (segmentBaseOffset != NO_OFFSET && last - segmentBaseOffset > Integer.MAX_VALUE) {
       String largest = "at most " + (segmentBaseOffset + Integer.MAX_VALUE);
-      return wrongOffset(DamageKind.FIELD, field, largest, size);
+      SpanKind damaged = wrongOffset(DamageKind.FIELD, field, largest, size);
+      overflow = damage;
+      return damaged;
     }
     return null;
   }
@@ -799,6 +803,12 @@ public final class SegmentCursor {
   /** What is wrong; null unless the span is damaged. */
   public Damage damage() {
     return damage;
+  }
+
+  /** Whether the damage is an offset that lies too far above the segment's base offset. */
+  @Internal
+  public boolean hasOffsetOverflow() {
+    return damage != null && damage.equals(overflow);
   }
 
   /**

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.zip.Checksum;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The part of a {@code .log} file that is in memory: a block that moves along, replaced by a larger
@@ -281,7 +282,7 @@ final class SegmentWindow {
     length = kept + n;
     if (length < wanted) {
       throw new EOFException(
-          file.path()
+          Shown.path(file.path())
               + ": had "
               + file.sizeBytes()
               + " bytes when it was opened and now ends at position "

@@ -8,6 +8,7 @@ import java.util.List;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * A line of a small text file.
@@ -62,7 +63,7 @@ record TextLine(int position, int length, String text, String shown, boolean isE
 
   private static String show(byte[] file, int start, int length) {
     String shown = Bytes.copyOf(file, start, Math.min(length, SHOWN_BYTES)).toString();
-    return length > SHOWN_BYTES ? shown + "..." : shown;
+    return Shown.foreign(length > SHOWN_BYTES ? shown + "..." : shown);
   }
 
   /** The text, or an empty one that no grammar accepts. */

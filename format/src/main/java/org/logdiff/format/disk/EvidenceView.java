@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.logdiff.format.Internal;
 import org.logdiff.format.failure.FailedReads;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The file system as one run sees it: the archives that the run has unpacked, the files that it
@@ -211,7 +212,11 @@ public final class EvidenceView implements AutoCloseable {
     try (ReadOnlyFile file = open(path)) {
       if (file.sizeBytes() > limitBytes) {
         throw new IOException(
-            path + ": " + file.sizeBytes() + " bytes, more than the limit of " + limitBytes);
+            Shown.path(path)
+                + ": "
+                + file.sizeBytes()
+                + " bytes, more than the limit of "
+                + limitBytes);
       }
       byte[] bytes = new byte[(int) file.sizeBytes()];
       file.readFully(bytes, 0, bytes.length, 0);

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import org.logdiff.format.Internal;
 import org.logdiff.format.failure.FailedReads;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The one door to the evidence. Every file is opened here, for reading only; directories are listed
@@ -196,7 +197,7 @@ public final class ReadOnlyFile implements Closeable {
     BasicFileAttributes attributes = attributes(path);
     if (!attributes.isRegularFile()) {
       throw new IOException(
-          path
+          Shown.path(path)
               + (attributes.isDirectory()
                   ? ": expected a file, found a directory"
                   : ": expected a file, found a pipe, a socket or a device; it was not opened"));
@@ -348,7 +349,7 @@ public final class ReadOnlyFile implements Closeable {
 
   private static IOException leadsNowhere(Path path, FileSystemException e) {
     return new IOException(
-        path
+        Shown.path(path)
             + (e instanceof NoSuchFileException
                 ? ": a broken symbolic link"
                 : ": a symbolic link that cannot be followed: " + e.getReason()),
@@ -427,7 +428,12 @@ public final class ReadOnlyFile implements Closeable {
           failedReads.add(path, e, true);
         }
         throw new IOException(
-            path + ": cannot read at position " + (position + done) + ": " + e.getMessage(), e);
+            Shown.path(path)
+                + ": cannot read at position "
+                + (position + done)
+                + ": "
+                + e.getMessage(),
+            e);
       }
       if (n < 0) {
         break;
@@ -505,7 +511,7 @@ public final class ReadOnlyFile implements Closeable {
     int n = read(into, at, length, position);
     if (n < length) {
       throw new EOFException(
-          path
+          Shown.path(path)
               + ": ends at position "
               + (position + n)
               + ", wanted "

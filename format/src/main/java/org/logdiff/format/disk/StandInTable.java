@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.logdiff.format.disk.StandIns.StandIn;
 import org.logdiff.format.disk.StandIns.Unpacking;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The stand-ins of one {@link EvidenceView}. They show evidence under the names that a broker
@@ -104,7 +105,9 @@ final class StandInTable {
     Optional<String> refusal = source.flatMap(this::refusal);
     if (refusal.isPresent()) {
       throw new IOException(
-          shown.resolveSibling(source.get().getFileName()) + ": " + refusal.get());
+          Shown.path(shown.resolveSibling(source.get().getFileName()))
+              + ": "
+              + Shown.foreign(refusal.get()));
     }
   }
 

@@ -27,7 +27,6 @@ import org.logdiff.live.state.Symptoms.Transaction;
  * @param stored the findings of that partition
  */
 record StoredMarkers(List<StoredFindings> stored) {
-  private static final String UNKNOWN_MARKER = "the transaction marker (COMMIT or ABORT)";
 
   PartitionReport addedTo(PartitionReport report) {
     if (stuck().findAny().isEmpty()) {
@@ -72,7 +71,7 @@ record StoredMarkers(List<StoredFindings> stored) {
         finding.candidateOffsets(),
         finding.key(),
         finding.producerId(),
-        finding.summary().replace(UNKNOWN_MARKER, "the " + marker + " marker"),
+        finding.summary() + "; an earlier run found that it is the " + marker + " marker",
         reasoning,
         finding.assumptions(),
         finding.effects(),

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * One line of a partition's account: offsets that are in one location for one reason. This is the
@@ -91,7 +92,7 @@ public record Entry(
                   + " .log.deleted "
                   + (segments.size() == 1 ? "file" : "files");
           case STRAY_DIRECTORY, DELETE_DIRECTORY, FUTURE_DIRECTORY ->
-              "in " + directory.getFileName();
+              "in " + Shown.fileName(directory);
           case TIERED_STORAGE -> "only in tiered storage";
           case OTHER_REPLICA -> "only on another replica";
           case NOWHERE -> "in no segment";

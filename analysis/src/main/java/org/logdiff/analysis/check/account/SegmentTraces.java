@@ -23,6 +23,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.privacy.Shown;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
@@ -100,7 +101,7 @@ public final class SegmentTraces {
             .or(() -> byOwnFiles(replica, gap).map(Entry::why));
     return why.isEmpty() && isCutShort(before, gap.first())
         ? Optional.of(
-            before.log().path().getFileName() + " ends before the batches that its indexes name")
+            Shown.fileName(before.log().path()) + " ends before the batches that its indexes name")
         : why;
   }
 

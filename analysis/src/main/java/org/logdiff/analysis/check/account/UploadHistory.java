@@ -21,6 +21,7 @@ import org.logdiff.format.message.InternalTopic;
 import org.logdiff.format.message.MessageReading;
 import org.logdiff.format.message.MessageValue;
 import org.logdiff.format.message.RecordReading;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * How far tiered storage has each partition, by the partitions of {@code __remote_log_metadata}
@@ -83,7 +84,7 @@ public final class UploadHistory {
       notes.add(
           new NotExamined(
               null,
-              directory.path().toString(),
+              Shown.path(directory.path()),
               "some entries cannot be read, so an upload may have ended that is shown as unfinished",
               true));
     }

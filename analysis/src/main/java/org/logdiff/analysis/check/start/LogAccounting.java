@@ -20,6 +20,7 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Holds the account of a partition directory against what the broker serves after it has loaded
@@ -260,7 +261,7 @@ public final class LogAccounting {
             : files.get(0),
         entry.offsets(),
         entry.why(),
-        files.stream().map(file -> file.getFileName().toString()).toList(),
+        files.stream().map(Shown::fileName).toList(),
         null);
   }
 }

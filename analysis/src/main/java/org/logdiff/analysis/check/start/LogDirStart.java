@@ -34,6 +34,7 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * What a broker does with one log dir when it starts. Source: {@code
@@ -305,7 +306,7 @@ public final class LogDirStart {
             entry.offsets(),
             "it holds %s (%s)%s; %s"
                 .formatted(
-                    partition,
+                    Shown.partition(partition),
                     PartitionCopy.of(listing.view(), entry.directory(), partition).extent(),
                     hasNoId ? " and has no partition.metadata" : "",
                     entry.why()))

@@ -15,6 +15,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * What a partition directory holds, to say what is at stake.
@@ -81,7 +82,7 @@ record RecordCount(
   public String toString() {
     return "%s: %s, offsets %d to %d%s"
         .formatted(
-            directory.getFileName(),
+            Shown.fileName(directory),
             total(List.of(this)),
             offsets.first(),
             offsets.last(),

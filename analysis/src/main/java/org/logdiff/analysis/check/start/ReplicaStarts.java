@@ -21,6 +21,7 @@ import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * What goes wrong when the brokers of a compared partition start.
@@ -111,7 +112,7 @@ public record ReplicaStarts(
             hazard ->
                 new NotExamined(
                     null,
-                    hazard.path().getFileName().toString(),
+                    Shown.fileName(hazard.path()),
                     "missing or unusable on all replicas, so probably it was not copied; if the brokers lack it too, run logdiff start before you start them",
                     false))
         .forEach(notes::add);

@@ -23,6 +23,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Makes findings of hazards, the same for all commands.
@@ -79,13 +80,11 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
     }
     String happens = HazardWords.happens(hazard);
     boolean isOfMany = partition.equals(LOG_DIR) && !hazard.details().isEmpty();
+    boolean isInPartition = !partition.equals(LOG_DIR) && !hazard.path().endsWith(partition);
     String file =
-        isOfMany
-            ? ""
-            : (partition.equals(LOG_DIR) || hazard.path().endsWith(partition)
-                    ? ""
-                    : partition + "/")
-                + hazard.path().getFileName();
+        isOfMany ? "" : (isInPartition ? partition + "/" : "") + hazard.path().getFileName();
+    String shownFile =
+        (isInPartition ? Shown.partition(partition) + "/" : "") + Shown.fileName(hazard.path());
     OffsetRange offsets = hazard.offsets();
     Invariant invariant = hazard.invariant();
     return Optional.of(
@@ -99,7 +98,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                     null,
                     0),
                 broker,
-                isOfMany || invariant != null ? happens : file + ": " + happens)
+                isOfMany || invariant != null ? happens : shownFile + ": " + happens)
             .confidence(Confidence.DERIVED)
             .among(offsets == null ? null : offsets.first(), Stream.ofNullable(offsets).toList())
             .reasoning(
@@ -107,7 +106,7 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
                         Stream.of(
                             new Step(
                                 Confidence.DERIVED,
-                                SlimCopies.of(view).originalOf(hazard.path())
+                                Shown.path(SlimCopies.of(view).originalOf(hazard.path()))
                                     + ": "
                                     + (invariant == null
                                         ? hazard.seen()

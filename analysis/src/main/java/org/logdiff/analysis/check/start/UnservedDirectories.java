@@ -20,6 +20,7 @@ import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Directories with records that the metadata does not place on their broker. There is one hazard
@@ -111,7 +112,9 @@ public final class UnservedDirectories {
                   "%s of %s (%d %s%s)"
                       .formatted(
                           RecordCount.total(all.stream().map(Unserved::count).toList()),
-                          Words.some(List.copyOf(topics), TOPICS_NAMED),
+                          Words.some(
+                              List.copyOf(topics).stream().map(Shown::topic).toList(),
+                              TOPICS_NAMED),
                           all.size(),
                           all.size() == 1 ? "directory" : "directories",
                           deletedAt(all)),

@@ -9,6 +9,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * What a cleaner cannot get past between its first dirty offset and the active segment.
@@ -61,7 +62,7 @@ public record UncleanableBatch(boolean isDamaged, String observation) {
   private static UncleanableBatch damaged(Replica replica, Segment segment, SegmentCursor span) {
     return new UncleanableBatch(
         true,
-        segment.log().path().getFileName()
+        Shown.fileName(segment.log().path())
             + " is damaged at position "
             + replica.originalPosition(segment.log().path(), span.position())
             + ": the cleaner marks a damaged partition as uncleanable");

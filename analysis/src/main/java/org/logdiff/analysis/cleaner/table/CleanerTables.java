@@ -41,6 +41,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /** Reads the replicas of compared partitions again, to make their tables. */
 public final class CleanerTables {
@@ -191,7 +192,7 @@ public final class CleanerTables {
             () ->
                 new IOException(
                     failures.isEmpty()
-                        ? directory + ": has no segment"
+                        ? Shown.path(directory) + ": has no segment"
                         : String.join("; ", failures)));
   }
 

@@ -11,6 +11,7 @@ import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Leaves aside what a broker that is away still holds though the cluster has it there no longer. It
@@ -89,6 +90,6 @@ public final class PlacedReplicas {
   }
 
   private void leaveAside(ReplicaSource source, String why) {
-    notes.add(new NotExamined(source.name(), partition.toString(), why, false));
+    notes.add(new NotExamined(source.name(), Shown.partition(partition), why, false));
   }
 }

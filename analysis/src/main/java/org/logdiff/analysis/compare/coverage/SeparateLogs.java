@@ -20,6 +20,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Tells whether directories with different ids, compared all the same, are replicas of one log.
@@ -66,7 +67,7 @@ public final class SeparateLogs {
         return Optional.of(
             new NotExamined(
                 null,
-                draft.partition(),
+                Shown.partition(draft.partition()),
                 logs.get(0).name()
                     + " and "
                     + other.name()

@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.format.privacy.Shown;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
@@ -91,7 +92,7 @@ public record MarkerPlace(
                 + " went offline with log end offset "
                 + open.offset()
                 + " ("
-                + open.file().getFileName()
+                + Shown.fileName(open.file())
                 + ")");
         remaining = narrowed;
       }

@@ -15,6 +15,7 @@ import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Where a tombstone was that nobody holds any more (docs/internals/semantics.md, section 6).
@@ -122,7 +123,7 @@ public record TombstonePlace(
                 + " went offline with log end offset "
                 + cutOff.offset()
                 + " ("
-                + cutOff.file().getFileName()
+                + Shown.fileName(cutOff.file())
                 + ")");
       }
     }

@@ -18,6 +18,7 @@ import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.privacy.Shown;
 
 /** The files of a replica as they were when the comparison began, and what has become of them. */
 public final class ExaminedFiles {
@@ -99,7 +100,7 @@ public final class ExaminedFiles {
     try {
       return digest.of(view, file);
     } catch (IOException e) {
-      failures.add("no SHA-256 of " + file + ": " + e.getMessage());
+      failures.add("no SHA-256 of " + Shown.path(file) + ": " + Shown.message(e));
       return null;
     }
   }

@@ -17,6 +17,7 @@ import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.privacy.Shown;
 
 /** Reads back what lies at the places that findings name. */
 public final class ExhibitReader {
@@ -104,7 +105,7 @@ public final class ExhibitReader {
       }
       return exhibit.with(recent.get(place));
     } catch (IOException e) {
-      failures.add("the evidence could not be read again: " + e.getMessage());
+      failures.add("the evidence could not be read again: " + Shown.message(e));
       return exhibit;
     }
   }

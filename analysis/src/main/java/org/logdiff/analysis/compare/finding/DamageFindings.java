@@ -34,6 +34,7 @@ import org.logdiff.analysis.report.Step;
 import org.logdiff.format.Damage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /** Turns damaged stretches of logs into findings (docs/internals/semantics.md, 5.3 q). */
 final class DamageFindings {
@@ -64,7 +65,7 @@ final class DamageFindings {
     steps.add(
         new Step(
             Confidence.OBSERVED,
-            span.file().getFileName()
+            Shown.fileName(span.file())
                 + ", position "
                 + position
                 + ": "

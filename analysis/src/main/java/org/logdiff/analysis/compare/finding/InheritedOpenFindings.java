@@ -27,6 +27,7 @@ import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.OpenAtLogEnd;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.UnexplainedOpen;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Tells why a replica's last stable offset is held by a transaction of which the logs have little
@@ -72,7 +73,8 @@ public final class InheritedOpenFindings {
     String name = context.name(stuck.replica());
     OpenAtLogEnd open = stuck.open();
     String notOpen = "it is not open on " + context.names(stuck.notOpenMask());
-    String list = "logdiff txns DIR --partition " + context.partition() + " --open";
+    String list =
+        "logdiff txns DIR --partition " + Shown.partition(context.partition()) + " --open";
     String why =
         switch (stuck.reason()) {
           case MAY_BE_RUNNING ->

@@ -29,6 +29,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Findings about logs as such (docs/internals/semantics.md, 5.3): gaps without a cleaner (p),
@@ -277,7 +278,7 @@ public final class LogFindings {
       notes.add(
           new NotExamined(
               context.name(span.replica()),
-              span.file().getFileName()
+              Shown.fileName(span.file())
                   + ", position "
                   + context
                       .replicas()

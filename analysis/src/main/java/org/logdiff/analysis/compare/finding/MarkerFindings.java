@@ -41,6 +41,7 @@ import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.format.privacy.Shown;
 
 /** Turns lost end markers, and outcomes that keys contradict, into findings. */
 public final class MarkerFindings {
@@ -376,7 +377,8 @@ public final class MarkerFindings {
             end.offset(),
             isFull ? "the marker" : "the empty control batch that is left of the marker");
       } catch (IOException e) {
-        notes.add(new NotExamined(context.name(r), "offset " + end.offset(), e.getMessage(), true));
+        notes.add(
+            new NotExamined(context.name(r), "offset " + end.offset(), Shown.message(e), true));
       }
     }
   }

@@ -29,6 +29,7 @@ import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Tells of logs that part, and of unclean elections that have left no parting
@@ -63,14 +64,15 @@ public final class PartingFindings {
             FindingKind.CONFLICTING_RECORD,
             parting,
             "%s has records of %s in place of this partition's, from offset %d on"
-                .formatted(name, parting.original(), parting.offset()))
+                .formatted(name, Shown.partition(parting.original()), parting.offset()))
         .confidence(Confidence.DERIVED)
         .reasoning(
             List.of(
                 seen(parting),
                 new Step(
                     Confidence.OBSERVED,
-                    "its segments there are byte for byte those of " + parting.original(),
+                    "its segments there are byte for byte those of "
+                        + Shown.partition(parting.original()),
                     "5.3 n")))
         .effects(
             List.of(

@@ -17,6 +17,7 @@ import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Completes the questions of a run with what follows from the answers that no partition
@@ -133,7 +134,8 @@ public final class RunAnswers {
         : List.of(
             "The evidence shows an unclean election in "
                 + Words.some(
-                    unclean.stream().map(PartitionDraft::partition).toList(), CLAUSES_SHOWN)
+                    unclean.stream().map(PartitionDraft::partition).map(Shown::partition).toList(),
+                    CLAUSES_SHOWN)
                 + ", so --no-unclean-election is refused unless --topic selects only other topics.");
   }
 
@@ -219,7 +221,9 @@ public final class RunAnswers {
     return partitions.size() == asking.size()
         ? ""
         : " in "
-            + (partitions.size() > 2 ? partitions.size() + " partitions" : Words.and(partitions));
+            + (partitions.size() > 2
+                ? partitions.size() + " partitions"
+                : Words.and(partitions.stream().map(Shown::partition).toList()));
   }
 
   private String condition(Optional<Set<String>> away) {

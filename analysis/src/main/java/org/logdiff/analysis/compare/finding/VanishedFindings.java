@@ -25,6 +25,7 @@ import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.EndMissedByIndex;
 import org.logdiff.analysis.transaction.VanishedTransaction;
 import org.logdiff.format.index.AbortedTxn;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Findings about COMMITs that were lost although nothing of their transaction is left: the
@@ -109,7 +110,7 @@ public final class VanishedFindings {
                         + " ends data from offset "
                         + own.firstOffset()
                         + " on according to "
-                        + indexes.own().file().getFileName()
+                        + Shown.fileName(indexes.own().file())
                         + " of "
                         + replica.name()
                         + ", but only from "

@@ -55,6 +55,7 @@ import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /** Compares the replicas of one partition: from opening its files to what is reported of it. */
 public final class PartitionJob {
@@ -160,13 +161,17 @@ public final class PartitionJob {
         }
         notes.add(
             new NotExamined(
-                null, partition.toString(), "compared although its topic ids differ", false, true));
+                null,
+                Shown.partition(partition),
+                "compared although its topic ids differ",
+                false,
+                true));
       }
       topicId = ids.values().stream().findFirst().orElse(null);
       open(placed, listings, topicId, replicas);
       if (replicas.size() < 2 || replicas.size() > MOST_REPLICAS) {
         failures.add(
-            partition
+            Shown.partition(partition)
                 + (replicas.size() < 2
                     ? ": fewer than two replicas could be opened"
                     : ": more than " + MOST_REPLICAS + " replicas cannot be compared at once"));
@@ -179,8 +184,8 @@ public final class PartitionJob {
         draft = compare(replicas, listings, topicId, new SeparateLogs(placed, ids), share);
       }
     } catch (IOException e) {
-      failures.add(partition + ": " + Unreadable.why(e));
-      notes.add(new NotExamined(null, partition.toString(), Unreadable.why(e), true));
+      failures.add(Shown.partition(partition) + ": " + Unreadable.why(e));
+      notes.add(new NotExamined(null, Shown.partition(partition), Unreadable.why(e), true));
       draft = empty(topicId);
     } finally {
       close(replicas);
@@ -420,9 +425,11 @@ public final class PartitionJob {
                         replica, source.logDir(), work.witnesses().metadata(), configuration))
             .ifPresent(replicas::add);
       } catch (IOException e) {
-        failures.add(partition + " on " + source.name() + ": " + Unreadable.why(e));
+        failures.add(
+            Shown.partition(partition) + " on " + source.name() + ": " + Unreadable.why(e));
         notes.add(
-            new NotExamined(source.name(), source.directory().toString(), Unreadable.why(e), true));
+            new NotExamined(
+                source.name(), Shown.path(source.directory()), Unreadable.why(e), true));
       }
     }
     notes.addAll(CompactedLogStart.notes(replicas, configuration));
@@ -433,10 +440,11 @@ public final class PartitionJob {
     work.witnesses().stopped().violationsIn(partition).forEach(each -> notes.add(each.note()));
     String why = "none of the other directories has the current replica of it";
     if (work.request().partitions().contains(partition.toString())) {
-      failures.add(partition + ": " + why);
+      failures.add(Shown.partition(partition) + ": " + why);
     } else {
       placed.forEach(
-          source -> notes.add(new NotExamined(source.name(), partition.toString(), why, false)));
+          source ->
+              notes.add(new NotExamined(source.name(), Shown.partition(partition), why, false)));
     }
   }
 
@@ -444,7 +452,7 @@ public final class PartitionJob {
     Map<String, List<String>> names = new LinkedHashMap<>();
     ids.forEach(
         (source, id) -> names.computeIfAbsent(id, i -> new ArrayList<>()).add(source.name()));
-    return partition
+    return Shown.partition(partition)
         + ": the topic ids differ: "
         + names.entrySet().stream()
             .map(e -> String.join(", ", e.getValue()) + " topic id " + e.getKey())
@@ -482,7 +490,7 @@ public final class PartitionJob {
       try {
         replica.close();
       } catch (IOException e) {
-        failures.add(replica.directory() + ": " + Unreadable.why(e));
+        failures.add(Shown.path(replica.directory()) + ": " + Unreadable.why(e));
       }
     }
   }

@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.job;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The operator's statement is about brokers, so a partition that contradicts it refutes it for the
@@ -20,7 +21,7 @@ public final class RefutedStatement {
         .flatMap(
             draft ->
                 draft.premises().contradictions().stream()
-                    .map(clause -> "in " + draft.partition() + ", " + clause))
+                    .map(clause -> "in " + Shown.partition(draft.partition()) + ", " + clause))
         .toList();
   }
 

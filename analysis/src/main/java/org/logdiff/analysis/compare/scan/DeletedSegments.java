@@ -29,6 +29,7 @@ import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Segments that cleaners have replaced and brokers not yet deleted. They may still hold a tombstone
@@ -64,7 +65,7 @@ public final class DeletedSegments implements AutoCloseable {
 
     /** The replica and its file. */
     public String where() {
-      return replica + " (" + file.getFileName() + ")";
+      return replica + " (" + Shown.fileName(file) + ")";
     }
   }
 
@@ -221,9 +222,7 @@ public final class DeletedSegments implements AutoCloseable {
             }
           }
         } catch (IOException e) {
-          notes.add(
-              new NotExamined(
-                  replica.name(), file.getFileName().toString(), e.getMessage(), false));
+          notes.add(new NotExamined(replica.name(), Shown.fileName(file), Shown.message(e), false));
         }
       }
     }

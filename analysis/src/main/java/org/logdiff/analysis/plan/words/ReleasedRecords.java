@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -33,10 +34,7 @@ import org.logdiff.analysis.report.Words;
 public final class ReleasedRecords {
   private static final List<String> NOTHING = List.of("Nothing needs to be done.");
 
-  /**
-   * The step itself names all groups. That would repeat them for each finding, and where redaction
-   * does not look for them.
-   */
+  /** The step itself names all groups. That would repeat them for each finding. */
   private static final String COMMIT_AGAIN =
       "Stop the group's consumers, and set its offsets again with kafka-consumer-groups.sh --reset-offsets. Leave out each partition for which --describe shows a current offset. The plan has the commands.";
 
@@ -52,6 +50,24 @@ public final class ReleasedRecords {
     return partition.assessment().findings().stream()
         .map(finding -> finding.withRemedy(remedies.getOrDefault(finding, NOTHING)))
         .toList();
+  }
+
+  /** The remedies of findings by fingerprint, and those of {@code risk} by partition. */
+  public record Remedies(
+      Map<String, List<String>> ofFindings, Function<String, List<OverallRemedy.Step>> ofRisks) {
+    public static final Remedies NONE = new Remedies(Map.of(), any -> List.of());
+  }
+
+  public static Remedies remedies(List<PartitionResult> partitions) {
+    Map<String, List<String>> ofFindings = new HashMap<>();
+    Map<String, PartitionResult> byName = new HashMap<>();
+    for (PartitionResult partition : partitions) {
+      byName.put(partition.assessment().partition(), partition);
+      if (!partition.assessment().findings().isEmpty()) {
+        findings(partition).forEach(each -> ofFindings.put(each.fingerprint(), each.remedy()));
+      }
+    }
+    return new Remedies(ofFindings, name -> steps(byName.get(name).plan()));
   }
 
   /** The report that a result was made from, with the result's {@link #findings}. */

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * What became of something that was given: a path, or an entry of a log dir.
@@ -43,13 +44,17 @@ public record GivenEntry(Path path, Use use, String why, boolean mayHideFault) {
                 new GivenEntry(
                     path,
                     Use.USED_WITH_REMARK,
-                    Stream.concat(archive.trouble().stream(), archive.remarks().stream())
-                        .collect(Collectors.joining("; ")),
+                    Shown.foreign(
+                        Stream.concat(archive.trouble().stream(), archive.remarks().stream())
+                            .collect(Collectors.joining("; ")),
+                        archive.trouble().isEmpty()
+                            ? "the archive was unpacked"
+                            : "the archive was not unpacked completely; run logdiff without --redact for the reason"),
                     !archive.trouble().isEmpty()));
   }
 
   /** For the list of what was not examined, or not as it was given. */
   NotExamined note() {
-    return new NotExamined(null, path.toString(), why, mayHideFault, use != Use.NOT_USED);
+    return new NotExamined(null, Shown.path(path), why, mayHideFault, use != Use.NOT_USED);
   }
 }

@@ -19,6 +19,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
+import org.logdiff.analysis.replica.slim.UnmarkedSentences;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
@@ -26,6 +27,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.StandIns;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Takes what is given to a command, in whatever form people bring it, and finds the log dirs and
@@ -56,17 +58,28 @@ public final class Intake {
    */
   public static Intake of(EvidenceView view, List<List<Path>> given) {
     Intake intake = new Intake(view);
+    intake.nameDirectories(intake.find(given));
+    return intake;
+  }
+
+  /** The directories of all brokers. The view gets no names for renamed partition directories. */
+  public static List<Path> directoriesIn(EvidenceView view, List<List<Path>> given) {
+    Intake intake = new Intake(view);
+    intake.find(given);
+    return intake.brokers.stream().flatMap(List::stream).toList();
+  }
+
+  private List<Place> find(List<List<Path>> given) {
     List<Place> places = new ArrayList<>();
     List<List<Path>> found = new ArrayList<>();
     for (List<Path> argument : given) {
-      for (List<Place> broker : intake.brokersIn(argument, given.size() == 1)) {
+      for (List<Place> broker : brokersIn(argument, given.size() == 1)) {
         found.add(broker.stream().map(Place::path).toList());
         places.addAll(broker);
       }
     }
-    intake.brokers.addAll(SameNode.joined(view, found));
-    intake.nameDirectories(places);
-    return intake;
+    brokers.addAll(SameNode.joined(view, found));
+    return places;
   }
 
   /**
@@ -120,7 +133,7 @@ public final class Intake {
           .ifPresent(
               copy -> {
                 ofManifests.add(
-                    new NotExamined(null, place.path().toString(), copy.remark(), false, true));
+                    new NotExamined(null, Shown.path(place.path()), copy.remark(), false, true));
                 copy.manifest()
                     .notes()
                     .forEach(
@@ -128,14 +141,17 @@ public final class Intake {
                             ofManifests.add(
                                 new NotExamined(
                                     null,
-                                    note.what(),
-                                    note.why() + " (when " + place.path() + " was collected)",
+                                    UnmarkedSentences.subject(note.what()),
+                                    UnmarkedSentences.shown(note.why())
+                                        + " (when "
+                                        + Shown.path(place.path())
+                                        + " was collected)",
                                     note.leavesVerdictOpen(),
                                     note.isRemark())));
               });
       return true;
     } catch (IOException e) {
-      failures.add(place.path() + ": " + e.getMessage());
+      failures.add(Shown.path(place.path()) + ": " + Shown.message(e));
       return false;
     }
   }
@@ -143,7 +159,7 @@ public final class Intake {
   /** The brokers of one fetch have the same notes, which are told once. */
   private void note(FetchManifest manifest) {
     manifest
-        .notes()
+        .shownNotes()
         .forEach(
             note ->
                 ofManifests.add(
@@ -172,7 +188,7 @@ public final class Intake {
         return refuseRedpanda(path);
       }
       if (finder.hasGivenUp()) {
-        failures.add(path + ": has too many directories to search; name the log dirs");
+        failures.add(Shown.path(path) + ": has too many directories to search; name the log dirs");
         put(GivenEntry.notUsed(path, "", true));
         return List.of();
       }
@@ -189,13 +205,13 @@ public final class Intake {
       return List.of(unknown); // who reads it says so
     } catch (IOException e) {
       put(GivenEntry.notUsed(path, "", true));
-      failures.add(path + ": " + e.getMessage());
+      failures.add(Shown.path(path) + ": " + Shown.message(e));
       return List.of();
     }
   }
 
   private List<Place> refuseRedpanda(Path path) {
-    failures.add(path + ": " + RedpandaFiles.REFUSAL);
+    failures.add(Shown.path(path) + ": " + RedpandaFiles.REFUSAL);
     put(GivenEntry.notUsed(path, "", true));
     return List.of();
   }
@@ -209,7 +225,7 @@ public final class Intake {
             : "contains "
                 + found.stream()
                     .limit(12)
-                    .map(place -> place.path().toString())
+                    .map(place -> Shown.path(place.path()))
                     .collect(Collectors.joining(", "))
                 + (found.size() > 12 ? " and more" : "")
                 + (found.size() == 1 ? ", which was used" : ", which were each used");
@@ -322,7 +338,7 @@ public final class Intake {
       return GivenEntry.notUsed(
           held.path(),
           "another copy of "
-              + partition
+              + Shown.partition(partition)
               + " ("
               + PartitionCopy.of(view, held.path(), partition).extent()
               + "); the one next to it was used ("
@@ -332,7 +348,8 @@ public final class Intake {
           false);
     }
     view.show(held.path(), held.path().resolveSibling(partition.toString()));
-    return GivenEntry.usedAs(held.path(), "read as " + partition + ": " + identity.why());
+    return GivenEntry.usedAs(
+        held.path(), "read as " + Shown.partition(partition) + ": " + identity.why());
   }
 
   private static GivenEntry nameless(Renamed.Held held) {
@@ -343,7 +360,7 @@ public final class Intake {
         "has segments, but "
             + (names.isEmpty()
                 ? "it is not named like a partition directory, such as foo-0"
-                : "may be " + String.join(" or ", names))
+                : "may be " + String.join(" or ", names.stream().map(Shown::partition).toList()))
             + "; rename a copy of it to TOPIC-PARTITION",
         true);
   }
@@ -358,7 +375,9 @@ public final class Intake {
     // In a place of its own: beside it may be the same partition of another broker.
     Path shown = held.path().resolve(partition.toString());
     view.show(held.path(), shown);
-    put(GivenEntry.usedAs(held.path(), "read as " + partition + ": " + identity.get().why()));
+    put(
+        GivenEntry.usedAs(
+            held.path(), "read as " + Shown.partition(partition) + ": " + identity.get().why()));
     brokers.replaceAll(
         paths -> paths.stream().map(path -> path.equals(held.path()) ? shown : path).toList());
   }

@@ -9,6 +9,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.privacy.Shown;
 
 /** What is said of an entry that no broker puts into its log dir. */
 final class LogDirLeftover {
@@ -48,7 +49,7 @@ final class LogDirLeftover {
           : GivenEntry.notUsed(
               entry.path(),
               "contains "
-                  + String.join(", ", inside)
+                  + String.join(", ", inside.stream().map(Shown::fileName).toList())
                   + "; to examine that too, pass it as an argument",
               true);
     } catch (IOException e) {

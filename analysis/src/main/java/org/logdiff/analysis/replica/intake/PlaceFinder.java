@@ -17,6 +17,7 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Finds the log dirs and partition directories in a folder that is neither: one level too high, as
@@ -171,7 +172,7 @@ public final class PlaceFinder {
         unread.add(GivenEntry.notUsed(entry.path(), "permission denied", true));
       }
     } catch (IOException e) {
-      unread.add(GivenEntry.notUsed(entry.path(), String.valueOf(e.getMessage()), true));
+      unread.add(GivenEntry.notUsed(entry.path(), String.valueOf(Shown.message(e)), true));
     }
     return Optional.empty();
   }

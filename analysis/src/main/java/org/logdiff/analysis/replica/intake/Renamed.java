@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Finds out which partitions the directories hold whose names people have changed. What is inside
@@ -76,7 +77,8 @@ final class Renamed {
                 .filter(o -> isSame(held, o))
                 .findFirst();
         if (other.isPresent()) {
-          return Optional.of(new Identity(name, "it holds the same log as " + other.get().path()));
+          return Optional.of(
+              new Identity(name, "it holds the same log as " + Shown.path(other.get().path())));
         }
       }
     }
@@ -86,7 +88,7 @@ final class Renamed {
         return Optional.of(
             new Identity(
                 other.get().proper().orElseThrow(),
-                "it holds the same log as " + other.get().path()));
+                "it holds the same log as " + Shown.path(other.get().path())));
       }
     }
     boolean isClear =

@@ -13,6 +13,7 @@ import org.logdiff.analysis.replica.BrokerId;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Gives each broker of a command its {@link BrokerId}, and gives the renderers the names for an id.
@@ -127,7 +128,9 @@ public final class BrokerNames {
 
   /** The id of a broker that only its directory identifies. */
   public String ofDirectory(String stored) {
-    return this == STORED ? stored : new BrokerId.Directory(stored).text();
+    return this == STORED
+        ? stored
+        : new BrokerId.Directory(NodeNames.isOne(stored) ? stored : Shown.broker(stored)).text();
   }
 
   /**

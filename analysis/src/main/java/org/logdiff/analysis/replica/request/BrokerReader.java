@@ -19,6 +19,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /** Finds out what a given directory is: a log dir, a partition directory, or something else. */
 final class BrokerReader {
@@ -42,7 +43,7 @@ final class BrokerReader {
       } catch (AccessDeniedException e) {
         failures.add(Unreadable.why(e));
       } catch (IOException e) {
-        failures.add(path + ": " + Unreadable.why(e));
+        failures.add(Shown.path(path) + ": " + Unreadable.why(e));
       }
     }
     Broker broker = new Broker(name, logDirs, partitions);
@@ -66,7 +67,7 @@ final class BrokerReader {
                               + meta.nodeId().getAsInt()
                               + meta.clusterId().map(id -> " of cluster " + id).orElse(""),
                           node -> new ArrayList<>())
-                      .add(logDir.path().toString()));
+                      .add(Shown.path(logDir.path())));
     }
     if (byNode.size() < 2) {
       return false;
@@ -85,12 +86,12 @@ final class BrokerReader {
       throws IOException {
     DirectoryEntry entry = view.describe(path);
     if (entry == null) {
-      failures.add(path + ": does not exist");
+      failures.add(Shown.path(path) + ": does not exist");
       return;
     }
     if (!entry.isDirectory()) {
       failures.add(
-          path
+          Shown.path(path)
               + (entry.sizeBytes() == 0 ? ": is an empty file" : ": is a file")
               + "; give the broker's log dir (log.dirs), or a partition directory in it"
               + (LogFileName.parse(entry.name()).kind() == LogFileName.Kind.UNRECOGNISED
@@ -100,7 +101,7 @@ final class BrokerReader {
     }
     List<DirectoryEntry> entries = view.list(path);
     if (entries.isEmpty()) {
-      failures.add(path + ": is empty");
+      failures.add(Shown.path(path) + ": is empty");
       return;
     }
     boolean hasLogs =
@@ -111,12 +112,13 @@ final class BrokerReader {
     } else if (hasLogs) {
       addPartition(name, path, partitions);
     } else {
-      failures.add(path + ": is not a broker's log dir" + whatItLooksLike(view, entries));
+      failures.add(
+          Shown.path(path) + ": is not a broker's log dir" + whatItLooksLike(view, entries));
     }
   }
 
   private static IOException vanished(Path path) {
-    return new IOException(path + ": has disappeared");
+    return new IOException(Shown.path(path) + ": has disappeared");
   }
 
   private LogDir logDir(String name, LogDirectory listing) {
@@ -133,7 +135,7 @@ final class BrokerReader {
     Path fileName = absolute.getFileName();
     if (fileName == null || PartitionDirectoryName.parse(fileName.toString()).isEmpty()) {
       failures.add(
-          path
+          Shown.path(path)
               + ": has segments, but is not named like a partition directory, such as foo-0; rename"
               + " a copy of it");
       return;
@@ -155,7 +157,8 @@ final class BrokerReader {
             .toList();
     return inside.isEmpty()
         ? ": no meta.properties and no partition directories"
-        : "; these directories in it look like log dirs: " + String.join(", ", inside);
+        : "; these directories in it look like log dirs: "
+            + Shown.foreign(String.join(", ", inside));
   }
 
   static boolean isLogDir(EvidenceView view, Path directory) {

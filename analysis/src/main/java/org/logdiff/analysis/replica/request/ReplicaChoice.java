@@ -14,6 +14,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The one replica that somebody means who names the directories of one broker, and perhaps a
@@ -52,7 +53,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
         failures.add(
             "contains directories of several brokers; choose one broker: "
                 + intake.brokers().stream()
-                    .map(paths -> paths.get(0).toString())
+                    .map(paths -> Shown.path(paths.get(0)))
                     .collect(Collectors.joining(", ")));
       }
       return Optional.empty();
@@ -86,7 +87,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
       return brokers.size() > 1;
     }
     return new BrokerReader(view, new ArrayList<>(), new ArrayList<>())
-        .read(nameOf(view, brokers.get(0).get(0)), brokers.get(0))
+        .read("", brokers.get(0))
         .filter(broker -> !held(broker).isEmpty() && candidates(broker, held(broker)).size() != 1)
         .isPresent();
   }
@@ -148,9 +149,11 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
       List<String> nearest =
           NearestNames.to(wanted, held.keySet().stream().map(Object::toString).toList());
       failures.add(
-          wanted
+          Shown.partition(wanted)
               + ": no such partition in this directory"
-              + (nearest.isEmpty() ? "" : "; similar names: " + String.join(", ", nearest)));
+              + (nearest.isEmpty()
+                  ? ""
+                  : "; similar names: " + Shown.foreign(String.join(", ", nearest))));
     }
     return partition;
   }
@@ -176,7 +179,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
       failures.add(
           broker.name()
               + ": has only internal topics; choose a partition with --partition, such as "
-              + held.firstKey());
+              + Shown.partition(held.firstKey()));
     } else {
       failures.add(
           broker.name()
@@ -185,7 +188,7 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
               + " partitions; choose one with --partition: "
               + candidates.stream()
                   .limit(NAMED)
-                  .map(Object::toString)
+                  .map(Shown::partition)
                   .collect(Collectors.joining(", "))
               + (candidates.size() > NAMED ? " and more" : ""));
     }
@@ -198,9 +201,9 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
       return Optional.of(found.get(0));
     }
     failures.add(
-        partition
+        Shown.partition(partition)
             + ": found more than once: "
-            + found.stream().map(s -> s.directory().toString()).collect(Collectors.joining(", "))
+            + found.stream().map(s -> Shown.path(s.directory())).collect(Collectors.joining(", "))
             + "; give only the one that the broker uses");
     return Optional.empty();
   }

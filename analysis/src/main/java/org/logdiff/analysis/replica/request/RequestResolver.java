@@ -33,6 +33,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.format.privacy.Shown;
 
 /** Finds out which replicas of which partitions a request means, and what is wrong with it. */
 public final class RequestResolver {
@@ -235,9 +236,11 @@ public final class RequestResolver {
               && view.describe(all.get(j)) != null
               && view.isSame(all.get(i), all.get(j))) {
             failures.add(
-                all.get(j)
+                Shown.path(all.get(j))
                     + ": given twice"
-                    + (all.get(i).equals(all.get(j)) ? "" : "; it is the same as " + all.get(i)));
+                    + (all.get(i).equals(all.get(j))
+                        ? ""
+                        : "; it is the same as " + Shown.path(all.get(i))));
             isSame = true;
           }
         } catch (IOException e) {
@@ -381,7 +384,7 @@ public final class RequestResolver {
     failures.add(
         first.name()
             + ": has "
-            + first.partition()
+            + Shown.partition(first.partition())
             + " more than once: "
             + copies.stream().map(Object::toString).collect(Collectors.joining(", "))
             + "; "
@@ -403,7 +406,7 @@ public final class RequestResolver {
       notes.add(
           new NotExamined(
               broker.name(),
-              directory.getFileName().toString(),
+              Shown.fileName(directory),
               switch (name.state()) {
                     case FUTURE -> "a future replica, still being copied from another log dir";
                     case DELETE -> "a replica that is about to be deleted";
@@ -413,7 +416,7 @@ public final class RequestResolver {
                   + " ("
                   + PartitionCopy.of(view, directory, name.partition()).extent()
                   + "); the broker only uses a directory named "
-                  + name.partition(),
+                  + Shown.partition(name.partition()),
               false));
       return;
     }
@@ -443,7 +446,7 @@ public final class RequestResolver {
                     .add(
                         broker.name()
                             + ": "
-                            + entry.path()
+                            + Shown.path(entry.path())
                             + (entry.isBrokenLink()
                                 ? ": a broken symbolic link"
                                 : ": expected a partition directory, found a file")));
@@ -457,9 +460,11 @@ public final class RequestResolver {
         List<String> nearest =
             NearestNames.to(wanted, existing.stream().map(Object::toString).toList());
         failures.add(
-            wanted
+            Shown.partition(wanted)
                 + ": no such partition in any of the directories"
-                + (nearest.isEmpty() ? "" : "; similar names: " + String.join(", ", nearest)));
+                + (nearest.isEmpty()
+                    ? ""
+                    : "; similar names: " + Shown.foreign(String.join(", ", nearest))));
       }
     }
     for (String wanted : selection.topicGlobs()) {
@@ -468,9 +473,9 @@ public final class RequestResolver {
         Collection<String> topics =
             existing.stream().map(TopicPartition::topic).distinct().toList();
         failures.add(
-            wanted
+            Shown.topic(wanted)
                 + ": no such topic in any of the directories; similar names: "
-                + String.join(", ", NearestNames.to(wanted, topics)));
+                + Shown.foreign(String.join(", ", NearestNames.to(wanted, topics))));
       }
     }
   }
@@ -534,9 +539,9 @@ public final class RequestResolver {
             notes.add(
                 new NotExamined(
                     null,
-                    partition.toString(),
+                    Shown.partition(partition),
                     "the slim copy "
-                        + without.get()
+                        + Shown.path(without.get())
                         + " was made for other partitions; collect all brokers with the same --partition and --topic",
                     true));
           } else if (found.size() >= 2) {
@@ -547,13 +552,16 @@ public final class RequestResolver {
             lone.put(partition, found.get(0));
           } else if (isNamed) {
             failures.add(
-                partition + ": only " + found.get(0).name() + " has it; nothing to compare");
+                Shown.partition(partition)
+                    + ": only "
+                    + found.get(0).name()
+                    + " has it; nothing to compare");
           } else {
             lone.put(partition, found.get(0));
             notes.add(
                 new NotExamined(
                     found.get(0).name(),
-                    partition.toString(),
+                    Shown.partition(partition),
                     "none of the other directories has it",
                     false));
           }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
 
 /** Partitions by name and topics by {@link Glob}; with neither, all partitions. */
 public record PartitionSelection(List<String> partitions, List<String> topicGlobs) {
@@ -41,6 +42,15 @@ public record PartitionSelection(List<String> partitions, List<String> topicGlob
   private boolean takesWhole(String topic) {
     return takesAll()
         || topicGlobs.stream().anyMatch(glob -> Glob.pattern(glob).matcher(topic).matches());
+  }
+
+  /** For a sentence of a report. */
+  public String inWords() {
+    return takesAll()
+        ? "all partitions"
+        : Stream.concat(
+                partitions.stream().map(Shown::partition), topicGlobs.stream().map(Shown::topic))
+            .collect(Collectors.joining(", "));
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The slim copies that have been verified in one {@link EvidenceView}. A {@code LogDir} and a
@@ -120,7 +121,7 @@ public final class SlimCopies {
                           ? "slim copy without a secret"
                           : "slim copy with secret " + manifest.secretCheck())
               .orElse("full copy");
-      byForm.computeIfAbsent(form, key -> new ArrayList<>()).add(directory.toString());
+      byForm.computeIfAbsent(form, key -> new ArrayList<>()).add(Shown.path(directory));
     }
     return byForm.size() < 2
         ? Optional.empty()
@@ -141,7 +142,7 @@ public final class SlimCopies {
     if (directory.unrecognised().stream().anyMatch(entry -> entry.name().equals(SlimCopy.GUARD))
         && holding(directory.path()).isEmpty()) {
       throw new IOException(
-          directory.path()
+          Shown.path(directory.path())
               + ": a part of a slim copy, without its manifest; give the whole archive");
     }
   }

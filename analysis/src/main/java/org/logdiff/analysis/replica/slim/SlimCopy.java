@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +21,8 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogFileName;
+import org.logdiff.format.privacy.MarkedNames;
+import org.logdiff.format.privacy.Shown;
 
 /** The slim copy of one log dir, verified against its manifest. Serves several threads. */
 public final class SlimCopy {
@@ -39,6 +42,10 @@ public final class SlimCopy {
   public static final String MANIFEST_HASH = DIRECTORY + "/manifest.xxh3";
   public static final String CHECK = DIRECTORY + "/check.json";
   public static final String START = DIRECTORY + "/start.json";
+
+  /** Of a result with its names marked, for redaction. It is empty if the result has no names. */
+  public static final String MARKED_SUFFIX = ".marked";
+
   public static final String SPANS_SUFFIX = ".spans";
   public static final String WARNING =
       "values are hashes. It is not a backup, and no broker starts on it";
@@ -47,7 +54,7 @@ public final class SlimCopy {
   private final EvidenceView view;
   private final Path root;
   private final SlimManifest manifest;
-  private final Map<String, SoftReference<Object>> loaded = new HashMap<>();
+  private final Map<Object, SoftReference<Object>> loaded = new HashMap<>();
 
   private SlimCopy(EvidenceView view, Path root, SlimManifest manifest) {
     this.view = view;
@@ -81,7 +88,7 @@ public final class SlimCopy {
     if (!missing.isEmpty()) {
       throw refusal(
           "lacks "
-              + missing.iterator().next()
+              + Shown.foreign(missing.iterator().next(), "a file")
               + (missing.size() > 1 ? " and " + (missing.size() - 1) + " more" : ""));
     }
     return copy;
@@ -97,7 +104,7 @@ public final class SlimCopy {
           : LogFileName.parse(entry.name()).kind() != LogFileName.Kind.UNRECOGNISED) {
         throw refusal(
             "is not as it was collected: "
-                + name
+                + Shown.foreign(name, "a file")
                 + " was changed or added, or is another broker's");
       }
     }
@@ -156,9 +163,9 @@ public final class SlimCopy {
   /** What every report says of it. */
   public String remark() {
     return "a slim copy of "
-        + manifest.logDir()
+        + Shown.path(manifest.logDir())
         + " ("
-        + manifest.selection()
+        + manifest.selection().inWords()
         + "), collected at "
         + Instant.ofEpochSecond(manifest.collectedAtMs() / 1000)
         + ": "
@@ -189,18 +196,29 @@ public final class SlimCopy {
    * @param logDir under which the paths in it are to appear
    */
   public <T> T quoted(String name, Class<T> type, Path logDir) throws IOException {
+    SlimJson.Move move = new SlimJson.Move(Path.of(manifest.logDir()), logDir);
     return load(
-        name + logDir,
+        List.of(name, logDir, Shown.naming()),
         name,
         type,
-        json -> SlimJson.read(json, type, new SlimJson.Move(Path.of(manifest.logDir()), logDir)));
+        json -> SlimJson.read(Shown.isPlain() ? json : redacted(name, json), type, move));
+  }
+
+  private byte[] redacted(String name, byte[] plain) throws IOException {
+    if (!manifest.files().containsKey(name + MARKED_SUFFIX)) {
+      return SlimJson.rewritten(plain, UnmarkedSentences::ofField);
+    }
+    byte[] marked = view.readAll(root.resolve(name + MARKED_SUFFIX), LONGEST_FILE_BYTES);
+    return marked.length == 0
+        ? plain
+        : SlimJson.rewritten(marked, (field, text) -> MarkedNames.shown(text));
   }
 
   private interface Decoder<T> {
     T decode(byte[] bytes) throws IOException;
   }
 
-  private synchronized <T> T load(String key, String name, Class<T> type, Decoder<T> decoder)
+  private synchronized <T> T load(Object key, String name, Class<T> type, Decoder<T> decoder)
       throws IOException {
     Object value = loaded.containsKey(key) ? loaded.get(key).get() : null;
     if (value == null) {

@@ -6,14 +6,19 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Records as JSON, component by component. People keep slim copies, so the components of what is
@@ -51,6 +56,22 @@ public final class SlimJson {
         .writeValueAsBytes(value);
   }
 
+  /** Changes each text, which is given with the name of its field. */
+  static byte[] rewritten(byte[] json, BinaryOperator<String> change) throws IOException {
+    return MAPPER.writeValueAsBytes(rewritten("", MAPPER.readTree(json), change));
+  }
+
+  private static JsonNode rewritten(String field, JsonNode node, BinaryOperator<String> change) {
+    if (node instanceof ArrayNode array) {
+      for (int i = 0; i < array.size(); i++) {
+        array.set(i, rewritten(field, array.get(i), change));
+      }
+    }
+    node.properties()
+        .forEach(each -> each.setValue(rewritten(each.getKey(), each.getValue(), change)));
+    return node.isTextual() ? TextNode.valueOf(change.apply(field, node.textValue())) : node;
+  }
+
   /** Paths below one directory are read as paths below another. */
   record Move(Path from, Path to) {
     Path of(Path path) {
@@ -69,7 +90,7 @@ public final class SlimJson {
         return read;
       }
     } catch (JsonProcessingException e) {
-      why = e.getOriginalMessage();
+      why = Shown.foreign(e.getOriginalMessage());
     }
     // Its hash is right, so that it was written so.
     throw new IOException(

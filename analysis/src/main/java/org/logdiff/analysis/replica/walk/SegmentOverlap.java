@@ -14,6 +14,7 @@ import org.logdiff.format.DamageKind;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * A segment whose intact batches go on beyond the base offset of the next segment. A damaged base
@@ -81,8 +82,8 @@ public record SegmentOverlap(Segment earlier, Segment later, OffsetRange offsets
   public String inWords() {
     return "the segments %s and %s overlap at offsets %d to %d%s"
         .formatted(
-            earlier.log().path().getFileName(),
-            later.log().path().getFileName(),
+            Shown.fileName(earlier.log().path()),
+            Shown.fileName(later.log().path()),
             offsets.first(),
             offsets.last(),
             isLaterEmpty() ? ", and the second is empty" : "");

@@ -21,6 +21,7 @@ import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.privacy.Shown;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
@@ -269,7 +270,7 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
       notes.add(
           new NotExamined(
               replica.name(),
-              span.file().path().getFileName()
+              Shown.fileName(span.file().path())
                   + " at byte "
                   + span.position()
                   + ", "

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * How a transaction ended, by the markers in its other partitions (docs/internals/semantics.md,
@@ -89,7 +90,7 @@ record SiblingVerdict(List<Trace> own, boolean isProven) {
         marker().isCommit(),
         "%s has this producer's %s at offset %d, epoch %d, written at %s: %s"
             .formatted(
-                own.get(0).partition(),
+                Shown.partition(own.get(0).partition()),
                 marker().kind(),
                 marker().offset(),
                 marker().epoch(),

@@ -17,6 +17,7 @@ import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
 
 /** Tells where a lost marker has made a transaction hold in some of its partitions only. */
 public record SplitTransactions(
@@ -83,9 +84,11 @@ public record SplitTransactions(
                         loss.replica(),
                         "the transaction is not atomic: %s %s, %s %s on %s"
                             .formatted(
-                                Words.some(answer.partitions(), MOST_NAMED),
+                                Words.some(
+                                    answer.partitions().stream().map(Shown::partition).toList(),
+                                    MOST_NAMED),
                                 outcome(isCommit),
-                                partition,
+                                Shown.partition(partition),
                                 here,
                                 loss.replica()))
                     .confidence(answer.decision().confidence())

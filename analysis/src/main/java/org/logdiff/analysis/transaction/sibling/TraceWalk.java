@@ -15,6 +15,7 @@ import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.privacy.Shown;
 
 /** Finds the traces of one producer in the segments of one replica. */
 final class TraceWalk {
@@ -94,7 +95,7 @@ final class TraceWalk {
                   batch.position(),
                   batch.length(),
                   batch.baseOffset(),
-                  "the " + kind + " in " + partition)));
+                  "the " + kind + " in " + Shown.partition(partition))));
     } else {
       isAdjacent = false;
     }

@@ -26,6 +26,7 @@ import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
 import org.logdiff.format.layout.SegmentFiles;
+import org.logdiff.format.privacy.Shown;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
@@ -96,10 +97,13 @@ final class Traces {
         }
         walk.finish();
         if (!walk.isWhole()) {
-          note(log.broker, log.partition.toString(), "parts of it are damaged or have disappeared");
+          note(
+              log.broker,
+              Shown.partition(log.partition),
+              "parts of it are damaged or have disappeared");
         }
       } catch (IOException e) {
-        note(log.broker, log.partition.toString(), Unreadable.why(e));
+        note(log.broker, Shown.partition(log.partition), Unreadable.why(e));
       }
     }
   }
@@ -165,7 +169,7 @@ final class Traces {
                   .ifPresent(
                       logDir -> logDir.partitions().forEach(name -> add(logDir, name, broker)));
             } catch (IOException e) {
-              note(broker, path.toString(), Unreadable.why(e));
+              note(broker, Shown.path(path), Unreadable.why(e));
             }
           });
       logs.sort(Comparator.comparing(Log::partition).thenComparing(Log::broker));
@@ -186,7 +190,7 @@ final class Traces {
                 name.partition(), broker, directory.get().segments(), snapshots(directory.get())));
       }
     } catch (IOException e) {
-      note(broker, name.partition().toString(), Unreadable.why(e));
+      note(broker, Shown.partition(name.partition()), Unreadable.why(e));
     }
   }
 

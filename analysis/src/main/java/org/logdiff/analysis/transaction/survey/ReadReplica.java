@@ -18,6 +18,7 @@ import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.TransactionPass;
+import org.logdiff.format.privacy.Shown;
 
 /** One replica of a partition, read. */
 record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
@@ -51,7 +52,7 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
           notes.add(
               new NotExamined(
                   source.name(),
-                  "parts of " + source.partition(),
+                  "parts of " + Shown.partition(source.partition()),
                   "they are unreadable; logdiff check shows where",
                   true));
         }
@@ -67,7 +68,7 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
                 source, new Broker(source.name(), replica.nodeId().orElse(null)), facts));
       }
     } catch (IOException e) {
-      failures.add(source.directory() + ": " + Unreadable.why(e));
+      failures.add(Shown.path(source.directory()) + ": " + Unreadable.why(e));
       return Optional.empty();
     }
   }

@@ -37,6 +37,7 @@ import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Reads each selected replica once, and then the coordinators' logs. In that order, the
@@ -214,7 +215,7 @@ public final class TransactionSurvey {
                 notes.add(
                     new NotExamined(
                         null,
-                        partition.toString(),
+                        Shown.partition(partition),
                         FetchManifest.Partition.inWords(fetched.unread(partition)),
                         true)));
     return part;

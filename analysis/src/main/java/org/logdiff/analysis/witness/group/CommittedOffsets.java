@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.logdiff.analysis.witness.GroupLogs;
 import org.logdiff.analysis.witness.GroupPosition;
 import org.logdiff.format.TopicPartition;
@@ -28,21 +27,6 @@ public final class CommittedOffsets {
                     partition, name -> TopicPartition.parse(name).filter(isWanted).isPresent())
                 ? position -> add(partition, position)
                 : null);
-  }
-
-  private CommittedOffsets() {}
-
-  /** The same offsets under other names of the groups. */
-  public CommittedOffsets renamed(UnaryOperator<String> names) {
-    CommittedOffsets renamed = new CommittedOffsets();
-    byPartition.forEach(
-        (partition, groups) -> {
-          Map<String, Commit> own = new HashMap<>(groups);
-          own.replaceAll(
-              (group, commit) -> new Commit(names.apply(group), commit.offset(), commit.atMs()));
-          renamed.byPartition.put(partition, own);
-        });
-    return renamed;
   }
 
   private void add(String partition, GroupPosition position) {

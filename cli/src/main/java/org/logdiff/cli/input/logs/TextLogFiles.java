@@ -34,6 +34,7 @@ import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.input.unpack.Packing;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Streams folders, files and archives of text logs into {@link BrokerLogs}. Nothing is unpacked to
@@ -141,6 +142,10 @@ public final class TextLogFiles {
     return named;
   }
 
+  private String numbered(String name) {
+    return hidesNames ? "log-" + files : name;
+  }
+
   private void readFile(String name, Path file) {
     if (OF_LOG_DIR.matcher(name).matches()) {
       ofLogDirs++;
@@ -150,8 +155,9 @@ public final class TextLogFiles {
       read(name, String.valueOf(file.getParent()), in, 0);
     } catch (IOException e) {
       logs.note(
-          "--broker-logs " + (hidesNames ? "log-" + files : name),
-          "it was not read to its end" + (hidesNames ? "" : ": " + OutputFile.reason(e)));
+          "--broker-logs " + numbered(name),
+          "it was not read to its end"
+              + (hidesNames ? "" : ": " + Shown.foreign(OutputFile.reason(e))));
     }
   }
 
@@ -201,7 +207,7 @@ public final class TextLogFiles {
     Charset charset =
         start.matches("fffe|feff") ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1;
     files++;
-    String shown = hidesNames ? "log-" + files : name;
+    String shown = numbered(name);
     long recognised = logs.read(shown, folder, new InputStreamReader(in, charset));
     lines += recognised;
     if (recognised == 0 && !start.isEmpty()) {

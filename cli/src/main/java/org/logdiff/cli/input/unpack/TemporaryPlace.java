@@ -11,6 +11,7 @@ import java.util.List;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.TemporaryFiles;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Where archives are unpacked to: a new directory in the folder for temporary files, for its owner
@@ -48,12 +49,12 @@ final class TemporaryPlace {
       String objection = EvidenceGuard.of(List.of()).objection(folder);
       if (objection != null) {
         throw new RefusedException(
-            "cannot be unpacked to " + objection + "; set TMPDIR to another folder");
+            "cannot be unpacked to " + Shown.foreign(objection) + "; set TMPDIR to another folder");
       }
       if (!Files.isWritable(folder)) {
         throw new RefusedException(
             "cannot be unpacked, since "
-                + folder
+                + Shown.path(folder)
                 + " cannot be written to; set TMPDIR to another folder");
       }
       root = written(() -> TemporaryFiles.directory(folder.toRealPath()));
@@ -80,9 +81,9 @@ final class TemporaryPlace {
     } catch (IOException e) {
       throw new RefusedException(
           "cannot be unpacked in "
-              + folder
+              + Shown.path(folder)
               + " ("
-              + OutputFile.reason(e)
+              + Shown.foreign(OutputFile.reason(e))
               + "); make room there, or set TMPDIR to another folder");
     }
   }
@@ -125,7 +126,7 @@ final class TemporaryPlace {
     return new RefusedException(
         leftBytes < 0
             ? "does not fit: "
-                + folder
+                + Shown.path(folder)
                 + " is too full (logdiff uses at most half of the free space); make room, or set"
                 + " TMPDIR to a larger disk"
             : "unpacks to more than 1 TiB; unpack it yourself, and give the directory");

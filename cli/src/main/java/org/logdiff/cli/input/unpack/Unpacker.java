@@ -17,6 +17,7 @@ import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.disk.StandIns;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Unpacks archives and compressed files to a temporary place. What they are, their first bytes say.
@@ -176,7 +177,9 @@ public final class Unpacker implements StandIns.Unpacking {
     String reason = e instanceof IOException io ? OutputFile.reason(io) : e.toString();
     return new IOException(
         "the archive is damaged or truncated ("
-            + (e instanceof EOFException ? "it is truncated" : reason)
+            + (e instanceof EOFException
+                ? "it is truncated"
+                : Shown.foreign(reason, "it cannot be unpacked"))
             + "), so nothing in it was examined; that says nothing about the broker: copy it again",
         e);
   }

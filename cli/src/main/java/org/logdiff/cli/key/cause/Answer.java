@@ -3,7 +3,6 @@ package org.logdiff.cli.key.cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.logdiff.analysis.deletion.KeyAnswer;
 
 /** An answer in whole sentences, for the text and the JSON alike. */
@@ -65,14 +64,5 @@ public final class Answer {
 
   public Optional<ByteDifference> difference() {
     return difference;
-  }
-
-  /** The same answer with each sentence rewritten, as for redaction. */
-  public Answer rewritten(UnaryOperator<String> rewriting) {
-    Answer other = new Answer(cause, facts).summary(rewriting.apply(summary));
-    details.stream().map(rewriting).forEach(other::detail);
-    advice.stream().map(rewriting).forEach(other::advise);
-    difference.ifPresent(other::show);
-    return other;
   }
 }

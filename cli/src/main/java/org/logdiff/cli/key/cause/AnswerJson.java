@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.format.privacy.Shown;
 
 /** An answer as data for programs. */
 public record AnswerJson(
@@ -58,7 +59,11 @@ public record AnswerJson(
                         ? null
                         : diagnosis.groupsNotPast(each, each.lastExpiredGap()).stream()
                             .map(
-                                commit -> new Group(commit.group(), commit.offset(), commit.atMs()))
+                                commit ->
+                                    new Group(
+                                        Shown.group(commit.group()),
+                                        commit.offset(),
+                                        commit.atMs()))
                             .toList()))
         .toList();
   }

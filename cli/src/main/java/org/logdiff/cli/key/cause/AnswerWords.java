@@ -24,6 +24,7 @@ import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.message.InternalTopic;
+import org.logdiff.format.privacy.Shown;
 
 /** The answer for a key that has records. */
 public final class AnswerWords {
@@ -101,10 +102,10 @@ public final class AnswerWords {
                     .add(broker));
     answer.advise(
         "Compare the replicas, to learn whether one is only behind or is wrong, and for the plan: logdiff DIR... -p "
-            + subject.partition());
+            + Shown.partition(subject.partition()));
     return "What consumers get for this key depends on the leader, because the replicas of %s differ: %s."
         .formatted(
-            subject.partition(),
+            Shown.partition(subject.partition()),
             brokers.entrySet().stream()
                 .map(each -> each.getKey() + " on " + Words.and(each.getValue()))
                 .collect(Collectors.joining("; ")));
@@ -261,7 +262,7 @@ public final class AnswerWords {
             "A consumer must apply tombstones, because compaction is never immediate. The key is deleted for one that does.")
         .advise(
             "If the value must leave the disk, get the steps for each broker that has it: logdiff usage DIR -p %s --config server.properties"
-                .formatted(subject.partition()));
+                .formatted(Shown.partition(subject.partition())));
     return summary
         + "the cleaner has not removed that value yet"
         + (clean.isEmpty() ? "" : " on " + Words.and(subject.deletedValueOn()))
@@ -301,7 +302,7 @@ public final class AnswerWords {
     ReaderWords.groups(
             diagnosis.groupsNotPast(topic.partition(subject.partition()), tombstone().offset()))
         .ifPresent(
-            groups -> answer.detail("The tombstone has not been read yet by " + groups + "."));
+            behind -> answer.detail("The tombstone has not been read yet by " + behind + "."));
   }
 
   private void otherValues() {
@@ -324,7 +325,7 @@ public final class AnswerWords {
   }
 
   private String txns(String option) {
-    return "logdiff txns DIR... -p " + subject.partition() + " " + option;
+    return "logdiff txns DIR... -p " + Shown.partition(subject.partition()) + " " + option;
   }
 
   private String writer(Write write) {
@@ -332,7 +333,9 @@ public final class AnswerWords {
     return (write.producerId() < 0
             ? "a producer without a producer id"
             : "producer " + write.producerId())
-        + (transactionalId == null ? "" : " with transactional id " + transactionalId)
+        + (transactionalId == null
+            ? ""
+            : " with transactional id " + Shown.transactionalId(transactionalId))
         + (write.timestampMs() < 0 ? "" : " (" + Times.readable(write.timestampMs()) + ")");
   }
 
@@ -349,6 +352,6 @@ public final class AnswerWords {
   }
 
   static String at(StoredKey stored, Write write) {
-    return "offset " + write.offset() + " of " + stored.partition();
+    return "offset " + write.offset() + " of " + Shown.partition(stored.partition());
   }
 }

@@ -16,6 +16,7 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.format.privacy.Shown;
 
 /** Adds to the answer about a key what the comparison of the replicas has found. */
 public final class ComparisonWords {
@@ -46,7 +47,7 @@ public final class ComparisonWords {
         new Answer(Names.hyphenated(KeyCause.REPLICAS_DIFFER), Optional.empty())
             .summary(
                 "No replica of "
-                    + history.partition()
+                    + Shown.partition(history.partition())
                     + " serves this key as committed, but the replicas differ on its transaction.");
     addTo(answer, history, partition);
     return Optional.of(answer).filter(any -> !answer.details().isEmpty());
@@ -82,7 +83,7 @@ public final class ComparisonWords {
       List<String> correct = partition.correctNames();
       answer.detail(
           "By the comparison of "
-              + history.partition()
+              + Shown.partition(history.partition())
               + ", "
               + are(wrong)
               + " wrong"
@@ -93,7 +94,7 @@ public final class ComparisonWords {
     answer.advice().clear();
     answer.advise(
         "Follow the plan of the comparison, and then look at the key again: logdiff DIR... -p "
-            + history.partition()
+            + Shown.partition(history.partition())
             + " --plan");
   }
 

@@ -15,6 +15,7 @@ import org.logdiff.analysis.deletion.StoredKey;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.privacy.Shown;
 
 /** Why a tombstone has missed its key, or would miss it. */
 public final class MisdirectionWords {
@@ -121,10 +122,10 @@ public final class MisdirectionWords {
                     "logdiff writes no script to delete this value, because " + of(doubt) + ".")
             .orElse(
                 "Ask the application's owner whether this value should be gone: a key that was moved on purpose can leave the same records. Only if so, delete it with its own key bytes in %s. Add --remedy-script FILE for a script that checks the cluster and does that."
-                    .formatted(subject.partition())));
+                    .formatted(Shown.partition(subject.partition()))));
     answer.advise(
         "List the topic's other values of this kind: logdiff key --misdirected DIR... -t "
-            + Shell.word(facts.topic().name()));
+            + Shell.word(Shown.topic(facts.topic().name())));
     List<Fit> fits = facts.fits(subject);
     if (fits.isEmpty() || !fits.get(0).isByAddedPartitions()) {
       answer.advise(
@@ -170,7 +171,7 @@ public final class MisdirectionWords {
             });
     answer.advise(
         "If the key is to be deleted, write a tombstone with exactly the stored key bytes to %s. --show-keys with --json gives these bytes."
-            .formatted(subject.partition()));
+            .formatted(Shown.partition(subject.partition())));
   }
 
   /** Empty if a Java producer has always chosen the value's partition for this key. */

@@ -7,6 +7,7 @@ import org.logdiff.analysis.deletion.TopicFacts;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.witness.group.CommittedOffsets;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.privacy.Shown;
 
 /** The answer for a key without a record: who may have missed its tombstone. */
 public final class ReaderWords {
@@ -38,11 +39,11 @@ public final class ReaderWords {
       answer.detail(
           "In %s, tombstones up to offset %d may be gone. A store or consumer that stopped below offset %d can keep deleted keys.%s"
               .formatted(
-                  each.partition(),
+                  Shown.partition(each.partition()),
                   offset,
                   offset + 1,
                   groups(diagnosis.groupsNotPast(each, offset))
-                      .map(groups -> " That applies now to " + groups + ".")
+                      .map(behind -> " That applies now to " + behind + ".")
                       .orElse("")));
     }
     if (withGaps.size() > MOST_NAMED) {
@@ -84,7 +85,9 @@ public final class ReaderWords {
   /** As in {@code groups audit (at offset 3) and billing (at offset 7)}; empty for none. */
   static Optional<String> groups(List<CommittedOffsets.Commit> commits) {
     List<String> names =
-        commits.stream().map(each -> each.group() + " (at offset " + each.offset() + ")").toList();
+        commits.stream()
+            .map(each -> Shown.group(each.group()) + " (at offset " + each.offset() + ")")
+            .toList();
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of((names.size() == 1 ? "group " : "groups ") + Words.some(names, MOST_NAMED));
@@ -98,7 +101,10 @@ public final class ReaderWords {
             .map(
                 topic ->
                     "%d of the %d partitions of %s"
-                        .formatted(topic.partitions().size(), topic.counts().now(), topic.name()))
+                        .formatted(
+                            topic.partitions().size(),
+                            topic.counts().now(),
+                            Shown.topic(topic.name())))
             .toList();
     if (!partial.isEmpty()) {
       answer.detail(

@@ -10,6 +10,7 @@ import org.logdiff.analysis.deletion.KeyCause;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.TopicFacts;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.privacy.Shown;
 
 /** The answer for whole topics: how many values misdirected tombstones have left behind. */
 public final class TopicWords {
@@ -24,7 +25,7 @@ public final class TopicWords {
         Phrases.partitions(
             diagnosis.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
-                .map(each -> each.partition().toString())
+                .map(each -> Shown.partition(each.partition()))
                 .toList());
     Answer answer = new Answer("misdirected-tombstones", Optional.empty());
     answer.summary(

@@ -2,7 +2,6 @@ package org.logdiff.cli.key.history;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.format.Bytes;
@@ -89,21 +88,5 @@ public record KeyHistory(String partition, Bytes key, List<OnReplica> replicas) 
             .distinct()
             .count()
         == 1;
-  }
-
-  KeyHistory renamed(UnaryOperator<String> brokers) {
-    return new KeyHistory(
-        partition,
-        key,
-        replicas.stream()
-            .map(
-                each ->
-                    new OnReplica(
-                        brokers.apply(each.name()),
-                        each.extent(),
-                        each.versions(),
-                        each.records(),
-                        each.latest()))
-            .toList());
   }
 }

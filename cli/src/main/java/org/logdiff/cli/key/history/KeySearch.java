@@ -16,7 +16,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.fetched.FetchedReplica;
@@ -34,6 +33,7 @@ import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The result of a search for a key.
@@ -80,7 +80,7 @@ public record KeySearch(
     List<String> failures = new ArrayList<>(held.failures());
     selection
         .unmatchedAmong(held.replicas().stream().map(replica -> replica.partition()).toList())
-        .forEach(one -> failures.add(one + ": not found in any of the directories"));
+        .forEach(one -> failures.add(Shown.topic(one) + ": not found in any of the directories"));
     return failures;
   }
 
@@ -162,7 +162,10 @@ public record KeySearch(
               own.computeIfAbsent(key, any -> new Versions(limit)).add(record);
             } else {
               gaps.add(
-                  partition + ": more than " + MOST_KEYS + " keys match; only the first are shown");
+                  Shown.partition(partition)
+                      + ": more than "
+                      + MOST_KEYS
+                      + " keys match; only the first are shown");
             }
           };
       ReplicaRecords.read(view, replica.directory(), selection, false, keep, gaps);
@@ -202,7 +205,8 @@ public record KeySearch(
       if (extent.isLocal(logStart)) {
         gaps.add(
             "%s on %s: offsets below %d are in tiered storage, or their segments were not copied"
-                .formatted(replica.partition(), replica.broker(), extent.startOffset()));
+                .formatted(
+                    Shown.partition(replica.partition()), replica.broker(), extent.startOffset()));
       }
       for (long base :
           PartitionDirectory.list(view, replica.directory())
@@ -210,11 +214,14 @@ public record KeySearch(
               .orElse(List.of())) {
         gaps.add(
             "%s on %s: the segment at offset %d is missing; only its indexes are there"
-                .formatted(replica.partition(), replica.broker(), base));
+                .formatted(Shown.partition(replica.partition()), replica.broker(), base));
       }
       return extent;
     } catch (IOException e) {
-      gaps.add(replica.directory() + ": " + OutputFile.reason(e));
+      gaps.add(
+          Shown.path(replica.directory())
+              + ": "
+              + Shown.foreign(OutputFile.reason(e), "cannot be read"));
       return new LogExtent(0, 0);
     }
   }
@@ -262,14 +269,5 @@ public record KeySearch(
         latest = Optional.of(version);
       }
     }
-  }
-
-  /** The same result with the sentences and the brokers' names rewritten, as for redaction. */
-  public KeySearch rewritten(UnaryOperator<String> rewriting) {
-    return new KeySearch(
-        histories.stream().map(history -> history.renamed(rewriting)).toList(),
-        replicasSearched,
-        failures.stream().map(rewriting).toList(),
-        gaps.stream().map(rewriting).toList());
   }
 }

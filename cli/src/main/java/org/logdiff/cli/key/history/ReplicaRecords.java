@@ -14,6 +14,7 @@ import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /** Hands on the records of one replica that a selection asks for, and notes what may hide some. */
 final class ReplicaRecords implements InspectionListener {
@@ -80,7 +81,8 @@ final class ReplicaRecords implements InspectionListener {
     } else if (item instanceof Item.Damaged
         || item instanceof Item.BatchTrouble
         || item instanceof Item.UnrecognisedBatch) {
-      gaps.add(item.file() + ": has batches that cannot be read; logdiff check tells where");
+      gaps.add(
+          Shown.path(item.file()) + ": has batches that cannot be read; logdiff check tells where");
     }
   }
 

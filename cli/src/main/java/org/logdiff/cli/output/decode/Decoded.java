@@ -10,40 +10,68 @@ import java.util.Optional;
  *     and for bytes that were not decoded
  * @param note why the bytes were not decoded, or what the decoding had to assume
  * @param recordType the full name of the Avro record or the Protobuf message
+ * @param doubt the reason that the note gives
  */
 public record Decoded(
     Optional<String> json,
     Optional<String> source,
     Optional<String> note,
-    Optional<String> recordType) {
+    Optional<String> recordType,
+    Format format,
+    Optional<String> doubt) {
   /** The bytes are in no format that needs decoding. */
   public static final Decoded NOTHING =
-      new Decoded(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+      new Decoded(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Format.JSON,
+          Optional.empty());
 
-  /** How the source of a format begins. */
-  static final String AVRO = "Avro";
-
-  static final String PROTOBUF = "Protobuf";
-  static final String REFUSED = "not decoded: ";
-
-  static Decoded plain(String json) {
-    return new Decoded(Optional.of(json), Optional.empty(), Optional.empty(), Optional.empty());
+  /** Whose mapping to JSON the result follows. */
+  public enum Format {
+    JSON,
+    AVRO,
+    PROTOBUF
   }
 
-  static Decoded of(String json, String source) {
-    return new Decoded(Optional.of(json), Optional.of(source), Optional.empty(), Optional.empty());
+  static Decoded plain(String json) {
+    return new Decoded(
+        Optional.of(json),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Format.JSON,
+        Optional.empty());
+  }
+
+  static Decoded of(Format format, String json, String source) {
+    return new Decoded(
+        Optional.of(json),
+        Optional.of(source),
+        Optional.empty(),
+        Optional.empty(),
+        format,
+        Optional.empty());
   }
 
   static Decoded refused(String reason) {
-    return NOTHING.noting(REFUSED + reason);
+    return new Decoded(
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of("not decoded: " + reason),
+        Optional.empty(),
+        Format.JSON,
+        Optional.of(reason));
   }
 
   Decoded noting(String text) {
-    return new Decoded(json, source, Optional.of(text), recordType);
+    return new Decoded(json, source, Optional.of(text), recordType, format, Optional.of(text));
   }
 
   Decoded ofType(Optional<String> name) {
-    return new Decoded(json, source, note, name);
+    return new Decoded(json, source, note, name, format, doubt);
   }
 
   /** The JSON, unless the stored bytes are that JSON already. */

@@ -43,7 +43,7 @@ final class DecodedKeyFilter implements RecordFilter {
     if (isNumber && key.json().isEmpty() && NumberKeys.isOne(record)) {
       return false; // it was compared as a number
     }
-    key.note().ifPresent(note -> doubts.putIfAbsent(topic, note));
+    key.doubt().ifPresent(why -> doubts.putIfAbsent(topic, why));
     if (asJson.isEmpty()) {
       return key.json().filter(this::matchesText).isPresent();
     }
@@ -90,6 +90,6 @@ final class DecodedKeyFilter implements RecordFilter {
   private String sentence(String topics, String example) {
     return ("some keys of %s could not be decoded for certain (%s), so the key may be among them."
             + " Give their schemas with --schemas, or the key as 0x and its bytes in hex.")
-        .formatted(topics, doubts.get(example).replaceFirst("^" + Decoded.REFUSED, ""));
+        .formatted(topics, doubts.get(example));
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.logdiff.cli.output.decode.Decoded.Format;
 
 /**
  * A key that the user has given as JSON. The order of its fields and its white space do not count.
@@ -23,12 +24,6 @@ final class JsonKey {
   /** The names under which Avro's JSON encoding puts the value of a union. */
   private static final Set<String> AVRO_TYPES =
       Set.of("boolean", "int", "long", "float", "double", "string", "array", "map");
-
-  private enum Format {
-    JSON,
-    AVRO,
-    PROTOBUF
-  }
 
   private final JsonNode typed;
   private final boolean hasFieldNumbers;
@@ -64,10 +59,8 @@ final class JsonKey {
     if (stored == null) {
       return false;
     }
-    String source = key.source().orElse("");
-    if (!source.startsWith(Decoded.PROTOBUF)) {
-      Format format = source.startsWith(Decoded.AVRO) ? Format.AVRO : Format.JSON;
-      return covers(typed, stored, format, true);
+    if (key.format() != Format.PROTOBUF) {
+      return covers(typed, stored, key.format(), true);
     }
     if (covers(typed, stored, Format.PROTOBUF, false)) {
       // Each further field of the typed key must be one that has its default value.

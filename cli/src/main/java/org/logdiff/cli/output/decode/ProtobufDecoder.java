@@ -102,8 +102,9 @@ final class ProtobufDecoder {
   private static Decoded decoded(
       ProtobufJson.Result result, Optional<Descriptor> type, String afterName) {
     return Decoded.of(
+            Decoded.Format.PROTOBUF,
             result.json(),
-            Decoded.PROTOBUF + type.map(it -> " " + it.getFullName()).orElse("") + afterName)
+            "Protobuf" + type.map(it -> " " + it.getFullName()).orElse("") + afterName)
         .ofType(type.map(Descriptor::getFullName));
   }
 

@@ -159,8 +159,9 @@ final class SchemaDecoder {
     }
     try {
       return Decoded.of(
+              Decoded.Format.AVRO,
               AvroJson.of(avro().of(schema), envelope.payload(), envelope.isApicurios()),
-              Decoded.AVRO + ", " + envelope.id())
+              "Avro, " + envelope.id())
           .ofType(avro().recordName(schema));
     } catch (UndecodableException e) {
       return objectOrArray(envelope).orElseThrow(() -> e);
@@ -181,7 +182,7 @@ final class SchemaDecoder {
   private static Optional<Decoded> json(Envelope envelope) {
     return JsonOutput.utf8(envelope.payload())
         .flatMap(JsonOutput::compact)
-        .map(json -> Decoded.of(json, "JSON, " + envelope.id()));
+        .map(json -> Decoded.of(Decoded.Format.JSON, json, "JSON, " + envelope.id()));
   }
 
   /** Every result that rests on a guess says so. */

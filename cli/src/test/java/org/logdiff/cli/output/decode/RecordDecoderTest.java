@@ -156,7 +156,7 @@ class RecordDecoderTest {
     assertEquals(json, decode(decoder(files), payment, Part.VALUE).json());
     Files.move(file, files.resolve("13-payment.proto"));
     assertEquals(
-        Decoded.of(json.get(), "Protobuf shop.Payment, schema id 13")
+        Decoded.of(Decoded.Format.PROTOBUF, json.get(), "Protobuf shop.Payment, schema id 13")
             .ofType(Optional.of("shop.Payment")),
         decode(decoder(files), payment, Part.VALUE));
     Files.delete(files.resolve("money.proto"));
@@ -278,7 +278,7 @@ class RecordDecoderTest {
                 \\"name\\":\\"R\\",\\"type\\":\\"record\\"}", "references": null, "subject": "foo-value", "version": 1}
                 """)));
     assertEquals(
-        Decoded.of("{\"a\":1}", "Avro, schema id 1").ofType(Optional.of("R")),
+        Decoded.of(Decoded.Format.AVRO, "{\"a\":1}", "Avro, schema id 1").ofType(Optional.of("R")),
         decode(decoder(), "00 00000001 02"));
   }
 
@@ -490,7 +490,7 @@ class RecordDecoderTest {
     Files.writeString(files.resolve("notes.txt"), "");
     JsonNode order = Serialized.records("orders").get(0);
     assertEquals(
-        Decoded.of(order.at("/value/json").asText(), "Avro, schema id 4")
+        Decoded.of(Decoded.Format.AVRO, order.at("/value/json").asText(), "Avro, schema id 4")
             .ofType(Optional.of("shop.Order")),
         decode(decoder(files), order, Part.VALUE));
     assertTrue(

@@ -1,0 +1,205 @@
+package org.logdiff.cli.output.redact;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.CitedFindings;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.plan.words.ReleasedRecords.Remedies;
+import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.ExaminedFile;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.ExhibitContent;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.GroupStanding;
+import org.logdiff.analysis.report.Impact;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.NamedText;
+import org.logdiff.analysis.report.PartitionRisk;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.cli.output.key.Salt;
+import org.logdiff.format.privacy.Shown;
+
+/**
+ * Copies a report, and replaces the components that are names, paths or hashes. Every other string
+ * is a sentence whose names are hidden already, which {@code NamesInSentencesTest} proves. A
+ * component of an unknown type ends the command, so that it cannot reveal anything.
+ */
+final class RedactedCopy {
+
+  /** Reflection copies the components on each call, and a loss can have a million findings. */
+  private record Shape(List<RecordComponent> components, Constructor<?> constructor) {}
+
+  private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
+  private final Salt salt;
+  private final Pseudonyms names;
+  private final BrokerNames brokers;
+  private final Remedies remedies;
+
+  RedactedCopy(Salt salt, Pseudonyms names, BrokerNames brokers, Remedies remedies) {
+    this.salt = salt;
+    this.names = names;
+    this.brokers = brokers;
+    this.remedies = remedies;
+  }
+
+  Object of(Object value) {
+    return of(value, UnaryOperator.identity());
+  }
+
+  private Object of(Object value, UnaryOperator<String> strings) {
+    if (value instanceof String text) {
+      return strings.apply(text);
+    } else if (isKept(value)) {
+      return value;
+    } else if (value instanceof Path path) {
+      return Path.of(Shown.path(path));
+    } else if (value instanceof FurtherKeys further) {
+      return further.map(this::fingerprint, finding -> (Finding) of(finding));
+    } else if (value instanceof ExhibitContent content) {
+      // The header has a checksum, by which a guess could be checked.
+      return new ExhibitContent(salt.digest(content.sha256()), Optional.empty(), Optional.empty());
+    } else if (value instanceof Optional<?> optional) {
+      return optional.map(each -> of(each, strings));
+    } else if (value instanceof List<?> list) {
+      return list.stream().map(each -> of(each, strings)).toList();
+    } else if (value instanceof Set<?> set) {
+      return set.stream()
+          .map(each -> of(each, strings))
+          .collect(Collectors.toCollection(LinkedHashSet::new));
+    } else if (value instanceof Map<?, ?> map) {
+      Map<Object, Object> copy = new LinkedHashMap<>();
+      map.forEach((key, each) -> copy.put(of(key, strings), of(each, strings)));
+      return copy;
+    } else if (value instanceof Record record) {
+      return copy(record);
+    }
+    throw new IllegalStateException("cannot redact " + value.getClass());
+  }
+
+  /** The renderers hash keys, and the names that were read from keys, with the salt. */
+  private static boolean isKept(Object value) {
+    return value == null
+        || value instanceof Number
+        || value instanceof Boolean
+        || value instanceof Enum<?>
+        || value instanceof OptionalInt
+        || value instanceof OptionalLong
+        || value instanceof KeyEvidence
+        || value instanceof NamedText
+        || value instanceof SlimCopies;
+  }
+
+  private Object copy(Record record) {
+    try {
+      Shape shape = shapeOf(record.getClass());
+      Object[] values = new Object[shape.components.size()];
+      for (int i = 0; i < values.length; i++) {
+        RecordComponent component = shape.components.get(i);
+        Object value = component.getAccessor().invoke(record);
+        values[i] = value == null ? null : component(record, component.getName(), value);
+      }
+      return shape.constructor.newInstance(values);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot redact " + record.getClass(), e);
+    }
+  }
+
+  private Shape shapeOf(Class<?> type) throws NoSuchMethodException {
+    if (!shapes.containsKey(type)) {
+      List<RecordComponent> components = List.of(type.getRecordComponents());
+      shapes.put(
+          type,
+          new Shape(
+              components,
+              type.getConstructor(
+                  components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new))));
+    }
+    return shapes.get(type);
+  }
+
+  private Object component(Record owner, String name, Object value) {
+    if (value instanceof Path path) {
+      return path(owner, path);
+    }
+    return switch (name) {
+      case "topic" -> of(value, Shown::topic);
+      case "partition", "partitions" ->
+          of(value, each -> each.equals(Assessment.LOG_DIR) ? each : Shown.partition(each));
+      case "group" -> of(value, Shown::group);
+      case "transactionalId" -> of(value, Shown::transactionalId);
+      case "directories" -> of(value, Shown::fileName);
+      case "fingerprint", "aliases" -> of(value, this::fingerprint);
+      case "fingerprints" ->
+          CitedFindings.map(
+              owner instanceof Impact impact
+                  ? impact.fingerprints()
+                  : ((GroupStanding) owner).fingerprints(),
+              this::fingerprint);
+      case "sha256" -> of(value, salt::digest);
+      // A step of the plan writes the id of a hazard into partition.metadata.
+      case "topicId" -> names.hidesTopics() && !(owner instanceof Hazard) ? null : of(value);
+      case "exhibits" ->
+          owner instanceof Finding finding
+                  && finding.kind() == FindingKind.DUPLICATE_PARTITION_DIRECTORY
+              ? finding.exhibits().stream().map(RedactedCopy::withLogDir).toList()
+              : of(value);
+      case "clusterId" -> null;
+      case "logFolders", "unknownTaggedFields" -> List.of();
+      case "differingKeys" -> value; // it may be in scratch space, and the renderers hash keys
+      case "remedy" ->
+          owner instanceof PartitionRisk risk
+              ? remedies.ofRisks().apply(Shown.partition(risk.partition()))
+              : remedyOf((Finding) owner);
+      default -> of(value);
+    };
+  }
+
+  /** Only their log dirs tell two directories of one partition apart. */
+  private static Exhibit withLogDir(Exhibit plain) {
+    return new Exhibit(
+        plain.replica(),
+        Path.of(Shown.path(plain.file())),
+        plain.position(),
+        plain.length(),
+        plain.offset(),
+        plain.shows(),
+        null);
+  }
+
+  private List<String> remedyOf(Finding finding) {
+    return finding.remedy().isEmpty()
+        ? List.of()
+        : remedies.ofFindings().getOrDefault(fingerprint(finding.fingerprint()), List.of());
+  }
+
+  private Object path(Record owner, Path path) {
+    if (owner instanceof Exhibit exhibit) {
+      return names.ofReplica(brokers.stored(exhibit.replica()), path);
+    } else if (owner instanceof ExaminedFile file) {
+      return names.ofReplica(brokers.stored(file.replica()), path);
+    } else if (owner instanceof ReplicaSummary replica) {
+      return names.ofReplica(brokers.stored(replica.name()), path);
+    }
+    return of(path);
+  }
+
+  private String fingerprint(String plain) {
+    return Redaction.fingerprint(salt, plain);
+  }
+}
