@@ -3,11 +3,14 @@ package org.logdiff.analysis.compare.impact;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.impact.CoordinatorState.Owner;
 import org.logdiff.analysis.compare.impact.CoordinatorState.Position;
 import org.logdiff.analysis.compare.impact.GroupRecordType.GroupType;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.NamedText.Name;
@@ -35,7 +38,7 @@ final class GroupImpacts {
         new GroupImpacts(difference, keys.topic() == InternalTopic.SHARE_GROUP_STATE);
     // A redacted copy hides the records by which the group would exist on the other replica.
     if (keys.isRedacted() || !group.tellIfDeleted()) {
-      group.tellOffsets();
+      group.tellOffsets(keys);
       group.tellMembers();
     }
     if (group.impacts.isEmpty()) {
@@ -121,7 +124,7 @@ final class GroupImpacts {
     return true;
   }
 
-  private void tellOffsets() {
+  private void tellOffsets(KeyDecoder keys) {
     List<Name> pending =
         sorted(
             wrong.pending.values().stream()
@@ -140,16 +143,28 @@ final class GroupImpacts {
               ": an offset commit waits for the lost transaction marker, and consumers retry on"
                   + " UNSTABLE_OFFSET_COMMIT."));
     }
+    Map<Optional<Name>, List<Finding>> byPartition =
+        difference.loss().findings().stream()
+            .collect(
+                Collectors.groupingBy(
+                    finding ->
+                        Optional.ofNullable(finding.key())
+                            .flatMap(key -> keys.decode(key.bytes()))
+                            .map(CoordinatorKey::partition)));
     for (Name partition :
         sorted(
             Stream.concat(wrong.positions.keySet().stream(), sound.positions.keySet().stream()))) {
       Long here = offset(wrong, partition);
       Long there = offset(sound, partition);
       if (!pending.contains(partition) && (here == null || !here.equals(there))) {
+        // A group can have thousands of offsets, so each cites no finding about another one.
+        List<Finding> causes =
+            Stream.of(Optional.of(partition), Optional.<Name>empty())
+                .flatMap(each -> byPartition.getOrDefault(each, List.of()).stream())
+                .toList();
+        Loss loss = causes.isEmpty() ? difference.loss() : difference.loss().only(causes);
         impacts.add(
-            difference
-                .loss()
-                .impact(Impact.Kind.OFFSET_DIFFERS, moved(partition, here, there), here, there));
+            loss.impact(Impact.Kind.OFFSET_DIFFERS, moved(partition, here, there), here, there));
       }
     }
   }
