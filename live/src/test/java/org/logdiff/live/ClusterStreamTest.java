@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -243,6 +245,29 @@ class ClusterStreamTest {
     assertEquals(
         split.findings().stream().map(Finding::summary).toList(),
         streamed().partitions().get(0).findings().stream().map(Finding::summary).toList());
+  }
+
+  @Test
+  void onlyAPartitionThatIsFetchedAgainIsComparedAgain() throws IOException {
+    write("a-0", "k=1");
+    loseTombstone("b-0", 2);
+    List<String> expected = answers(whole());
+    Queue<String> passes = new ConcurrentLinkedQueue<>();
+    Progress progress =
+        (step, done, total) -> {
+          if (done == total) {
+            passes.add(step);
+          }
+        };
+    stream = new ClusterStream(EvidenceView.shared(), newFetch(), schedule, 2);
+    ComparisonReport report =
+        new StreamedComparison<>(stream, Comparison.inParts(request, progress))
+            .run(any -> false)
+            .report();
+    assertEquals(expected, answers(report));
+    assertEquals(
+        List.of("a-0: comparing", "b-0: comparing", "b-0: comparing"),
+        passes.stream().filter(step -> step.endsWith(": comparing")).toList());
   }
 
   @Test
