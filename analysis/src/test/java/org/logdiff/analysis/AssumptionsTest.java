@@ -15,6 +15,7 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 
@@ -46,7 +47,13 @@ class AssumptionsTest {
   void aRetentionThatOnlyThePropertiesFilesSetDoesNoHarm() {
     RealLivesCampaign.judge(-80, 80, EnumSet.of(Knowledge.METADATA, Knowledge.BROKER_LOGS))
         .values()
-        .forEach(tally -> assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString));
+        .forEach(
+            tally -> {
+              assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
+              assertEquals(
+                  List.of(),
+                  tally.inexact.keySet().stream().filter(kind -> kind.contains("OUTAGE")).toList());
+            });
   }
 
   @Test
@@ -57,12 +64,12 @@ class AssumptionsTest {
 
   @ParameterizedTest
   @CsvSource({"100, 0, true", "5000, 0, false", "100, 950, false"})
-  void aDeleteHorizonThatIsStillAheadClearsShorterRestarts(
-      long lengthMs, long copiedAfterMs, boolean isDecided) {
+  void aDeleteHorizonThatIsStillAheadOnlyRanksTheCauses(
+      long lengthMs, long copiedAfterMs, boolean isRanked) {
     RealLife life =
         withLaterOutages(lengthMs, "z=- | y=1 | roll | fullpass | wait " + copiedAfterMs);
 
-    assertEquals(isDecided ? CORRECT : List.of(), correct(life.compare(Knowledge.METADATA)));
+    assertAsksForRetention(isRanked, life.compare(Knowledge.METADATA));
   }
 
   @Test
@@ -105,14 +112,56 @@ class AssumptionsTest {
 
   @ParameterizedTest
   @CsvSource({"100, true", "3600000, false"})
-  void todaysPropertiesFileClearsOnlyRestarts(long lengthMs, boolean isDecided) throws Exception {
+  void todaysPropertiesFileOnlyRanksTheCauses(long lengthMs, boolean isRanked) throws Exception {
     GivenConfig file =
         GivenConfig.of(
             List.of(), List.of("log.dirs=/data\nlog.cleaner.delete.retention.ms=86400000"));
 
+    assertAsksForRetention(isRanked, withLaterOutages(lengthMs).compare(Knowledge.METADATA, file));
+  }
+
+  private static void assertAsksForRetention(boolean isRanked, ComparisonReport report) {
+    PartitionReport partition = report.partitions().get(0);
+
+    assertEquals(List.of(), correct(report));
     assertEquals(
-        isDecided ? CORRECT : List.of(),
-        correct(withLaterOutages(lengthMs).compare(Knowledge.METADATA, file)));
+        isRanked ? FindingKind.LOST_TOMBSTONE : FindingKind.DISPUTED_VALUE,
+        partition.findings().get(0).kind());
+    assertTrue(partition.background().premises().question().options().contains("--config"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "away 3 | y=1 | back 3, true",
+    "away 3 | y=1 | back 3 | away 3 | back 3, false",
+    "rebuild 3 from 1, false"
+  })
+  void aLastRestartAfterWhichNothingIsMissingNeedsNoRetention(String restarts, boolean isDecided) {
+    RealLife life =
+        life(
+            """
+            replicas 3 | brokers 4 | properties | p1: begin k=1 a=1 commit | kill 2 | p1: begin k=- a=2 commit
+            p1: begin a=3 commit | clean 1 3 | wait 172800000 | back 2 | w=1 | %s | leader 3 | x=1 | away 1 | v=1 | back 1 | z=1
+            """
+                .formatted(restarts));
+
+    assertEquals(isDecided ? CORRECT : List.of(), correct(life.compare(Knowledge.METADATA)));
+  }
+
+  @Test
+  void inOrdinaryLivesTheAskedRetentionDecidesAsMuchAsTheLoggedOne() {
+    Map<Knowledge, Tally> tallies =
+        RealLivesCampaign.judge(
+            RealLife::ordinary,
+            0,
+            20,
+            EnumSet.of(
+                Knowledge.METADATA_AND_RETENTION, Knowledge.METADATA, Knowledge.BROKER_LOGS));
+    int withLogs = tallies.get(Knowledge.BROKER_LOGS).deadEndCount();
+
+    tallies.values().forEach(tally -> assertEquals(Map.of(), tally.counts()));
+    assertEquals(withLogs, tallies.get(Knowledge.METADATA_AND_RETENTION).deadEndCount());
+    assertTrue(withLogs < tallies.get(Knowledge.METADATA).deadEndCount());
   }
 
   @Test

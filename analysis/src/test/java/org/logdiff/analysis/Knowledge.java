@@ -6,6 +6,8 @@ import java.util.Set;
 
 /** What a comparison is given beside the brokers' logs. */
 enum Knowledge {
+  /** The whole metadata log, and the true delete.retention.ms if the question asks for it. */
+  METADATA_AND_RETENTION,
   /** The cluster's metadata log, from its beginning. */
   METADATA,
   /** No metadata log, or one that was trimmed. */
@@ -28,8 +30,14 @@ enum Knowledge {
   LOGS_OF_7_DAYS,
   /** Likewise, but they begin when the oldest record of a finding was written. */
   LOGS_SINCE_WRITE,
-  /** Likewise, but they reach back to the last broker restart before that, as the question asks. */
+  /**
+   * Likewise, but they reach back to each broker's last start before that, as the question asks.
+   */
   LOGS_AS_ASKED,
+  /** Likewise, with the true delete.retention.ms if the question asks for it. */
+  LOGS_AND_RETENTION,
+  /** The logs since the write, and true statements of the operator. */
+  LOGS_AND_STATEMENTS,
   /** The whole server.log of each broker, and no state-change.log. */
   SERVER_LOGS;
 

@@ -10,7 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.analysis.fetched.ObservedPeriod;
@@ -18,6 +22,8 @@ import org.logdiff.analysis.model.ControllerNote;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -62,6 +68,9 @@ class ObservedLivesTest {
       for (ComparisonReport report : List.of(often, seldom)) {
         Set<String> added = new TreeSet<>(truth.kindsOfProblems(report));
         added.removeAll(truth.kindsOfProblems(without));
+        if (findings(report).anyMatch(each -> each.detail().has(Detail.Fact.NO_CAUSE_FITS))) {
+          added.add("true observations are said to leave no cause");
+        }
         if (!added.isEmpty()) {
           harm.add(seed + (report.equals(often) ? " often: " : " seldom: ") + added);
         }
@@ -104,6 +113,31 @@ class ObservedLivesTest {
     for (long everyMs : List.of(1L, OFTEN_MS, 700L, 3000L, 60_000L)) {
       assertEquals(List.of(), correct(life, observe(life, everyMs, 0, 0)), "" + everyMs);
     }
+  }
+
+  /** The files are those of an outage, and the observations those of a life without one. */
+  @ParameterizedTest
+  @ValueSource(strings = {"replicas 2", "replicas 3"})
+  void observationsThatLeaveNoCauseKeepTheErrorAndClearNobody(String replicas) {
+    RealLife life =
+        new RealLife(
+            History.history(replicas + " | brokers 4 | k=1 | kill 2 | k=- a=1 | clean | back 2"),
+            3);
+    RealLife calm =
+        new RealLife(History.history(replicas + " | brokers 4 | k=1 | k=- a=1 | clean"), 3);
+    ComparisonReport report = compare(life, observe(calm, OFTEN_MS, 0, 0));
+    Finding finding = findings(report).findFirst().orElseThrow();
+
+    assertEquals(
+        new HarmCheck(life.aftermath()).sound(), correct(life, observe(life, OFTEN_MS, 0, 0)));
+    assertEquals(List.of(), Trust.of(report.partitions().get(0)).right());
+    assertEquals(Severity.ERROR, finding.severity());
+    assertTrue(
+        finding.summary().endsWith("no known cause fits all the evidence"), finding.summary());
+  }
+
+  private static Stream<Finding> findings(ComparisonReport report) {
+    return report.partitions().stream().flatMap(partition -> partition.findings().stream());
   }
 
   private static List<String> correct(RealLife life, Optional<ObservedHistory> history) {

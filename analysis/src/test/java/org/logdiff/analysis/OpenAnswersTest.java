@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Trust;
 
 /**
  * An answer may stay open only if two histories with different culprits fit all the evidence. Here
@@ -67,6 +68,57 @@ class OpenAnswersTest {
         kill 1 | kill 3 | p1: abort | f=2 | clean | back 1 3 | p1: begin f=3 commit
         kill 2 | {k=- / f=4} | f=5 | clean | wait 172800000 | back 2 | f=6 | clean
         """);
+  }
+
+  /**
+   * The brokers are restarted one by one, for seconds. Both miss an ABORT, or broker 3 copies the
+   * loss of broker 1.
+   */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "p1: begin {f=7 / k=-} | away 3 | p1: abort | f=8 | clean 2 | back 3",
+        "leader 1 | rebuild 3 from 1 | leader 2"
+      })
+  void aLostTombstoneOrAnAbortThatWasMissedInARollingRestart(String secondRestart) {
+    assertOpen(
+        Knowledge.METADATA,
+        """
+        replicas 3 | brokers 4 | properties | leader 2 | k=1 | p1: begin {f=1 / k=-}
+        away 1 | p1: abort | f=2 | clean 2 | back 1 | p1: begin f=3 commit | %s | p1: begin f=3 commit
+        kill 2 | {k=- / f=4} | f=5 | clean | wait 172800000 | back 2 | f=6 | clean
+        """
+            .formatted(secondRestart));
+  }
+
+  /**
+   * No line shows how long broker 1 was away before the logs begin, or whether that was after the
+   * write.
+   */
+  @Test
+  void aLostTombstoneOrAnAbortThatWasMissedBeforeTheFirstLine() {
+    String both =
+        """
+        replicas 2 | brokers 4 | leader 2 | {cut 1 | back 1 / wait 0} | meanwhile | k=1 | p1: begin {f=1 / k=-}
+        {wait 0 / cut 1} | p1: abort | f=2 | clean 2 | {wait 0 / back 1} | p1: begin f=3 commit
+        kill 2 | {k=- / f=4} | f=5 | clean | back 2 | f=6 | clean
+        """;
+    List<RealLife> lives =
+        texts(both).stream().map(text -> new RealLife(History.history(text), SEED)).toList();
+    List<Map<String, String>> logs =
+        lives.stream()
+            .map(RealLife::witnessed)
+            .map(life -> new WrittenLogs(life, SEED).since(life.absences().get(1).fromMs()))
+            .toList();
+
+    assertOpen(Knowledge.NO_METADATA, both);
+    assertEquals(logs.get(0), logs.get(1));
+    assertEquals(
+        List.of(),
+        Trust.of(lives.get(0).compare(Knowledge.LOGS_SINCE_WRITE).partitions().get(0)).right());
+    assertEquals(
+        List.of("kafka1"),
+        Trust.of(lives.get(0).compare(Knowledge.LOGS_AS_ASKED).partitions().get(0)).right());
   }
 
   @Test

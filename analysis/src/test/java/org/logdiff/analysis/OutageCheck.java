@@ -65,12 +65,8 @@ final class OutageCheck {
   private boolean allowsTrueOutage(Finding finding) {
     Set<Long> missed = new ClaimCheck(life).missed(finding);
     missed.removeIf(offset -> !ClaimCheck.isPossible(offset, finding));
-    boolean isCopied =
-        finding.detail().has(Fact.MAY_BE_COPIED)
-            && life.copyings().stream()
-                .anyMatch(copy -> finding.replica().equals("kafka" + copy.nodeId()));
+
     return missed.isEmpty()
-        || isCopied
         || finding.detail().has(Fact.MAY_BE_OTHER_OUTAGE)
         || outages(finding).stream()
             .flatMap(named -> real(finding, named).stream())

@@ -1,6 +1,7 @@
 package org.logdiff.analysis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -8,16 +9,24 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.words.Advice;
+import org.logdiff.analysis.plan.words.QuestionWords;
+import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Text logs that begin late or lack a file, as those of an old cluster do. */
 class PartialLogsTest {
@@ -79,6 +88,19 @@ class PartialLogsTest {
   }
 
   @Test
+  void restartsAloneDoNotRankTheReplicaWithTheValueFirst() {
+    RealLife life =
+        life(
+            """
+            replicas 2 | brokers 4 | properties | k=1 | p1: begin k=- | kill 2 | p1: abort | f=1 | clean | back 2
+            p1: begin f=2 commit | clean | away 2 | f=3 | wait 100 | back 2 | away 1 | f=4 | wait 100 | back 1 | f=5 | clean
+            """);
+
+    assertEquals(
+        FindingKind.DISPUTED_VALUE, compare(life, sinceAbsence(life, 1)).findings().get(0).kind());
+  }
+
+  @Test
   void serverLogsAloneDecideWhereTheLeaderHasStayed() {
     RealLife life = life("replicas 2 | brokers 3 | k=1 j=1 | kill 2 | k=- a=1 | clean 1 | back 2");
 
@@ -110,6 +132,48 @@ class PartialLogsTest {
     tally.add(seed, RealLife.of(seed), Knowledge.LOGS_WITH_HOLES);
 
     assertEquals(Map.of(), tally.counts());
+  }
+
+  /**
+   * A replica is removed and added again on ZooKeeper, or is rebuilt where its own lines are
+   * missing.
+   */
+  @ParameterizedTest
+  @CsvSource({"1022, BROKER_LOGS", "2411, BROKER_LOGS", "2717, LOGS_WITH_HOLES"})
+  void aCopiedLossIsNotLaidToAnotherTime(long seed, Knowledge knowledge) {
+    Tally tally = new Tally();
+    tally.add(seed, RealLife.of(seed), knowledge);
+
+    assertEquals(Map.of(), tally.counts());
+  }
+
+  @Test
+  void moreLogsAreAskedForOnlyIfTheyHaveAGap() {
+    RealLife life =
+        life(
+            """
+            replicas 2 | brokers 4 | properties | k=1 | p1: begin f=1 | kill 1 | p1: abort | f=2 | clean | back 1
+            p1: begin f=3 commit | kill 2 | k=- | f=5 | clean | wait 172800000 | back 2 | f=6 | clean
+            """);
+    Map<String, String> whole = new TreeMap<>(life.textLogs(Knowledge.BROKER_LOGS));
+    whole.replaceAll((file, text) -> text.replace("log.cleaner.delete.retention.ms", "other.ms"));
+
+    String withoutGap = question(life, whole);
+    assertTrue(withoutGap.contains("not the delete.retention.ms of that time"), withoutGap);
+    assertFalse(withoutGap.contains("--broker-logs"), withoutGap);
+    String withGap = question(life, sinceAbsence(life, 1));
+    assertTrue(withGap.contains("back to each broker's last start before 20"), withGap);
+  }
+
+  private static String question(RealLife life, Map<String, String> logs) {
+    ComparisonReport report =
+        life.compare(
+            Knowledge.BROKER_LOGS, GivenConfig.NONE.withBrokerLogs(WrittenLogs.read(logs)));
+    return Comparison.resultOf(new EvidenceView(), report).plan().actions().stream()
+        .filter(action -> action.type() == ClusterAction.DECIDE)
+        .flatMap(action -> QuestionWords.inShort(action).stream())
+        .map(Advice.Instruction::text)
+        .collect(Collectors.joining(" "));
   }
 
   private static RealLife life(String history) {

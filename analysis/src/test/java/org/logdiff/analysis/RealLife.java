@@ -1,5 +1,7 @@
 package org.logdiff.analysis;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,6 +147,12 @@ final class RealLife {
   }
 
   ComparisonReport compare(Knowledge knowledge) {
+    if (knowledge == Knowledge.METADATA_AND_RETENTION) {
+      return withRetentionIfAsked(Knowledge.METADATA);
+    }
+    if (knowledge == Knowledge.LOGS_AND_RETENTION) {
+      return withRetentionIfAsked(Knowledge.LOGS_AS_ASKED);
+    }
     if (knowledge.hasTextLogs()) {
       return compare(
           knowledge, GivenConfig.NONE.withBrokerLogs(WrittenLogs.read(textLogs(knowledge))));
@@ -153,6 +161,24 @@ final class RealLife {
         ? compare(knowledge, GivenConfig.NONE)
         : compared.computeIfAbsent(
             statement(knowledge), statement -> compare(knowledge, statement, GivenConfig.NONE));
+  }
+
+  private ComparisonReport withRetentionIfAsked(Knowledge knowledge) {
+    ComparisonReport first = compare(knowledge);
+    if (first.partitions().stream()
+        .map(partition -> partition.background().premises().question())
+        .noneMatch(question -> question != null && question.options().contains("--config"))) {
+      return first;
+    }
+    long lowestMs =
+        life.absences().stream().mapToLong(life::shortestRetentionMs).min().orElseThrow();
+    GivenConfig stated =
+        assertDoesNotThrow(() -> GivenConfig.of(List.of("delete.retention.ms=" + lowestMs)));
+    return compare(
+        knowledge,
+        knowledge.hasTextLogs()
+            ? stated.withBrokerLogs(WrittenLogs.read(textLogs(knowledge)))
+            : stated);
   }
 
   ComparisonReport compare(Knowledge knowledge, GivenConfig config) {
@@ -188,8 +214,10 @@ final class RealLife {
       case LOGS_WITH_HOLES -> new WrittenLogs(life, seed).withHoles();
       case LOGS_OF_30_DAYS -> new WrittenLogs(life, seed).since(aftermath().nowMs() - 30 * DAY_MS);
       case LOGS_OF_7_DAYS -> new WrittenLogs(life, seed).since(aftermath().nowMs() - 7 * DAY_MS);
-      case LOGS_SINCE_WRITE -> new WrittenLogs(life, seed).since(disputedWriteMs());
-      case LOGS_AS_ASKED -> new WrittenLogs(life, seed).since(lastStopBeforeMs(disputedWriteMs()));
+      case LOGS_SINCE_WRITE, LOGS_AND_STATEMENTS ->
+          new WrittenLogs(life, seed).since(disputedWriteMs());
+      case LOGS_AS_ASKED, LOGS_AND_RETENTION ->
+          new WrittenLogs(life, seed).since(lastStartOfEachBeforeMs(disputedWriteMs()));
       case SERVER_LOGS -> new WrittenLogs(life, seed).withoutStateChanges();
       default -> Map.of();
     };
@@ -217,12 +245,14 @@ final class RealLife {
         .orElse(0);
   }
 
-  private long lastStopBeforeMs(long timeMs) {
-    return life.absences().stream()
-        .mapToLong(Witnessed.Away::fromMs)
-        .filter(fromMs -> fromMs < timeMs)
-        .max()
-        .orElse(0);
+  private long lastStartOfEachBeforeMs(long timeMs) {
+    Map<Integer, Long> byNode = new HashMap<>();
+    for (ControllerNote note : life.controllerNotes()) {
+      if (note instanceof ControllerNote.BrokerRegistered start && start.atMs() < timeMs) {
+        byNode.put(start.nodeId(), start.atMs());
+      }
+    }
+    return byNode.values().stream().min(Long::compare).orElse(0L);
   }
 
   /** By how much the clocks that date an outage can be ahead. */
@@ -253,7 +283,9 @@ final class RealLife {
   Map<String, byte[]> files(Knowledge knowledge) {
     Map<String, byte[]> files = new HashMap<>(logs);
     OptionalLong fromMs =
-        knowledge == Knowledge.METADATA ? OptionalLong.of(Long.MIN_VALUE) : trimmedAtMs();
+        knowledge == Knowledge.METADATA || knowledge == Knowledge.METADATA_AND_RETENTION
+            ? OptionalLong.of(Long.MIN_VALUE)
+            : trimmedAtMs();
     if (fromMs.isPresent()) {
       for (ReplicaState replica : aftermath().replicas()) {
         OptionalLong downSinceMs = life.downSinceMs(replica.nodeId());
@@ -286,7 +318,7 @@ final class RealLife {
 
   OperatorStatement statement(Knowledge knowledge) {
     return switch (knowledge) {
-      case STATEMENTS -> trueStatement();
+      case STATEMENTS, LOGS_AND_STATEMENTS -> trueStatement();
       case SUGGESTIONS -> questioned().runningWhatIsPrinted();
       case LITERAL_ANSWERS -> questioned().answering(OptionalLong.empty());
       case ONE_FORGOTTEN -> questioned().answering(OptionalLong.of(seed));

@@ -37,7 +37,7 @@ class RealLivesTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.MATCH_NONE,
-      names = {"ONE_FORGOTTEN", "LOGS_.*", "SERVER_LOGS"})
+      names = {"ONE_FORGOTTEN", "METADATA_AND_RETENTION", "LOGS_.*", "SERVER_LOGS"})
   void noAnswerDoesHarmOrIsSilent(Knowledge knowledge) {
     Tally tally = tallies.get(knowledge);
     assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
@@ -58,7 +58,7 @@ class RealLivesTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.MATCH_NONE,
-      names = {"ONE_FORGOTTEN", "LOGS_.*", "SERVER_LOGS"})
+      names = {"ONE_FORGOTTEN", "METADATA_AND_RETENTION", "LOGS_.*", "SERVER_LOGS"})
   void whatIsCalledMissingWasMissedAndEveryDifferingKeyIsListed(Knowledge knowledge) {
     Map<String, List<Long>> inexact = new TreeMap<>(tallies.get(knowledge).inexact);
     inexact.keySet().removeIf(kind -> kind.startsWith(ClaimCheck.Flaw.SECOND_OF_TWO.name()));
@@ -156,6 +156,15 @@ class RealLivesTest {
     Tally tally = new Tally();
     tally.add(seed, RealLife.of(seed, List.of()), Knowledge.NO_METADATA);
     assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
+  }
+
+  /** Only the stopped one of the two replicas with the value shows an outage. */
+  @Test
+  void twoReplicasAreNotBlamedWhereOneTruncationExplainsAsMuch() {
+    Tally tally = new Tally();
+    tally.add(3753, RealLife.of(3753), Knowledge.NO_METADATA);
+
+    assertEquals(Map.of(), tally.counts());
   }
 
   /**

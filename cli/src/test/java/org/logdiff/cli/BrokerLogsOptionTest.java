@@ -334,7 +334,7 @@ class BrokerLogsOptionTest {
                 .toList());
     String text = run(1, "--broker-logs", late);
     assertTrue(text.matches("(?s).*out of the ISR until [^,]*, or at another time.*"), text);
-    assertTrue(text.contains("back to the last broker restart before 2026-12-29"), text);
+    assertTrue(text.contains("back to each broker's last start before 2026-12-29"), text);
   }
 
   @Test

@@ -159,4 +159,19 @@ class ComparisonWithStateTest {
     cluster.brokers.stop(2);
     assertEquals("early", cluster.watch().json().at("/outages/0/stage").asText());
   }
+
+  @Test
+  void aLossThatTheObservationsRuleOutStaysAnErrorAndRebuildsNothing() throws IOException {
+    expect(0, cluster.compare());
+    cluster.loseTombstone(4);
+
+    Run run =
+        expect(
+            1,
+            cluster.compare(),
+            "no known cause fits all the evidence",
+            "Broker 2 is probably wrong");
+
+    assertFalse(run.text().contains("Rebuild"), run.out());
+  }
 }

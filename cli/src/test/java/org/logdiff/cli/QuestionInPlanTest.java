@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -231,6 +232,35 @@ class QuestionInPlanTest {
     assertTrue(plan.contains("Export the records that are only on broker 1"), plan);
     assertTrue(plan.contains("Never produce records to __consumer_offsets"), plan);
     assertFalse(plan.matches("(?is).*(produce|write)( these)? again.*"), plan);
+  }
+
+  @Test
+  void anUncleanElectionInOneTopicLeavesTheOthersToBeDecidedWithTopic() throws IOException {
+    copy("diverged-tail");
+    assertFalse(run("compare").contains("--topic"));
+    for (Path broker :
+        Samples.named("unclean-election").copyTo(folder.resolve("other")).brokers()) {
+      Path logDir = Path.of(brokers.get(0)).resolveSibling(broker.getFileName());
+      Files.move(broker.resolve("foo-0"), logDir.resolve("bar-0"));
+      Path checkpoint = logDir.resolve("replication-offset-checkpoint");
+      List<String> lines = new ArrayList<>(Files.readAllLines(checkpoint));
+      Files.readAllLines(broker.resolve(checkpoint.getFileName())).stream()
+          .filter(line -> line.startsWith("foo 0"))
+          .forEach(line -> lines.add(line.replace("foo", "bar")));
+      lines.set(1, Integer.toString(lines.size() - 2));
+      Files.write(checkpoint, lines);
+      // A checkpoint that is much newer than the tail would decide foo-0.
+      Files.setLastModifiedTime(checkpoint, FileTime.fromMillis(0));
+    }
+    String refused = run("compare", "--no-unclean-election");
+
+    assertTrue(
+        refused.contains(
+            "in bar-0, so --no-unclean-election is refused unless --topic selects only other topics"),
+        refused);
+    assertFalse(
+        types(actions(run("compare", "--no-unclean-election", "--topic", "foo", "--json", "-")))
+            .contains("decide"));
   }
 
   private String withEligible(String elr) throws IOException {

@@ -99,6 +99,12 @@ public record Detail(
     MAY_BE_COPIED,
     /** The replica may have missed the record in an outage that the timeline does not have. */
     MAY_BE_OTHER_OUTAGE,
+    /**
+     * The only such outages are far shorter, and a known delete.retention.ms might rule them out.
+     */
+    OTHER_OUTAGES_ARE_SHORT,
+    /** The history of the ISR rules out every known cause of the difference. */
+    NO_CAUSE_FITS,
     /** The first outage of the timeline may have begun before the time that is given. */
     OUTAGE_MAY_BEGIN_EARLIER,
     /** The last outage of the timeline may have ended after the time that is given. */

@@ -107,4 +107,10 @@ public record LossDetail(Offsets possible, Period written, String transactionalI
   public LossDetail with(Keys others) {
     return new LossDetail(possible, written, transactionalId, others);
   }
+
+  /** Whether a finding's timeline has one outage, and no other outage can be the cause. */
+  public static boolean hasOnlyOneOutage(Finding finding) {
+    return !finding.detail().has(Detail.Fact.MAY_BE_OTHER_OUTAGE)
+        && finding.timeline().stream().filter(TimelineEntry::isAbsence).count() == 1;
+  }
 }

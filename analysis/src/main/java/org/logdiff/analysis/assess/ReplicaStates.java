@@ -96,7 +96,8 @@ public final class ReplicaStates {
             .filter(other -> other != null && !other.equals(replica))
             .toList();
     others.forEach(other -> of(other).add(ReplicaState.NOT_RULED_OUT));
-    hasAlternative |= !others.isEmpty();
+    boolean isInDoubt = !others.isEmpty() || finding.detail().has(Detail.Fact.NO_CAUSE_FITS);
+    hasAlternative |= isInDoubt;
     isContradictory |=
         meaning == KindMeaning.CONTRADICTION || (meaning.isLack() && replica == null);
     if (replica == null) {
@@ -120,7 +121,7 @@ public final class ReplicaStates {
     ReplicaState state =
         switch (meaning) {
           case MISSED, GONE_BEFORE_CATCH_UP, LOST_RECORDS, BROKEN_FILES ->
-              others.isEmpty() ? ReplicaState.WRONG : ReplicaState.PROBABLY_WRONG;
+              isInDoubt ? ReplicaState.PROBABLY_WRONG : ReplicaState.WRONG;
           case AT_RISK -> ReplicaState.AT_RISK;
           case CONTRADICTION -> ReplicaState.ONLY_COPY;
           case UNSAFE_TO_START -> ReplicaState.UNSAFE_TO_START;

@@ -132,24 +132,23 @@ public final class PartitionComparison implements AutoCloseable {
     return draft;
   }
 
-  /** By the files, and by the observations of earlier runs if the files leave it open. */
+  /** By the files, and by the observations of earlier runs where these can change the answer. */
   private PartitionDraft judgeByEvidence() throws IOException {
     ScanRequest plain = request.with(OperatorStatement.NONE);
     gather(plain);
     PartitionDraft unaided = diagnose(true);
 
-    if (!OpenQuestion.isOpen(unaided) || request.observations().history().isEmpty()) {
+    if (!ObservationCheck.matter(unaided, evidence)) {
       return unaided;
     }
-    List<OutcomeDecisions.Decision> settledUnaided = settled;
+
     gather(plain.decidedByObservations());
     PartitionDraft observed = diagnose(true);
     if (ObservationCheck.fit(unaided.findings(), observed.findings(), evidence)) {
       return observed;
     }
-    gather(plain);
-    settled = settledUnaided;
-    return unaided;
+    gather(plain.contradictedByObservations());
+    return diagnose(true);
   }
 
   /**

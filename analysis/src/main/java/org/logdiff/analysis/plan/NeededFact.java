@@ -22,8 +22,7 @@ public enum NeededFact {
   KEY_IS_DELETED(EVIDENCE, OPERATOR),
   /** The two facts above rest on this one: an outage was shorter than delete.retention.ms. */
   OUTAGE_WAS_HARMLESS(EVIDENCE, OPERATOR),
-  /** The same for an outage of a few minutes. */
-  RESTART_WAS_HARMLESS(EVIDENCE, OPERATOR, PRESENT_SETTING),
+
   /** The topic's cleanup.policy and retention let the records go. */
   RECORDS_HAVE_EXPIRED(EVIDENCE, OPERATOR, PRESENT_SETTING),
   /** Files cannot show what an application meant. */
@@ -106,9 +105,7 @@ public enum NeededFact {
 
   /** Such a fact decides which records or outages count, before there is a step. */
   boolean isOfSettings() {
-    return this == OUTAGE_WAS_HARMLESS
-        || this == RESTART_WAS_HARMLESS
-        || this == RECORDS_HAVE_EXPIRED;
+    return this == OUTAGE_WAS_HARMLESS || this == RECORDS_HAVE_EXPIRED;
   }
 
   /** Whether the fact may rest on the present value of a setting. */

@@ -37,7 +37,7 @@ final class ProofCheck {
               ? onlyIf(!partition.correct().isEmpty(), ofVerdict)
               : checked(target, Precondition.SOURCE_COMPARED);
       case KEY_IS_DELETED -> onlyIf(areDeleted(target), ofVerdict);
-      case OUTAGE_WAS_HARMLESS, RESTART_WAS_HARMLESS, RECORDS_HAVE_EXPIRED ->
+      case OUTAGE_WAS_HARMLESS, RECORDS_HAVE_EXPIRED ->
           throw new IllegalArgumentException(fact + " is checked where the setting is read");
       case NEW_LOG_IS_SOUND,
           NO_BETTER_COPY,

@@ -26,7 +26,10 @@ final class RetentionSources {
   private static final long FOR_EVER = Long.MAX_VALUE;
 
   private final TopicConfiguration configuration;
-  private final boolean hasMetadataLog;
+
+  /** The time of the partition's first record in the metadata log; FOR_EVER without one. */
+  private final long recordedSinceMs;
+
   private final Optional<LoggedHistory> logs;
   private final boolean mayLackLines;
 
@@ -44,7 +47,7 @@ final class RetentionSources {
     this.mayLackLines = mayLackLines;
     configuration = metadata.configuration();
     List<PartitionEvent> recorded = metadata.leadership().events();
-    hasMetadataLog = !recorded.isEmpty();
+    recordedSinceMs = recorded.isEmpty() ? FOR_EVER : recorded.get(0).timestampMs();
     nodes =
         Stream.concat(recorded.stream(), logs.stream().flatMap(each -> each.events().stream()))
             .flatMap(event -> Stream.concat(Stream.of(event.leader()), event.isr().stream()))
@@ -58,7 +61,7 @@ final class RetentionSources {
     return new DeleteRetention(recorded());
   }
 
-  /** The topic's settings by the text logs, and from their last line on by the metadata log too. */
+  /** The topic's settings by the text logs, and by the metadata log as far back as it reaches. */
   DeleteRetention byTextLogs() {
     LoggedRetention topic = logs.orElseThrow().retention();
     List<Period> ofBrokers = nodes.stream().flatMap(node -> ofBroker(node).stream()).toList();
@@ -69,11 +72,12 @@ final class RetentionSources {
               ? List.of(logged(each))
               : within(ofBrokers, each.fromMs(), each.untilMs()));
     }
+    long knownSinceMs = Math.min(topic.knownSinceMs(), recordedSinceMs);
     if (mayLackLines || topic.isEmpty()) {
-      all.addAll(beforeFirstLine(topic, ofBrokers));
+      all.addAll(within(beforeFirstLine(topic, ofBrokers), EVER, knownSinceMs));
     }
-    if (hasMetadataLog) {
-      all.addAll(within(recorded(), topic.lastLineMs(), FOR_EVER));
+    if (recordedSinceMs != FOR_EVER) {
+      all.addAll(within(recorded(), Math.min(topic.lastLineMs(), recordedSinceMs), FOR_EVER));
     }
     return new DeleteRetention(all);
   }
@@ -91,7 +95,7 @@ final class RetentionSources {
       untilMs -= LONGEST_RESTART_MS;
     } else if (topic.isEmpty()
         && !brokers.isEmpty()
-        && !hasMetadataLog
+        && recordedSinceMs == FOR_EVER
         && configuration.areOwnSettingsKnown()) {
       source = Source.PRESENT_SETTING; // e: on ZooKeeper, only a change of the topic is logged
     }
@@ -161,7 +165,7 @@ final class RetentionSources {
     periods.add(
         new Period(
             EVER, own.map(LoggedRetention::knownSinceMs).orElse(FOR_EVER), lowestMs, source));
-    return periods;
+    return periods.stream().map(each -> each.on(node)).toList();
   }
 
   private static Period logged(LoggedRetention.Period period) {
@@ -178,7 +182,8 @@ final class RetentionSources {
                     Math.max(fromMs, each.fromMs()),
                     Math.min(untilMs, each.untilMs()),
                     each.valueMs(),
-                    each.source()))
+                    each.source(),
+                    each.node()))
         .toList();
   }
 }

@@ -202,7 +202,7 @@ public final class CutOffTails {
     }
     boolean isAsLikely =
         (epoch >= 0 && context.isUncleanElectionSetTo(true))
-            || losers.size() < holders(value).filter(r -> !context.isBehind(r)).count()
+            || losers.size() < blamedByMissedTombstone(value)
             || holders(value)
                 .anyMatch(
                     r ->
@@ -211,6 +211,17 @@ public final class CutOffTails {
                                 == cut)
             || showTruncation(losers, offset);
     return isAsLikely && hasGap(offset, Long.MAX_VALUE) ? Sign.AS_LIKELY : Sign.POSSIBLE;
+  }
+
+  /**
+   * A replica that is behind has a known outage, so it counts only beside a replica that shows
+   * none.
+   */
+  private long blamedByMissedTombstone(KeyRecord value) {
+    boolean areAllAway =
+        holders(value)
+            .allMatch(r -> context.isBehind(r) || outages.above(value.offset()).isShownAway(r));
+    return holders(value).filter(r -> !areAllAway || !context.isBehind(r)).count();
   }
 
   /** One of them does, and each that does not can have restarted or copied that log since. */

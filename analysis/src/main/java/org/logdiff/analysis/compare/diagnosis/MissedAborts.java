@@ -105,8 +105,17 @@ final class MissedAborts {
             .filter(
                 abort -> surplus(difference, abort) < (use == TransactionUse.IN_PARTITION ? 1 : 0))
             .isPresent()) {
+      Outages.Miss miss = outages.above(difference.offset());
+      boolean isLessLikely =
+          miss.needsRaisedRetention(difference.losers(), difference.holders().boxed().toList())
+              && difference.holders().allMatch(miss::isShownAway);
       return difference.losers().stream()
-          .map(loser -> new Story(loser, ORDINARY, on(difference, loser).orElse(UNSEEN)))
+          .map(
+              loser ->
+                  new Story(
+                      loser,
+                      isLessLikely ? POSSIBLE : ORDINARY,
+                      on(difference, loser).orElse(UNSEEN)))
           .toList();
     }
     KeyEvaluation key = difference.key();

@@ -263,8 +263,8 @@ public final class StorySearch {
   /**
    * The files fit a missed tombstone, the history of the ISR rules that out, and no other known
    * cause is left. Either witness may then be the one that misleads, so neither side is cleared. An
-   * operator's statement with that effect is rejected instead ({@code StatementCheck}), and so are
-   * observations, which leaves the partition undecided ({@code ObservationCheck}).
+   * operator's statement with that effect is rejected instead ({@code StatementCheck}). {@code
+   * ObservationCheck} handles the observations of a state file.
    */
   private List<Story> withoutFittingCause(Difference difference, List<Story> losses)
       throws IOException {

@@ -9,7 +9,8 @@ import org.logdiff.format.disk.DirectoryEntry;
 
 /**
  * A cleaner sets a delete horizon to the time of its pass plus delete.retention.ms. So a horizon
- * that was still ahead when the files were copied shows the least that this setting can be.
+ * that was still ahead when the files were copied shows the least that this setting can be. The
+ * setting may have been lower before, so this only ranks causes.
  */
 final class DeleteHorizons {
   private DeleteHorizons() {}

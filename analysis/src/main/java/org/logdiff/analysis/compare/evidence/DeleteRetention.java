@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.evidence;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 import org.logdiff.analysis.plan.NeededFact;
 
 /**
@@ -17,7 +18,7 @@ import org.logdiff.analysis.plan.NeededFact;
 public final class DeleteRetention {
   static final DeleteRetention UNKNOWN = new DeleteRetention(List.of());
 
-  /** An outage up to this length is taken for a restart. */
+  /** When causes are ranked, an outage up to this length is taken for a restart. */
   public static final long LONGEST_RESTART_MS = 600_000;
 
   /**
@@ -25,22 +26,38 @@ public final class DeleteRetention {
    *
    * @param ms the most likely one, which may only rank causes; 0 if nothing is known
    * @param harmlessMs a shorter outage has cost nothing
+   * @param probablyHarmlessMs the same, unless the value was raised before it was seen. This may
+   *     only rank causes
    */
-  record Shortest(long ms, boolean isCertain, long harmlessMs) {}
+  record Shortest(long ms, boolean isCertain, long harmlessMs, long probablyHarmlessMs) {}
 
-  /** A value that some broker may have gone by between two times, both included. */
-  public record Period(long fromMs, long untilMs, long valueMs, NeededFact.Source source) {
+  /**
+   * A value that may have been in force between two times, both included.
+   *
+   * @param node the broker that went by it, or {@link #ANY_NODE}
+   */
+  public record Period(
+      long fromMs, long untilMs, long valueMs, NeededFact.Source source, int node) {
+    private static final int ANY_NODE = -1;
+
+    public Period(long fromMs, long untilMs, long valueMs, NeededFact.Source source) {
+      this(fromMs, untilMs, valueMs, source, ANY_NODE);
+    }
+
+    public Period on(int broker) {
+      return new Period(fromMs, untilMs, valueMs, source, broker);
+    }
+
     boolean isCertain() {
       return NeededFact.OUTAGE_WAS_HARMLESS.accepts(source);
     }
 
-    long harmlessMs(long byHorizonsMs) {
-      if (isCertain()) {
-        return valueMs;
-      }
-      return Math.min(
-          NeededFact.RESTART_WAS_HARMLESS.accepts(source) ? valueMs : byHorizonsMs,
-          LONGEST_RESTART_MS);
+    long probablyHarmlessMs(long byHorizonsMs) {
+      return isCertain()
+          ? valueMs
+          : Math.min(
+              source == NeededFact.Source.PRESENT_SETTING ? valueMs : byHorizonsMs,
+              LONGEST_RESTART_MS);
     }
   }
 
@@ -64,12 +81,21 @@ public final class DeleteRetention {
 
   /** Between two times by the controller's clock, both included. */
   Shortest between(long fromMs, long untilMs) {
+    return between(fromMs, untilMs, node -> true);
+  }
+
+  /** The same on some brokers. */
+  Shortest between(long fromMs, long untilMs, IntPredicate nodes) {
     List<Period> inForce =
-        periods.stream().filter(each -> each.fromMs <= untilMs && fromMs <= each.untilMs).toList();
+        periods.stream()
+            .filter(each -> each.fromMs <= untilMs && fromMs <= each.untilMs)
+            .filter(each -> each.node == Period.ANY_NODE || nodes.test(each.node))
+            .toList();
     return new Shortest(
         inForce.stream().mapToLong(Period::valueMs).min().orElse(0),
         !inForce.isEmpty() && inForce.stream().allMatch(Period::isCertain),
-        inForce.stream().mapToLong(each -> each.harmlessMs(byHorizonsMs)).min().orElse(0));
+        inForce.stream().mapToLong(each -> each.isCertain() ? each.valueMs : 0).min().orElse(0),
+        inForce.stream().mapToLong(each -> each.probablyHarmlessMs(byHorizonsMs)).min().orElse(0));
   }
 
   Shortest during(ClusterWord.Absence absence) {
@@ -93,15 +119,15 @@ public final class DeleteRetention {
         kept.isCertain() ? kept.ms() : Math.min(kept.ms(), LONGEST_RESTART_MS));
   }
 
-  /** Whether a value from this source is needed to rule an absence out. */
+  /** Whether a value from this source may be needed to rule an absence out. */
   public boolean rulesOutBy(NeededFact.Source source, ClusterWord.Absence absence) {
-    return rulesOut(absence)
-        && periods.stream()
-            .anyMatch(
-                each ->
-                    each.source == source
-                        && each.fromMs <= absence.untilMs()
-                        && absence.fromMs() <= each.untilMs);
+    return periods.stream()
+        .anyMatch(
+            each ->
+                each.source == source
+                    && absence.isShorterThan(each.valueMs)
+                    && each.fromMs <= absence.untilMs()
+                    && absence.fromMs() <= each.untilMs);
   }
 
   Shortest ever() {

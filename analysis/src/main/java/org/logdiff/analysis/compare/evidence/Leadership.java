@@ -130,6 +130,14 @@ public final class Leadership {
     return metadata.lastRecordMs();
   }
 
+  /** When a broker has registered, which it does at each start. */
+  List<Long> startsMs(int nodeId) {
+    return metadata.brokerEvents(nodeId).stream()
+        .filter(event -> event.kind() == BrokerEvent.Kind.REGISTERED)
+        .map(BrokerEvent::timestampMs)
+        .toList();
+  }
+
   /** Whether no damage hides later changes. */
   public boolean isWhole() {
     return logged != null || metadata.isReadToTheEnd();

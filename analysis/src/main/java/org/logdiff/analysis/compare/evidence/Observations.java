@@ -20,15 +20,21 @@ public final class Observations {
   /** An absence is named in a finding only if its beginning and its end are known this well. */
   private static final long MOST_BLUR_MS = 600_000;
 
+  private enum Use {
+    DATING,
+    RULING_OUT,
+    CONTRADICTING
+  }
+
   private final Supplier<Optional<ObservedHistory>> source;
-  private final boolean rulesOut;
+  private final Use use;
   private final Map<Integer, Optional<ObservedPast>> byFirstPeriod = new HashMap<>();
   private boolean isRead;
   private ObservedHistory history;
 
-  private Observations(Supplier<Optional<ObservedHistory>> source, boolean rulesOut) {
+  private Observations(Supplier<Optional<ObservedHistory>> source, Use use) {
     this.source = source;
-    this.rulesOut = rulesOut;
+    this.use = use;
   }
 
   /**
@@ -37,12 +43,25 @@ public final class Observations {
    * @param source is asked only if the replicas differ
    */
   public static Observations of(Supplier<Optional<ObservedHistory>> source) {
-    return new Observations(source, false);
+    return new Observations(source, Use.DATING);
   }
 
   /** The same, but they also rule causes out. */
   public Observations rulingOut() {
-    return new Observations(this::history, true);
+    return new Observations(this::history, Use.RULING_OUT);
+  }
+
+  /** The same, once it is known that they rule out every cause that the files allow. */
+  public Observations contradicting() {
+    return new Observations(this::history, Use.CONTRADICTING);
+  }
+
+  boolean rulesOut() {
+    return use == Use.RULING_OUT;
+  }
+
+  public boolean contradictEveryCause() {
+    return use == Use.CONTRADICTING;
   }
 
   public synchronized Optional<ObservedHistory> history() {
@@ -55,7 +74,7 @@ public final class Observations {
 
   /**
    * The observations that cover every time at which a replica can have missed a tombstone or a
-   * marker from an offset on; empty if they do not, or if nothing is to be ruled out.
+   * marker from an offset on; empty if they do not.
    *
    * @param epoch the leader epoch of that offset or of a lower one; -1 if unknown
    * @param isCompleteBelow whether the logs show that nothing was missed from that offset up to
@@ -70,7 +89,9 @@ public final class Observations {
 
   /** The same for every election after an offset was written in a leader epoch. */
   Optional<ObservedPast> ofElectionsAfter(long offset, int epoch) {
-    return since(offset, epoch, first -> first.leaderEpoch() <= epoch);
+    return rulesOut()
+        ? since(offset, epoch, first -> first.leaderEpoch() <= epoch)
+        : Optional.empty();
   }
 
   /**
@@ -78,7 +99,7 @@ public final class Observations {
    */
   private synchronized Optional<ObservedPast> since(
       long offset, int epoch, Predicate<ObservedPeriod> isEarlyEnough) {
-    if (!rulesOut || history().isEmpty()) {
+    if (history().isEmpty()) {
       return Optional.empty();
     }
     List<ObservedPeriod> periods = history.periods();

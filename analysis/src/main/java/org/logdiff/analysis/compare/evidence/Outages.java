@@ -1,5 +1,6 @@
 package org.logdiff.analysis.compare.evidence;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,11 @@ public final class Outages {
   /** Null unless the brokers' text logs reach further back than the metadata log. */
   private final IsrBounds logged;
 
+  /** The indexes of the events, by their times. */
+  private final Map<Long, Integer> firstEventAt = new HashMap<>();
+
+  private final Map<Long, Integer> lastEventAt = new HashMap<>();
+
   private final IsrHistory provenIsr;
 
   /** As bad as the gaps in the text logs allow; without such logs, the proven one. */
@@ -64,6 +70,7 @@ public final class Outages {
 
   private final DeleteRetention lowestRetention;
   private final List<RestartTraces> traces;
+  private final Map<Integer, LastRestart> lastRestartByNode = new HashMap<>();
   private final DeleteRetention retention;
   private final long skewMs;
   private final long longestMs;
@@ -79,6 +86,7 @@ public final class Outages {
 
   private final IsrHistory.Length longOrUnknown = this::isLongOrUnknown;
   private final IsrHistory.Length ofUnknownRetention = this::isOfUnknownRetention;
+  private final IsrHistory.Length moreThanRestart = this::isMoreThanRestart;
   private final IsrHistory.Length beforeLastLine = this::isLongBeforeLastLine;
 
   Outages(PartitionContext context, TransactionLedger ledger, RecordGaps gaps, Survey survey) {
@@ -91,6 +99,10 @@ public final class Outages {
     clockErrorMs =
         context.cluster().logged().map(LoggedHistory::clockErrorMs).orElse(OptionalLong.of(0));
     events = logged == null ? noted : logged.proven();
+    for (int i = 0; i < events.size(); i++) {
+      firstEventAt.putIfAbsent(events.get(i).timestampMs(), i);
+      lastEventAt.put(events.get(i).timestampMs(), i);
+    }
     provenIsr = new IsrHistory(events);
     possibleIsr = logged == null ? provenIsr : new IsrHistory(logged.possible());
     cleanable =
@@ -124,6 +136,11 @@ public final class Outages {
             .toList();
     stated =
         IntStream.range(0, context.replicas().size()).mapToObj(context::statedOutages).toList();
+    for (int r = 0; r < traces.size(); r++) {
+      Optional<Integer> node = context.replicas().get(r).nodeId();
+      LastRestart.of(context, r, traces.get(r))
+          .ifPresent(restart -> lastRestartByNode.put(node.orElseThrow(), restart));
+    }
     retention = context.cluster().deleteRetention();
     skewMs = Math.min(MOST_SKEW_MS, retention.ever().ms());
     List<ClusterWord.Absence> over =
@@ -173,6 +190,13 @@ public final class Outages {
     return isPossiblyLong(node, left, back) && !isLongOrUnknown(node, left, back);
   }
 
+  private boolean isMoreThanRestart(int node, int left, int back) {
+    return isPossiblyLong(node, left, back)
+        && (!isTimed(left, back)
+            || events.get(back).timestampMs() - events.get(left).timestampMs()
+                >= during(lowestRetention, left, back).probablyHarmlessMs());
+  }
+
   private boolean isLongBeforeLastLine(int node, int left, int back) {
     return back < events.size() && isPossiblyLong(node, left, back);
   }
@@ -181,8 +205,16 @@ public final class Outages {
     return logged == null ? back < events.size() : logged.isTimed(left, back);
   }
 
+  /**
+   * A follower fetches only from leaders, so the other brokers' values cannot make it miss
+   * anything.
+   */
   private DeleteRetention.Shortest during(DeleteRetention values, int left, int back) {
-    return values.between(events.get(left).timestampMs(), events.get(back).timestampMs());
+    List<PartitionEvent> meanwhile = events.subList(left, back + 1);
+    return values.between(
+        events.get(left).timestampMs(),
+        events.get(back).timestampMs(),
+        node -> meanwhile.stream().anyMatch(event -> event.leader() == node));
   }
 
   private boolean outlasts(DeleteRetention values, int left, int back) {
@@ -193,10 +225,24 @@ public final class Outages {
             : Math.min(kept.ms(), longestMs / 2));
   }
 
-  /** The text logs bound the offsets that a replica has fetched while it was out of the ISR. */
+  /** Whether anything is missing at the offsets that a replica can have fetched in an absence. */
   private boolean hasOffsetsToMiss(int node, int left, int back) {
-    return logged == null
-        || hasOffsetsToMiss(logged.firstOffset(node, left, back), logged.endOffset(back));
+    if (logged != null) {
+      return hasOffsetsToMiss(logged.firstOffset(node, left, back), logged.endOffset(back));
+    }
+    long firstOffset =
+        back == events.size()
+            ? 0
+            : firstFetchedOffset(
+                node, events.get(left).timestampMs(), events.get(back).timestampMs());
+    return firstOffset == 0
+        || hasOffsetsToMiss(firstOffset, context.startOfEpoch(events.get(back).leaderEpoch() + 1));
+  }
+
+  /** The lowest offset that a node can have fetched in an absence that the metadata log shows. */
+  public long firstFetchedOffset(int node, long fromMs, long untilMs) {
+    LastRestart restart = lastRestartByNode.get(node);
+    return restart != null && restart.bounds(fromMs, untilMs) ? restart.logEndOffset() : 0;
   }
 
   private boolean hasOffsetsToMiss(long fromOffset, long endOffset) {
@@ -263,6 +309,21 @@ public final class Outages {
                     hasOffsetsToMiss(
                         Math.max(fromOffset, range.first()),
                         Math.min(endOffset, range.last() + 1)));
+  }
+
+  /** Whether the delete.retention.ms of its time rules out that an absence has cost anything. */
+  public boolean isHarmless(ClusterWord.Absence absence) {
+    return absence.isOver()
+        && absence.isShorterThan(harmlessMs(lowestRetention, absence.fromMs(), absence.untilMs()));
+  }
+
+  private long harmlessMs(DeleteRetention values, long fromMs, long untilMs) {
+    Integer left = firstEventAt.get(fromMs);
+    Integer back = lastEventAt.get(untilMs);
+    return (left == null || back == null || back < left
+            ? values.between(fromMs, untilMs)
+            : during(values, left, back))
+        .harmlessMs();
   }
 
   /** The values by which outages are ruled out. */
@@ -382,6 +443,10 @@ public final class Outages {
     }
 
     private Optional<ObservedPast> observed() {
+      return context.observations().rulesOut() ? observedPast() : Optional.empty();
+    }
+
+    private Optional<ObservedPast> observedPast() {
       return context
           .observations()
           .ofMissesFrom(lowestOffset, epoch, end -> isComplete(lowestOffset, end));
@@ -448,6 +513,21 @@ public final class Outages {
     }
 
     /**
+     * Whether the evidence shows a long outage for others, and for the suspects only restarts that
+     * were shorter than a delete.retention.ms that was seen later.
+     */
+    public boolean needsRaisedRetention(List<Integer> suspects, List<Integer> others) {
+      return provenIsr.allows(absences(moreThanRestart), nodes(others), nodes(suspects))
+          && provenIsr.allows(absences(possiblyLong), nodes(suspects), nodes(others))
+          && !provenIsr.allows(absences(moreThanRestart), nodes(suspects), nodes(others))
+          && suspects.stream()
+              .anyMatch(
+                  r ->
+                      !wasAwayInTransaction(r)
+                          || !mayBeMissedUnseen(r, lowestOffset, Long.MAX_VALUE));
+    }
+
+    /**
      * Whether something shows an outage. Where only a description lists the replicas, {@link
      * #presence} takes each for away, so that none is cleared.
      */
@@ -470,9 +550,13 @@ public final class Outages {
       return byStatement(replica).equals(Optional.of(Presence.IN_SYNC));
     }
 
-    /** Whether the observations of earlier runs rule it out for a replica. */
+    /**
+     * Whether the observations of earlier runs speak against it, also where they decide nothing.
+     */
     public boolean isSeenInSync(int replica) {
-      return byObservations(replica).equals(Optional.of(Presence.IN_SYNC));
+      List<Integer> node = context.nodeIds(List.of(replica));
+      return !node.isEmpty()
+          && observedPast().filter(past -> !past.allowsMiss(node, List.of())).isPresent();
     }
 
     /** Whether the observations of earlier runs cover all the time, and are used. */
@@ -513,8 +597,7 @@ public final class Outages {
                   each.isMadeAnew()
                       || !each.isWhole()
                       || each.untilMs() - each.fromMs()
-                          >= retention.between(each.fromMs(), each.untilMs()).ms()
-                      || !isRetentionPlausible)
+                          >= harmlessMs(retention, each.fromMs(), each.untilMs()))
           .toList();
     }
 

@@ -83,6 +83,11 @@ final class RestartTraces {
     return stops.stream().mapToLong(Replica.SnapshotAt::offset).max();
   }
 
+  /** The same for the first. The snapshot of a final stop, at the log end, does not count. */
+  OptionalLong firstStopOffset() {
+    return stops.stream().mapToLong(Replica.SnapshotAt::offset).min();
+  }
+
   private boolean stoppedBeforeGapAbove(long offset) {
     return stops.stream()
         .anyMatch(

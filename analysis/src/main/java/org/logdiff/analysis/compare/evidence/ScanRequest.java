@@ -79,6 +79,11 @@ public record ScanRequest(
     return with(statement, observations.rulingOut(), cluster);
   }
 
+  /** The same, but the findings say that the observations leave no cause. */
+  public ScanRequest contradictedByObservations() {
+    return with(statement, observations.contradicting(), cluster);
+  }
+
   private ScanRequest with(OperatorStatement stated, Observations observed, ClusterWord known) {
     return new ScanRequest(
         partition,

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
@@ -48,10 +49,7 @@ public final class AbsencesOfLoss {
   /** A record can be this much older than its leader: producers retry for delivery.timeout.ms. */
   private static final long CLOCK_SKEW_MS = 120_000;
 
-  /** Where delete.retention.ms is unknown, a shorter absence is taken for a restart. */
-  private static final long MOST_RESTART_MS = 600_000;
-
-  /** Unless no other absence can have been so many times as long. */
+  /** A restart is not listed beside an absence that can have been so many times as long. */
   private static final int RESTARTS_IN_OUTAGE = 50;
 
   private final PartitionContext context;
@@ -83,15 +81,24 @@ public final class AbsencesOfLoss {
     int r = context.replicas().stream().map(Replica::name).toList().indexOf(found.replica());
     Finding finding = r >= 0 && isDatedTooEarly(found, r) ? found.with(List.of(), exhibits) : found;
     List<ClusterWord.Absence> absences = r < 0 ? List.of() : likeliest(finding, r);
-    boolean mayBeOther = !absences.isEmpty() && mayBeOther(finding, r, absences);
+    boolean mayBeOtherLong =
+        !absences.isEmpty() && mayBeOther(finding, r, absences, all -> withoutRestarts(all, false));
+    boolean mayBeOther =
+        mayBeOtherLong
+            || (!absences.isEmpty() && mayBeOther(finding, r, absences, this::withoutHarmless));
+    String doubt =
+        mayBeOtherLong || absences.size() > 1
+            ? "; another outage may be the cause"
+            : mayBeOther
+                ? "; a shorter outage may be the cause, if delete.retention.ms was that low"
+                : "";
     List<ClusterWord.Absence> inOrder =
         absences.stream().sorted(Comparator.comparingLong(ClusterWord.Absence::fromMs)).toList();
     for (ClusterWord.Absence absence : inOrder) {
       timeline.add(
           new TimelineEntry(
               Confidence.OBSERVED,
-              absence.text()
-                  + (mayBeOther || absences.size() > 1 ? "; another outage may be the cause" : ""),
+              absence.text() + doubt,
               null,
               absence.fromMs(),
               absence.untilMs(),
@@ -110,6 +117,7 @@ public final class AbsencesOfLoss {
         finding
             .detail()
             .with(Detail.Fact.MAY_BE_OTHER_OUTAGE, mayBeOther)
+            .with(Detail.Fact.OTHER_OUTAGES_ARE_SHORT, mayBeOther && !mayBeOtherLong)
             .with(
                 Detail.Fact.OUTAGE_MAY_BEGIN_EARLIER,
                 !inOrder.isEmpty() && inOrder.get(0).isLeftBefore())
@@ -121,7 +129,7 @@ public final class AbsencesOfLoss {
                 r >= 0
                     && (absences.isEmpty()
                         || absences.stream().skip(1).anyMatch(ClusterWord.Absence::isMadeAnew)
-                        || mayBeCopied(finding, r)));
+                        || possibleCopies(finding, r).findAny().isPresent()));
     if (!finding.timeline().isEmpty()) {
       detail = detail.with(detail.loss().writtenAt(finding.timeline().get(0)));
     }
@@ -131,20 +139,26 @@ public final class AbsencesOfLoss {
   }
 
   /** Whether the loss can be from another absence than some. No assumed offset narrows that. */
-  private boolean mayBeOther(Finding finding, int r, List<ClusterWord.Absence> named) {
+  private boolean mayBeOther(
+      Finding finding,
+      int r,
+      List<ClusterWord.Absence> named,
+      UnaryOperator<List<ClusterWord.Absence>> longEnough) {
     List<OffsetRange> offsets = possibleOffsets(finding);
     if (KindMeaning.of(finding).isOfReplicaBehind()) {
       List<ClusterWord.Absence> all =
           context.cluster().absences(context.replicas().get(r).nodeId().orElseThrow());
       return finding.candidateOffsets().stream()
               .anyMatch(range -> range.first() < context.ranges().get(r).end())
-          && (mayBeUnseen(r, offsets) || withoutRestarts(all, false).size() > 1);
+          && (mayBeUnseen(r, offsets) || longEnough.apply(all).size() > 1);
     }
     return mayBeUnseen(r, offsets)
         || named.stream().anyMatch(ClusterWord.Absence::isBackLater)
-        || withoutRestarts(possible(finding, r, offsets), false).stream()
-            .filter(each -> named.stream().noneMatch(own -> own.fromMs() == each.fromMs()))
-            .anyMatch(each -> each.isMadeAnew() || !isAfter(each, offsets));
+        || Stream.concat(
+                longEnough.apply(possible(finding, r, offsets)).stream()
+                    .filter(each -> each.isMadeAnew() || !isAfter(each, offsets)),
+                possibleCopies(finding, r))
+            .anyMatch(each -> named.stream().noneMatch(own -> own.fromMs() == each.fromMs()));
   }
 
   private static List<OffsetRange> possibleOffsets(Finding finding) {
@@ -174,25 +188,33 @@ public final class AbsencesOfLoss {
   }
 
   /**
-   * Whether the replica was out of the ISR under a leader that can have had the same loss. A
-   * rebuild in that time leaves no trace in the ISR.
+   * The absences of the replica under a leader that can have had the same loss. A rebuild in that
+   * time leaves no trace in the ISR.
    */
-  private boolean mayBeCopied(Finding finding, int r) {
-    long electedMs = electedMs(finding.candidateOffsets(), r);
-    for (ClusterWord.Absence own : possible(finding, r, finding.candidateOffsets())) {
-      for (PartitionEvent event : context.cluster().leadership().past()) {
-        boolean isDuring =
-            event.timestampMs() >= own.fromMs()
-                && (!own.isOver()
-                    || event.timestampMs() < Math.max(own.untilMs(), own.fromMs() + 1));
-        if (isDuring
-            && wasAwayOrCopied(event.leader(), electedMs, event.timestampMs())
-            && mayHaveLacked(event, finding)) {
-          return true;
-        }
-      }
-    }
-    return false;
+  private Stream<ClusterWord.Absence> possibleCopies(Finding finding, int r) {
+    List<OffsetRange> offsets = finding.candidateOffsets();
+    int node = context.replicas().get(r).nodeId().orElse(-1);
+    long electedMs = electedMs(offsets, r);
+    return lateEnough(finding, r, offsets)
+        .filter(
+            own ->
+                mayHaveFetched(r, own, offsets)
+                    || logged(r, own).filter(lines -> lines.returned() == null).isPresent())
+        .filter(
+            own ->
+                context.cluster().leadership().past().stream()
+                    .anyMatch(
+                        event ->
+                            isDuring(event, own)
+                                && event.leader() != node
+                                && wasAwayOrCopied(event.leader(), electedMs, event.timestampMs())
+                                && mayHaveLacked(event, finding)));
+  }
+
+  private static boolean isDuring(PartitionEvent event, ClusterWord.Absence absence) {
+    return event.timestampMs() >= absence.fromMs()
+        && (!absence.isOver()
+            || event.timestampMs() < Math.max(absence.untilMs(), absence.fromMs() + 1));
   }
 
   /** A leader that does not have the loss now cannot have had it, unless it was repaired since. */
@@ -285,8 +307,14 @@ public final class AbsencesOfLoss {
         .toList();
   }
 
+  /** Without those that the delete.retention.ms of their time rules out. */
+  private List<ClusterWord.Absence> withoutHarmless(List<ClusterWord.Absence> absences) {
+    return absences.stream().filter(each -> !outages.isHarmless(each)).toList();
+  }
+
   /**
-   * Without those that were too short to lose anything.
+   * Without those that were probably too short to lose anything. This only chooses the ones to
+   * list.
    *
    * @param mayBeUnseen whether there can have been another absence, of any length
    */
@@ -301,7 +329,7 @@ public final class AbsencesOfLoss {
                 .mapToLong(each -> each.untilMs() - each.fromMs())
                 .max()
                 .orElse(0);
-    long restartMs = Math.min(MOST_RESTART_MS, longestMs / RESTARTS_IN_OUTAGE);
+    long restartMs = Math.min(DeleteRetention.LONGEST_RESTART_MS, longestMs / RESTARTS_IN_OUTAGE);
     return absences.stream()
         .filter(
             each ->
@@ -311,8 +339,27 @@ public final class AbsencesOfLoss {
         .toList();
   }
 
-  /** Not those that were over before the leader epoch of the first candidate offset began. */
   private List<ClusterWord.Absence> possible(Finding finding, int r, List<OffsetRange> offsets) {
+    return lateEnough(finding, r, offsets)
+        .filter(absence -> mayHaveFetched(r, absence, offsets))
+        .toList();
+  }
+
+  private boolean mayHaveFetched(int r, ClusterWord.Absence absence, List<OffsetRange> offsets) {
+    int node = context.replicas().get(r).nodeId().orElseThrow();
+    return logged(r, absence)
+        .map(lines -> LoggedSteps.mayHold(lines, offsets))
+        .orElseGet(
+            () ->
+                offsets.isEmpty()
+                    || !absence.isOver()
+                    || offsets.get(offsets.size() - 1).last()
+                        >= outages.firstFetchedOffset(node, absence.fromMs(), absence.untilMs()));
+  }
+
+  /** Not those that were over before the leader epoch of the first candidate offset began. */
+  private Stream<ClusterWord.Absence> lateEnough(
+      Finding finding, int r, List<OffsetRange> offsets) {
     long electedMs = electedMs(offsets, r);
     return context
         .replicas()
@@ -323,14 +370,10 @@ public final class AbsencesOfLoss {
         .stream()
         .filter(
             absence ->
-                logged(r, absence).filter(lines -> !LoggedSteps.mayHold(lines, offsets)).isEmpty())
-        .filter(
-            absence ->
                 absence.isOver()
                     ? !KindMeaning.of(finding).isOfReplicaBehind()
                         && (absence.isBackLater() || absence.untilMs() > electedMs)
-                    : context.isBehind(r))
-        .toList();
+                    : context.isBehind(r));
   }
 
   /** The same absence in the brokers' text logs, which know its offsets. */

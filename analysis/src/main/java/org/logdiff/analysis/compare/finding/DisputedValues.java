@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.finding;
 
 import java.io.IOException;
 import java.util.List;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.compare.diagnosis.Story;
@@ -67,7 +68,10 @@ final class DisputedValues {
                 .record(offset, holders, "value of the key", true)
                 .next(offset)
                 .toPicture())
-        .build();
+        .build()
+        .withDetail(
+            Detail.NONE.with(
+                Detail.Fact.NO_CAUSE_FITS, dispute.has(Story.TombstoneAgainstHistory.class)));
   }
 
   private static String whyOpen(Explanation dispute) {

@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.finding;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ final class LoggedSteps {
     List<LoggedAbsence> absences =
         outages.above(FindingOffsets.of(finding)).loggedAbsences(r).stream()
             .filter(absence -> absence.isMadeAnew() || mayHold(absence, finding.candidateOffsets()))
+            .sorted(Comparator.comparing(absence -> !isNamed(absence, finding)))
             .limit(ABSENCES_CITED)
             .toList();
     List<Detail.Citation> citations = new ArrayList<>();
@@ -71,6 +73,10 @@ final class LoggedSteps {
         ? cited
         : cited.inferredFrom(
             Stream.concat(finding.assumptions().stream(), Stream.of(ASSUMPTION)).toList());
+  }
+
+  private static boolean isNamed(LoggedAbsence absence, Finding finding) {
+    return finding.timeline().stream().anyMatch(entry -> entry.fromMs() == absence.fromMs());
   }
 
   static boolean mayHold(LoggedAbsence absence, List<OffsetRange> candidates) {

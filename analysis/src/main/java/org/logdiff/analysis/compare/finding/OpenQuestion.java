@@ -80,7 +80,7 @@ public final class OpenQuestion {
     }
     boolean asksElections = !areElectionsKnown() && mayBeOfElection;
     boolean asksOutages = mayOutagesDecide();
-    if (asksElections || asksOutages) {
+    if ((asksElections || asksOutages) && !context.observations().contradictEveryCause()) {
       return Optional.of(ofPast(asksElections, asksOutages));
     }
     if (has(FindingKind.CONFLICTING_RECORD) || has(FindingKind.ONLY_COPY)) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.MissingSegmentFinding;
@@ -226,6 +227,9 @@ public final class PartitionFindings {
   }
 
   private Finding withObservations(Finding finding) {
+    if (context.observations().contradictEveryCause() && KindMeaning.asksWhoIsCorrect(finding)) {
+      return ObservationCheck.contradicted(finding);
+    }
     if (!evidence
         .details()
         .orElseThrow()

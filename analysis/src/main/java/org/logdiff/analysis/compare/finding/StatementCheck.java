@@ -175,7 +175,7 @@ public final class StatementCheck {
                     .map(finding -> "the logs diverge at records that were committed"));
   }
 
-  private static boolean isOfOutage(Finding finding) {
+  static boolean isOfOutage(Finding finding) {
     return finding.fault() != null
         && OF_OUTAGE.contains(finding.fault().event())
         && !MissedKinds.isMissedOrReopened(finding);

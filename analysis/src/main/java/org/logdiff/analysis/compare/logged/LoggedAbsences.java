@@ -122,16 +122,25 @@ public final class LoggedAbsences {
       addUndated(isr.firstOffset(node, left, back), endOffset);
       return;
     }
-    IsrBounds.Point from = isr.point(first);
+    long committedBelow = isr.point(first).committedBelow();
     IsrBounds.Point until = isr.point(last);
     Optional<LogLine> returned = returned(left, back);
     boolean isLeftBefore = first > left || isLeftBefore(left, back);
     boolean isNew =
         (left > 0 && !isr.proven().get(left - 1).replicas().contains(node))
             || returned
-                .filter(
-                    line -> Returns.offset(line) == 0 && !isLeftBefore && from.committedBelow() > 0)
+                .filter(line -> Returns.offset(line) == 0 && !isLeftBefore && committedBelow > 0)
                 .isPresent();
+    if (isNew && returned.isPresent() && isr.point(first).state().replicas == null) {
+      // These lines list no replicas, so the node may have had none until it began to fetch.
+      first =
+          IntStream.rangeClosed(first, last)
+              .filter(
+                  i -> isr.isTimed(i, last) && isr.point(i).state().lines.contains(returned.get()))
+              .findFirst()
+              .orElse(first);
+    }
+    IsrBounds.Point from = isr.point(first);
     dated.add(
         new LoggedAbsence(
             from.moment().ms(),

@@ -64,7 +64,17 @@ public final class QuestionWords {
 
   private List<Advice.Instruction> inShort() {
     // The JSON leaves these folders out, since it must not depend on where the evidence lies.
-    return ask(new AdviceBuilder(""), inquiry.logFolders())
+    AdviceBuilder advice = new AdviceBuilder("");
+    // Nobody can say which outages were too long without knowing the retention, so that comes
+    // first.
+    boolean asksOnlyRetention =
+        !asksElections && questions.stream().allMatch(each -> each.options().contains("--config"));
+    return (asksOnlyRetention
+            ? askRetention(advice)
+                .say(
+                    aboutLogs(inquiry.logFolders())
+                        + "--plan has further questions, in case that is not enough.")
+            : ask(advice, inquiry.logFolders()))
         .say(
             (subject.has(LEAVE_COMPACTION_PAUSED)
                     ? "Leave compaction of " + subject.topics() + " paused until then. "
@@ -110,21 +120,26 @@ public final class QuestionWords {
         : "Give --broker-logs the server.log and state-change.log of all brokers, back to "
             + (inquiry.sinceMs() == null
                 ? "the topic's creation"
-                : "the last broker restart before " + UtcTime.of(inquiry.sinceMs()))
+                : "each broker's last start before " + UtcTime.of(inquiry.sinceMs()))
             + ". ";
+  }
+
+  private AdviceBuilder askRetention(AdviceBuilder advice) {
+    return advice.say(
+        "The evidence shows outages, but not the delete.retention.ms of that time. For MS, give the lowest value that the topic had, or else the lowest log.cleaner.delete.retention.ms in any broker's server.properties. If neither was ever set, that is 86400000.",
+        command("--config delete.retention.ms=MS"));
   }
 
   private AdviceBuilder ask(AdviceBuilder advice, List<String> logFolders) {
     if (subject.has(Provision.ASK_ABOUT_RETENTION)) {
-      advice.say(
-          "The evidence shows outages, but not the delete.retention.ms of that time. If you know the lowest value that the topic or a broker's server.properties had, add --config delete.retention.ms=MS.");
+      askRetention(advice);
     }
     String evidence =
         aboutLogs(logFolders)
             + (subject.has(FETCH_FROM_CONTROLLERS)
                 ? "A fetch with --bootstrap-controller can tell too. "
                 : "");
-    if (!evidence.isEmpty()) {
+    if (!evidence.isEmpty() || subject.has(Provision.ASK_ABOUT_RETENTION)) {
       advice.say(evidence + "Otherwise answer this.");
     }
     char letter = 'a';

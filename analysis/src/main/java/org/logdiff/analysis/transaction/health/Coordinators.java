@@ -81,6 +81,14 @@ public final class Coordinators {
       }
       missing.computeIfAbsent(why, any -> new ArrayList<>()).add(number);
     }
+    if (missing.isEmpty()
+        && log.of(producerId).isEmpty()
+        && partitionCount.isEmpty()
+        && partitions().isEmpty()) {
+      // The default number only suggests which partitions to ask for. It proves no lack of an
+      // entry.
+      return List.of(new MissingState(Why.UNCOUNTED, List.of(log.coverage().size())));
+    }
     return missing.entrySet().stream()
         .map(each -> new MissingState(each.getKey(), List.copyOf(each.getValue())))
         .toList();

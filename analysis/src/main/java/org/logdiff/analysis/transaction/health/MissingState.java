@@ -19,7 +19,9 @@ public record MissingState(Why why, List<Integer> partitions) {
     ABSENT,
     UNREADABLE,
     /** Nothing shows that the copies were taken after the data was written. */
-    OLDER
+    OLDER,
+    /** Nothing shows the number of partitions, so this one and higher ones may exist. */
+    UNCOUNTED
   }
 
   /** As in {@code __transaction_state-2}, or {@code partitions 0 and 4 of __transaction_state}. */
@@ -45,6 +47,8 @@ public record MissingState(Why why, List<Integer> partitions) {
           case ABSENT -> isOne ? " was not read" : " were not read";
           case UNREADABLE -> isOne ? " is partly unreadable" : " are partly unreadable";
           case OLDER -> " may have been copied before the data was written";
+          case UNCOUNTED ->
+              " may exist, because only the metadata log or the running cluster shows the number of partitions";
         };
   }
 }

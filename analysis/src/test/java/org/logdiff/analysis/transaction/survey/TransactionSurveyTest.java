@@ -327,7 +327,9 @@ class TransactionSurveyTest {
     assertOutlook(Reason.NO_ENTRY, ASK, broker);
     // One recent partition says nothing of the others.
     assertOutlook(Reason.NO_ENTRY, ASK, broker.allStatePartitions());
-    assertOutlook(Reason.FORGOTTEN, COMPARE_AND_ABORT, broker.allCoordinatorsGoOn(300));
+    // Kafka's default number of partitions need not be this cluster's.
+    assertOutlook(Reason.NO_ENTRY, ASK, broker.allCoordinatorsGoOn(300));
+    assertOutlook(Reason.FORGOTTEN, COMPARE_AND_ABORT, broker.withMetadataLog());
     assertOutlook(
         Reason.NO_ENTRY,
         ASK,

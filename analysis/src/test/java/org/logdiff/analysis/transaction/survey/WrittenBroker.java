@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.metadata.PartitionRecord;
+import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -41,6 +44,7 @@ final class WrittenBroker {
   private int timeoutMs = 60_000;
   private double startSeconds;
   private int statePartitions = 1;
+  private boolean hasMetadataLog;
 
   static long ms(double seconds) {
     return T0 + Math.round(1000 * seconds);
@@ -121,6 +125,12 @@ final class WrittenBroker {
   WrittenBroker allCoordinatorsGoOn(double seconds) {
     otherStates.record(0, ms(seconds), TransactionLog.keyToBytes("another"), null);
     return allStatePartitions();
+  }
+
+  /** A metadata log shows how many partitions the coordinators' topic has. */
+  WrittenBroker withMetadataLog() {
+    hasMetadataLog = true;
+    return this;
   }
 
   /** The producer's transactional id expires. */
@@ -212,6 +222,33 @@ final class WrittenBroker {
     for (int i = 0; i < statePartitions && nextStateOffset > 0; i++) {
       (i == 0 ? states : otherStates).writeTo(logDir, "__transaction_state-" + i);
     }
+    if (hasMetadataLog) {
+      metadataLog(nodeId).writeTo(logDir, "__cluster_metadata-0");
+    }
     return logDir;
+  }
+
+  private InternalLog metadataLog(int nodeId) {
+    InternalLog metadata = new InternalLog();
+    long offset = 0;
+    for (String topic : List.of("foo", "__transaction_state")) {
+      Uuid id = new Uuid(1, offset);
+      metadata.metadata(offset++, T0, new TopicRecord().setName(topic).setTopicId(id), 0);
+      for (int i = 0; i < (topic.equals("foo") ? 1 : statePartitions); i++) {
+        metadata.metadata(
+            offset++,
+            T0,
+            new PartitionRecord()
+                .setTopicId(id)
+                .setPartitionId(i)
+                .setReplicas(List.of(nodeId, nodeId + 1))
+                .setIsr(List.of(nodeId))
+                .setLeader(nodeId)
+                .setLeaderEpoch(0)
+                .setPartitionEpoch(0),
+            0);
+      }
+    }
+    return metadata;
   }
 }

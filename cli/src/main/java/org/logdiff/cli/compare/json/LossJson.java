@@ -60,11 +60,12 @@ record LossJson(
   /** Up to so many findings without a key get an entry each, although they have one cause. */
   private static final int SINGLE_ENTRIES = 10;
 
-  record OutageJson(String from, String until) {
-    static OutageJson of(TimelineEntry absence) {
+  record OutageJson(String from, String until, boolean onlyPossibleOutage) {
+    static OutageJson of(TimelineEntry absence, boolean isOnlyOne) {
       return new OutageJson(
           Instant.ofEpochMilli(absence.fromMs()).toString(),
-          absence.untilMs() == null ? null : Instant.ofEpochMilli(absence.untilMs()).toString());
+          absence.untilMs() == null ? null : Instant.ofEpochMilli(absence.untilMs()).toString(),
+          isOnlyOne);
     }
   }
 
@@ -135,7 +136,13 @@ record LossJson(
                 .max(Comparator.naturalOrder())
                 .orElseThrow()),
         otherCauses(first),
-        first.timeline().stream().filter(TimelineEntry::isAbsence).map(OutageJson::of).toList(),
+        first.timeline().stream()
+            .filter(TimelineEntry::isAbsence)
+            .map(
+                absence ->
+                    OutageJson.of(
+                        absence, findings.stream().allMatch(LossDetail::hasOnlyOneOutage)))
+            .toList(),
         loss.offsets().map(offsets -> Names.of(offsets.span())).orElse(null),
         loss.likeliestOffsets().map(Names::of).orElse(null),
         findings.stream().map(Finding::producerId).filter(Objects::nonNull).distinct().toList(),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.logdiff.analysis.assess.ListedFindings;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Fault;
@@ -54,7 +55,7 @@ public record FindingJson(
         finding.producerId(),
         finding.summary(),
         finding.reasoning().stream().map(StepJson::of).toList(),
-        finding.timeline().stream().map(TimelineJson::of).toList(),
+        finding.timeline().stream().map(entry -> TimelineJson.of(entry, finding)).toList(),
         finding.assumptions(),
         finding.readings().stream().map(ReadingJson::of).toList(),
         finding.effects().stream().map(EffectJson::of).toList(),
@@ -83,15 +84,17 @@ public record FindingJson(
       String rule,
       long fromMs,
       Long untilMs,
-      boolean outOfIsr) {
-    static TimelineJson of(TimelineEntry entry) {
+      boolean outOfIsr,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlyPossibleOutage) {
+    static TimelineJson of(TimelineEntry entry, Finding finding) {
       return new TimelineJson(
           Names.of(entry.confidence()),
           entry.statement(),
           entry.rule(),
           entry.fromMs(),
           entry.untilMs(),
-          entry.isAbsence());
+          entry.isAbsence(),
+          entry.isAbsence() ? LossDetail.hasOnlyOneOutage(finding) : null);
     }
   }
 

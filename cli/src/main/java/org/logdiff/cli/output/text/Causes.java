@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Aliases;
+import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.report.Finding;
@@ -229,6 +230,12 @@ public final class Causes {
     if (grave.isEmpty()) {
       return Optional.empty();
     }
+    List<String> withoutCause = partitionsWithoutCause();
+    if (!withoutCause.isEmpty()) {
+      return Optional.of(
+          "no known cause fits both the files and the history of the ISR"
+              + (isInOnePartition() ? "" : " in " + Phrases.partitions(withoutCause)));
+    }
     List<PlacedFinding> open =
         causes.stream()
             .filter(Causes::isGrave)
@@ -274,6 +281,14 @@ public final class Causes {
                 + (where.isEmpty() || isInOnePartition()
                     ? ""
                     : " in " + Phrases.partitions(where)));
+  }
+
+  private List<String> partitionsWithoutCause() {
+    return PlacedFinding.partitions(
+        causes.stream()
+            .flatMap(cause -> cause.findings().stream())
+            .filter(placed -> placed.finding().detail().has(Fact.NO_CAUSE_FITS))
+            .toList());
   }
 
   /** Of the errors, or else of the warnings; the most urgent first. */

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
@@ -293,6 +294,9 @@ final class MissedRecords implements Cause {
           : MissedKinds.isReopened(findings.get(0).finding())
               ? "It compacted their markers away, and replayed those segments after a crash."
               : "Either it missed their markers, or it compacted the markers away and replayed those segments after a crash.";
+    }
+    if (findings.stream().anyMatch(placed -> placed.finding().detail().has(Fact.NO_CAUSE_FITS))) {
+      return "The state file shows no outage that explains this, so no known cause fits all the evidence.";
     }
     Set<LifeEvent> events = EnumSet.noneOf(LifeEvent.class);
     for (PlacedFinding placed : findings) {

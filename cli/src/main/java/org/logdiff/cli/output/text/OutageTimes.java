@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.TimelineEntry;
 
@@ -62,6 +63,15 @@ final class OutageTimes {
     }
     boolean mayBeOther =
         findings.stream().anyMatch(each -> each.detail().has(Fact.MAY_BE_OTHER_OUTAGE));
+    String otherTime =
+        findings.stream()
+                .map(Finding::detail)
+                .allMatch(
+                    each ->
+                        !each.has(Fact.MAY_BE_OTHER_OUTAGE)
+                            || each.has(Fact.OTHER_OUTAGES_ARE_SHORT))
+            ? "in a brief outage if delete.retention.ms was that low"
+            : "at another time";
     List<Span> causes = spans.stream().filter(Span::isCause).toList();
     List<String> possible = new ArrayList<>();
     if (spans.size() <= OUTAGES_SHOWN) {
@@ -72,10 +82,10 @@ final class OutageTimes {
               + spans.size()
               + " outages since "
               + Times.readable(spans.get(0).fromMs)
-              + (mayBeOther ? ", or at another time" : ""));
+              + (mayBeOther ? ", or " + otherTime : ""));
     }
     if (mayBeOther) {
-      possible.add("at another time");
+      possible.add(otherTime);
     }
     if (causes.isEmpty()) {
       return Optional.of(String.join(", or ", possible));
@@ -100,9 +110,7 @@ final class OutageTimes {
                     Objects.requireNonNullElse(each.untilMs(), Long.MAX_VALUE),
                     finding.detail().has(Fact.OUTAGE_MAY_END_LATER)
                         && each.equals(outages.get(outages.size() - 1)),
-                    each.untilMs() == null
-                        || (outages.size() == 1
-                            && !finding.detail().has(Fact.MAY_BE_OTHER_OUTAGE))))
+                    each.untilMs() == null || LossDetail.hasOnlyOneOutage(finding)))
         .toList();
   }
 

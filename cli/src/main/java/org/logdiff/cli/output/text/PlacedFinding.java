@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
@@ -77,9 +78,11 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
   /** Whether another replica may be at fault instead. */
   public boolean isOnlyProbable() {
     return replica().filter(own -> own.is(ReplicaState.WRONG)).isEmpty()
-        && finding.readings().stream()
-            .anyMatch(
-                cause -> cause.replica() != null && !cause.replica().equals(finding.replica()));
+        && (finding.detail().has(Fact.NO_CAUSE_FITS)
+            || finding.readings().stream()
+                .anyMatch(
+                    cause ->
+                        cause.replica() != null && !cause.replica().equals(finding.replica())));
   }
 
   /** The finding's summary as a sentence. A broker's name keeps its case. */
