@@ -35,6 +35,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.Internal;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /** Replays the log cleaner over one replica. The evidence is only read. */
 public final class CleaningReplay {
@@ -141,7 +142,7 @@ public final class CleaningReplay {
     partition = Optional.of(choice.source().partition().toString());
     if (choice.source().logDir().slim().isPresent()) {
       failures.add(
-          choice.source().directory()
+          Shown.path(choice.source().directory())
               + ": a slim copy lacks the record sizes that the cleaner needs; run logdiff clean on"
               + " the broker");
       return;
@@ -150,9 +151,9 @@ public final class CleaningReplay {
       FetchManifest.requireBrokersOwn(view, choice.source().directory(), "clean");
       replayBesideBroker(choice);
     } catch (UnwritableOutputException e) {
-      failures.add(e.getMessage());
+      failures.add(Shown.message(e));
     } catch (IOException e) {
-      failures.add(choice.source().directory() + ": " + Unreadable.why(e));
+      failures.add(Shown.path(choice.source().directory()) + ": " + Unreadable.why(e));
     }
   }
 

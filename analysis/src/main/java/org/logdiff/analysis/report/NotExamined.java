@@ -43,6 +43,8 @@ public record NotExamined(
     FILES_DISAGREE,
     /** Some replicas were not compared. The subject of the note only counts them. */
     MISSING_REPLICAS,
+    /** The directory is one that Kafka has renamed to -future, -stray or -delete. */
+    SET_ASIDE_DIRECTORY,
     /** A replica was given, and the file system did not let logdiff read all of it. */
     UNREADABLE_REPLICA
   }

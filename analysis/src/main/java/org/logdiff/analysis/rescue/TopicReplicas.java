@@ -129,11 +129,7 @@ final class TopicReplicas {
     failures.addAll(resolver.failures());
     // Directories that were set aside are either exported, or named by the account.
     resolver.notes().stream()
-        .filter(
-            note ->
-                PartitionDirectoryName.parse(note.what())
-                    .filter(name -> name.state() != PartitionDirectoryName.State.CURRENT)
-                    .isEmpty())
+        .filter(note -> !note.has(NotExamined.Cause.SET_ASIDE_DIRECTORY))
         .forEach(notes::add);
     Map<String, List<Path>> ofBroker = new HashMap<>();
     resolver

@@ -432,7 +432,7 @@ public final class ReadOnlyFile implements Closeable {
                 + ": cannot read at position "
                 + (position + done)
                 + ": "
-                + e.getMessage(),
+                + Shown.message(e),
             e);
       }
       if (n < 0) {

@@ -123,14 +123,12 @@ public final class BrokerNames {
         .orElseGet(
             () ->
                 idsByDirectory.getOrDefault(
-                    absolute, ofDirectory(String.valueOf(absolute.getFileName()))));
+                    absolute, ofDirectory(Shown.broker(String.valueOf(absolute.getFileName())))));
   }
 
   /** The id of a broker that only its directory identifies. */
   public String ofDirectory(String stored) {
-    return this == STORED
-        ? stored
-        : new BrokerId.Directory(NodeNames.isOne(stored) ? stored : Shown.broker(stored)).text();
+    return this == STORED ? stored : new BrokerId.Directory(stored).text();
   }
 
   /**
@@ -143,9 +141,12 @@ public final class BrokerNames {
         idsByDirectory.entrySet().stream()
             .anyMatch(
                 other ->
-                    other.getValue().equals(ofDirectory(stored))
+                    other.getValue().equals(ofDirectory(Shown.broker(stored)))
                         && !logDir(view, other.getKey()).equals(logDir(view, first)));
-    return of(view, List.of(directories), List.of(isTaken ? directories.get(0).toString() : stored))
+    return of(
+            view,
+            List.of(directories),
+            List.of(Shown.broker(isTaken ? directories.get(0).toString() : stored)))
         .get(0);
   }
 

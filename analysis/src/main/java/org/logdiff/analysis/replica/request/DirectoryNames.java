@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /** Names for directories: the shortest tails by which they differ. */
 public final class DirectoryNames {
@@ -26,7 +27,7 @@ public final class DirectoryNames {
         brokers,
         namesNodes
             ? NodeNames.of(view, brokers.stream().map(own -> own.get(0)).toList())
-            : afterDirectories(view, brokers));
+            : afterDirectories(view, brokers).stream().map(Shown::broker).toList());
   }
 
   /**

@@ -22,10 +22,6 @@ final class NodeNames {
     return names;
   }
 
-  static boolean isOne(String name) {
-    return name.matches("(node|directory)-\\d+");
-  }
-
   /** Empty if it does not say whose it is. */
   static Optional<String> of(EvidenceView view, Path directory) {
     return nodeId(view, directory).stream().mapToObj(id -> "node-" + id).findFirst();

@@ -405,19 +405,21 @@ public final class RequestResolver {
     if (name.state() != PartitionDirectoryName.State.CURRENT) {
       notes.add(
           new NotExamined(
-              broker.name(),
-              Shown.fileName(directory),
-              switch (name.state()) {
-                    case FUTURE -> "a future replica, still being copied from another log dir";
-                    case DELETE -> "a replica that is about to be deleted";
-                    case STRAY -> "a stray replica: the cluster does not assign it to this broker";
-                    case CURRENT -> "";
-                  }
-                  + " ("
-                  + PartitionCopy.of(view, directory, name.partition()).extent()
-                  + "); the broker only uses a directory named "
-                  + Shown.partition(name.partition()),
-              false));
+                  broker.name(),
+                  Shown.fileName(directory),
+                  switch (name.state()) {
+                        case FUTURE -> "a future replica, still being copied from another log dir";
+                        case DELETE -> "a replica that is about to be deleted";
+                        case STRAY ->
+                            "a stray replica: the cluster does not assign it to this broker";
+                        case CURRENT -> "";
+                      }
+                      + " ("
+                      + PartitionCopy.of(view, directory, name.partition()).extent()
+                      + "); the broker only uses a directory named "
+                      + Shown.partition(name.partition()),
+                  false)
+              .withCause(NotExamined.Cause.SET_ASIDE_DIRECTORY));
       return;
     }
     List<ReplicaSource> found = own.computeIfAbsent(name.partition(), p -> new ArrayList<>());

@@ -8,6 +8,7 @@ import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * How much of a key is told: the key itself, or only a hash that stands for it.
@@ -34,9 +35,14 @@ public record KeyDisclosure(
     return salt.isPresent() ? this : new KeyDisclosure(showsAll, revealed, salt, given);
   }
 
-  /** All keys, or none, by hashes that anyone can make. */
+  /** All keys, or none. The hashes need a secret only if the command redacts. */
   public static KeyDisclosure of(boolean showsAll) {
-    return new KeyDisclosure(showsAll, Optional.empty(), Optional.empty());
+    return new KeyDisclosure(
+        showsAll,
+        Optional.empty(),
+        Shown.naming() instanceof Salt.Holder redaction
+            ? Optional.of(redaction.salt())
+            : Optional.empty());
   }
 
   public boolean shows(Bytes key) {

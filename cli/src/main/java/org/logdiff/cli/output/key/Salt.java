@@ -28,6 +28,11 @@ public final class Salt {
 
   private final SecretKeySpec secret;
 
+  /** A naming that hashes with a secret. */
+  public interface Holder {
+    Salt salt();
+  }
+
   private Salt(byte[] secret) {
     this.secret = new SecretKeySpec(secret, ALGORITHM);
   }

@@ -25,7 +25,7 @@ import org.logdiff.format.privacy.Shown;
  * What a redacted report has in place of each private name. A pseudonym stands for itself, because
  * the renderers make sentences of names that are hidden already.
  */
-public final class Pseudonyms implements Naming {
+public final class Pseudonyms implements Naming, Salt.Holder {
   private static final int NAME_DIGITS = 8;
   private static final Pattern TOPIC = Pattern.compile("topic-[0-9a-f]{" + NAME_DIGITS + "}");
   private static final Set<String> OWN_FILES =
@@ -47,6 +47,11 @@ public final class Pseudonyms implements Naming {
 
   NumberedDirectories directories() {
     return directories;
+  }
+
+  @Override
+  public Salt salt() {
+    return salt;
   }
 
   boolean hidesTopics() {
