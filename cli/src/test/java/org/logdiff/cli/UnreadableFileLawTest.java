@@ -92,7 +92,7 @@ class UnreadableFileLawTest {
     Run green = run(command, sound);
     assertEquals(0, green.status, green::toString);
     List<String> violations = new ArrayList<>();
-    for (Fault fault : some(sound, 9, command)) {
+    for (Fault fault : some(sound, 11, command)) {
       FailingDisk disk = new FailingDisk(fault);
       Run run = run(command, disk);
       String answer =
@@ -161,6 +161,10 @@ class UnreadableFileLawTest {
       Run run = run("@kafka1 @kafka2 @kafka3 -t foo --json -", new FailingDisk(fault));
       assertEquals(Set.of(), destructiveSteps(run));
       assertTrue(run.out.contains("make-files-readable") && run.out.contains("pause-compaction"));
+      String screen = run("@ -t foo", new FailingDisk(fault)).out;
+      assertTrue(
+          screen.contains("Make the unreadable files readable") && !screen.contains("ANSWER"),
+          screen);
     }
   }
 

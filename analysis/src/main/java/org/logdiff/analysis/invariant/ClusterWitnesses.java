@@ -83,7 +83,7 @@ public final class ClusterWitnesses {
                   name -> read(node.id(), logDir, name, isOnZooKeeper))
               .forEach(directory -> directory.ifPresent(directories::add));
         } catch (IOException e) {
-          continue; // whoever examines that log dir reports it
+          continue; // UnreadFiles reports it
         }
       }
     }

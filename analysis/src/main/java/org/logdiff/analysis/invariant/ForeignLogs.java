@@ -22,6 +22,7 @@ import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.analysis.replica.SmallFiles;
+import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -171,6 +172,7 @@ public final class ForeignLogs {
   private Optional<Suspicion> ofTwins(
       Log own, Replica replica, Log twin, Replica other, List<Segment> shared) throws IOException {
     Segment last = shared.get(shared.size() - 1);
+    UnreadFiles unread = UnreadFiles.fromNowOn(view);
     Standing ours = standing(own, replica, last);
     Standing theirs = standing(twin, other, last);
     long first = Math.max(replica.logStartOffset(), shared.get(0).baseOffset());
@@ -207,6 +209,10 @@ public final class ForeignLogs {
                           : ""),
               Optional.empty()));
     }
+    // A replica that could not be read may speak against the other partition.
+    List<Log> witnesses = new ArrayList<>(siblingsOf(own));
+    witnesses.addAll(siblingsOf(twin));
+    boolean areAllRead = unread.in(witnesses.stream().map(Log::directory).toList()).isEmpty();
     boolean hasOwnTail = end < replica.logEndOffset();
     for (Log sibling : siblingsOf(own)) {
       hasOwnTail &=
@@ -217,7 +223,7 @@ public final class ForeignLogs {
         new Suspicion(
             offsets,
             same + contradiction(own, replica).map(why -> ", and " + why).orElse(""),
-            hasOwnTail ? Optional.empty() : Optional.of(twin.partition())));
+            hasOwnTail || !areAllRead ? Optional.empty() : Optional.of(twin.partition())));
   }
 
   /**
@@ -336,7 +342,7 @@ public final class ForeignLogs {
                 segment ->
                     logs.computeIfAbsent(segment.baseOffset(), any -> new ArrayList<>()).add(log));
       } catch (IOException e) {
-        continue; // whoever examines that directory reports it
+        continue; // UnreadFiles reports it
       }
     }
     return logs;
@@ -372,7 +378,7 @@ public final class ForeignLogs {
           ? Optional.empty()
           : Optional.of(bytesOf(file, 0, RecordBatchHeader.SIZE_BYTES));
     } catch (IOException e) {
-      return Optional.empty(); // whoever examines that directory reports it
+      return Optional.empty(); // UnreadFiles reports it
     }
   }
 
@@ -398,7 +404,7 @@ public final class ForeignLogs {
               new ArrayList<>(),
               new ArrayList<>());
     } catch (IOException e) {
-      return Optional.empty(); // whoever examines that directory reports it
+      return Optional.empty(); // UnreadFiles reports it
     }
   }
 

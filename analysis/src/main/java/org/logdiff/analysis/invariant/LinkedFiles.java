@@ -85,7 +85,7 @@ public final class LinkedFiles {
       return !one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize())
           && view.isSame(one, other);
     } catch (IOException e) {
-      return false; // whoever reads the directory reports it
+      return false; // UnreadFiles reports it
     }
   }
 
@@ -138,7 +138,7 @@ public final class LinkedFiles {
                 ? logDir.partition(name).map(PartitionDirectory::segments).orElse(List.of())
                 : List.of();
       } catch (IOException e) {
-        continue; // whoever reads the directory reports it
+        continue; // UnreadFiles reports it
       }
       if (!segments.isEmpty()) {
         SegmentFiles active = segments.get(segments.size() - 1);

@@ -103,7 +103,7 @@ public final class StoppedBrokers {
     try {
       return FetchManifest.isIn(view, logDir) ? Optional.empty() : LogDirectory.list(view, logDir);
     } catch (IOException e) {
-      return Optional.empty(); // whoever examines that log dir reports it
+      return Optional.empty(); // UnreadFiles reports it
     }
   }
 
@@ -146,7 +146,7 @@ public final class StoppedBrokers {
     try {
       found.addAll(ofUnopened(partition));
     } catch (IOException e) {
-      return found; // whoever reads the replica reports it
+      return found; // UnreadFiles reports it
     }
     return found;
   }

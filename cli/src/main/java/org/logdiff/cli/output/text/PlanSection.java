@@ -56,7 +56,7 @@ public final class PlanSection {
       page.item(INDENT, lead, PlanWords.title(step) + ".");
       if (isFull) {
         inFull(step, INDENT + lead.length());
-      } else if (step.phase() == Phase.QUESTION) {
+      } else if (step.actions().get(0).type() == ClusterAction.DECIDE) {
         answer(step.actions().get(0), INDENT + lead.length());
       }
     }
