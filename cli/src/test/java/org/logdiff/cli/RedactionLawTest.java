@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.message.InternalTopic;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
@@ -127,6 +128,10 @@ class RedactionLawTest {
     List<String> hosts = new ArrayList<>(HOSTS);
     Mishap mishap = Mishap.values()[seed % Mishap.values().length];
 
+    if (mishap == Mishap.NO_IDENTITY) {
+      // Without meta.properties, such a folder can be taken for a partition, also without --redact.
+      hosts.removeIf(host -> TopicPartition.parse(host).isPresent());
+    }
     Collections.shuffle(hosts, random);
     Names awkward =
         new Names(
