@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
+import org.logdiff.analysis.compare.diagnosis.RepeatedKeys;
 import org.logdiff.analysis.compare.evidence.EvidenceScan;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -33,6 +34,7 @@ public final class PartitionComparison implements AutoCloseable {
   private final ParallelWalk walk;
   private final List<NotExamined> notes;
   private final ScanRequest request;
+  private final RepeatedKeys repeated = new RepeatedKeys();
   private ScanRequest scanned;
   private List<NotExamined> scanNotes;
 
@@ -193,7 +195,9 @@ public final class PartitionComparison implements AutoCloseable {
   private PartitionDraft diagnose(boolean isKept) throws IOException {
     Optional<Diagnosis> diagnosis =
         Diagnosis.of(
-            evidence, new KeyProgress(scanned, "finding the causes", evidence.suspects().size()));
+            evidence,
+            repeated,
+            new KeyProgress(scanned, "finding the causes", evidence.suspects().size()));
     settled = diagnosis.map(found -> found.outcomes().all()).orElse(List.of());
     int ofScan = scanNotes.size();
     List<NotExamined> all = new ArrayList<>(scanNotes);

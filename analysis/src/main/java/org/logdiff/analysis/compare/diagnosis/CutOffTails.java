@@ -3,10 +3,8 @@ package org.logdiff.analysis.compare.diagnosis;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -53,14 +51,13 @@ public final class CutOffTails {
     ONLY_EXPLANATION
   }
 
-  private record Cut(int replica, long offset) {}
-
   private final PartitionContext context;
   private final RecordGaps gaps;
   private final Outages outages;
-  private final Map<Cut, Long> lastSuperseded = new HashMap<>();
+  private final RepeatedKeys repeated;
 
-  CutOffTails(PartitionContext context, RecordGaps gaps, Outages outages) {
+  CutOffTails(PartitionContext context, RecordGaps gaps, Outages outages, RepeatedKeys repeated) {
+    this.repeated = repeated;
     this.outages = outages;
     this.context = context;
     this.gaps = gaps;
@@ -296,12 +293,7 @@ public final class CutOffTails {
   private boolean mayHaveCleanedBeyond(List<Integer> losers, long offset, long cutOffset)
       throws IOException {
     for (int loser : losers) {
-      Cut cut = new Cut(loser, cutOffset);
-      if (!lastSuperseded.containsKey(cut)) {
-        lastSuperseded.put(
-            cut, RepeatedKeys.lastSuperseded(context.replicas().get(loser), cutOffset));
-      }
-      if (lastSuperseded.get(cut) > offset) {
+      if (repeated.lastSuperseded(context.replicas().get(loser), cutOffset) > offset) {
         return false;
       }
     }

@@ -20,13 +20,14 @@ public record Diagnosis(
     StorySearch keys,
     List<Explanation> doubts) {
   /** Empty if nothing is suspicious. */
-  public static Optional<Diagnosis> of(PartitionEvidence evidence, KeyProgress progress)
-      throws IOException {
+  public static Optional<Diagnosis> of(
+      PartitionEvidence evidence, RepeatedKeys repeated, KeyProgress progress) throws IOException {
     if (evidence.details().isEmpty()) {
       return Optional.empty();
     }
     PartitionEvidence.Details details = evidence.details().get();
-    CutOffTails tails = new CutOffTails(evidence.context(), details.gaps(), details.outages());
+    CutOffTails tails =
+        new CutOffTails(evidence.context(), details.gaps(), details.outages(), repeated);
 
     OutcomeDecisions outcomes = new OutcomeDecisions(evidence, tails.explained(details.keys()));
     LostEnds lostEnds =

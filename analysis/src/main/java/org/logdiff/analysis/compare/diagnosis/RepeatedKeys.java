@@ -17,14 +17,25 @@ public final class RepeatedKeys {
   /** Offsets looked at. Fewer prove less, and nothing false. */
   private static final int REACH = 50_000;
 
-  private RepeatedKeys() {}
+  private record Cut(String replica, long offset) {}
+
+  /** Every diagnosis of one partition asks about the same few offsets. */
+  private final Map<Cut, Long> known = new HashMap<>();
 
   /**
    * The highest offset of a record that another supersedes below an end; -1 if none is seen.
    *
    * @throws IOException if the medium fails
    */
-  public static long lastSuperseded(Replica replica, long endOffset) throws IOException {
+  long lastSuperseded(Replica replica, long endOffset) throws IOException {
+    Cut cut = new Cut(replica.name(), endOffset);
+    if (!known.containsKey(cut)) {
+      known.put(cut, read(replica, endOffset));
+    }
+    return known.get(cut);
+  }
+
+  private static long read(Replica replica, long endOffset) throws IOException {
     Map<KeyHash, Long> latest = new HashMap<>();
     RecordCursor records = new RecordCursor();
     long superseded = -1;

@@ -3,6 +3,7 @@ package org.logdiff.cli.input.cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
@@ -14,8 +15,10 @@ import org.logdiff.live.FetchProgress;
  * and with a line from time to time in a pipe or a log file.
  */
 final class FetchReporter implements FetchProgress {
+  private static final String FETCHING = "fetching";
   private static final long FIRST_LINES_MS = 10_000;
   private static final long LATER_LINES_MS = 60_000;
+  private static final long SHORT_COMPARISON_MS = 2_000;
 
   private final Consumer<String> lines;
   private final Progress bar;
@@ -28,6 +31,7 @@ final class FetchReporter implements FetchProgress {
   private long nextLineMs = FIRST_LINES_MS;
   private int donePartitions;
   private long doneBytes;
+  private long lastFetchedMs;
   private boolean hasEnded;
 
   enum Mode {
@@ -47,6 +51,7 @@ final class FetchReporter implements FetchProgress {
     this.mode = mode;
     this.text = text;
     this.nanoClock = nanoClock;
+    bar.planned(FETCHING, () -> 0);
     startNanos = nanoClock.getAsLong();
   }
 
@@ -63,29 +68,40 @@ final class FetchReporter implements FetchProgress {
   public synchronized void fetched(int partitions, long bytes) {
     donePartitions = Math.max(donePartitions, partitions);
     doneBytes = Math.max(doneBytes, bytes);
+    lastFetchedMs = elapsedMs();
     show();
   }
 
-  /** The comparison of a part is short, and only keeps the display alive. */
+  /** The comparison of a healthy part is short, and only keeps the display alive. */
   @Override
   public synchronized void advanced(String step, long bytesDone, long bytesTotal) {
-    show();
+    if (elapsedMs() - lastFetchedMs < SHORT_COMPARISON_MS) {
+      show();
+      return;
+    }
+    bar.advanced(step, bytesDone, bytesTotal);
+    printIfDue(
+        elapsedMs ->
+            "; now at %s, %d%%"
+                .formatted(step, Math.min(100, 100 * bytesDone / Math.max(1, bytesTotal))));
   }
 
   private void show() {
     double share = estimate == null ? 0 : share();
-    bar.advanced("fetching", doneBytes, share > 0 ? (long) (doneBytes / share) : totalBytes);
+    bar.advanced(FETCHING, doneBytes, share > 0 ? (long) (doneBytes / share) : totalBytes);
+    printIfDue(
+        elapsedMs ->
+            share > 0 && share < 1
+                ? "; about " + seconds((long) (elapsedMs * (1 - share) / share)) + " left"
+                : "");
+  }
+
+  private void printIfDue(LongFunction<String> ending) {
     long elapsedMs = elapsedMs();
     if (mode == Mode.LINES && !hasEnded && elapsedMs >= nextLineMs) {
       nextLineMs = elapsedMs + (elapsedMs < LATER_LINES_MS ? FIRST_LINES_MS : LATER_LINES_MS);
       lines.accept(
-          "Fetched %s in %s%s."
-              .formatted(
-                  done(),
-                  seconds(elapsedMs),
-                  share > 0 && share < 1
-                      ? "; about " + seconds((long) (elapsedMs * (1 - share) / share)) + " left"
-                      : ""));
+          "Fetched %s in %s%s.".formatted(done(), seconds(elapsedMs), ending.apply(elapsedMs)));
     }
   }
 

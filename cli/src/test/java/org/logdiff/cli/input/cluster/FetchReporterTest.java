@@ -80,6 +80,18 @@ class FetchReporterTest {
   }
 
   @Test
+  void aLongComparisonShowsItsOwnProgress() throws IOException {
+    FetchReporter reporter = reporter(FetchReporter.Mode.LINES);
+    reporter.begins(estimate(OptionalLong.empty(), List.of(), List.of()));
+    reporter.fetched(1, GIB);
+    seconds = 10;
+    reporter.advanced("foo-0: finding the causes", 1, 4);
+    assertEquals(
+        "Fetched 1 of 2 partitions (1.0 GiB) in 10 s; now at foo-0: finding the causes, 25%.",
+        lines.get(1));
+  }
+
+  @Test
   void withoutSizesThePartitionsAreCounted() throws IOException {
     FetchReporter reporter = reporter(FetchReporter.Mode.LINES);
     reporter.begins(estimate(OptionalLong.empty(), List.of(), List.of()));
