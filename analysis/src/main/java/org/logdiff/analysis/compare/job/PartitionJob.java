@@ -354,7 +354,8 @@ public final class PartitionJob {
   private LongConsumer progressOf(String step, List<Replica> replicas) {
     long total = replicas.stream().mapToLong(Replica::sizeBytes).sum();
     AtomicLong done = new AtomicLong();
-    return bytes -> work.progress().advanced(partition + ": " + step, done.addAndGet(bytes), total);
+    String name = Shown.partition(partition) + ": " + step;
+    return bytes -> work.progress().advanced(name, done.addAndGet(bytes), total);
   }
 
   /** By the configuration that the evidence shows last. */
