@@ -234,7 +234,9 @@ class RedactionLawTest {
       case NO_IDENTITY -> {
         Files.delete(own.resolve("meta.properties"));
         // In such a folder, equal logs named foo-0 and foo-0-0 count as those of two brokers.
-        for (Path broker : brokers) { Omissions.remove(broker, Pattern.quote(names.otherTopic + "-0")); }
+        for (Path broker : brokers) {
+          Omissions.remove(broker, Pattern.quote(names.otherTopic + "-0"));
+        }
       }
       case FOREIGN_FILES, SLIM_COPIES -> {
         for (String suffix : List.of("-0 (copy)", "-0." + "a".repeat(32) + "-stray")) {
