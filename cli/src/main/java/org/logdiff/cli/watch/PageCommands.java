@@ -110,7 +110,10 @@ record PageCommands(RunArguments arguments, WatchMemory memory, Optional<Pod> po
                 + ". When the script succeeds, the pod stops, and its volume keeps the backup:",
             own.execInRepairPod("-it", "bash", SCRIPT, "--execute")
                 .and("&&")
-                .and(own.stopRepairPod().parts())));
+                .and(own.stopRepairPod().parts())),
+        step(
+            "If the script asks for another round, begin again with the first command. If it has you run logdiff or one of Kafka's tools, open a second shell for that:",
+            own.execInRepairPod("-it", "bash")));
   }
 
   /** Prepares a shell for Kafka's tools. */

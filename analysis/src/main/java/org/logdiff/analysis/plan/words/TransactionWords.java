@@ -7,6 +7,7 @@ import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
@@ -175,13 +176,31 @@ record TransactionWords(Subject subject) {
 
   /** The commands that save the records of the open transactions. */
   List<Command> exports() {
+    List<String> fetched =
+        subject.targets(Provision.EXPORT_FROM_CLUSTER).stream().map(Target::partition).toList();
     return subject.targets().stream()
         .map(
             target ->
-                ClusterWords.export(target)
+                (fetched.contains(target.partition())
+                        ? exportFromCluster(target)
+                        : ClusterWords.export(target))
                     .and("--isolation read_uncommitted")
                     .and("--offsets " + target.startOffsets().get(0) + ".."))
         .toList();
+  }
+
+  /** Whoever has compared a running cluster may have no access to a log dir, as in a pod. */
+  private static Command exportFromCluster(Target target) {
+    String partition = "-p " + Shell.word(target.partition());
+    // Another replica may have ended the transaction, and compacted its records away.
+int nodeId = target.replicaOrFirst().broker().nodeId();
+    return Command.of("copies=" + BrokerFiles.newFolder("fetched"), "&&")
+        .and(ClusterWords.fromCluster("logdiff collect --whole --no-coordinators").parts())
+        .and(
+            partition,
+            "--to \"$copies\"",
+            "&& logdiff export \"$copies\"/broker-" + nodeId,
+            partition);
   }
 
   private Command askCluster() {

@@ -14,6 +14,7 @@ import org.logdiff.brokers.trial.LargeOutageTrial;
 import org.logdiff.brokers.trial.MaintenanceTrial;
 import org.logdiff.brokers.trial.ManyPartitionsTrial;
 import org.logdiff.brokers.trial.OversizedBatch;
+import org.logdiff.brokers.trial.PodTrial;
 import org.logdiff.brokers.trial.RepairTrial;
 import org.logdiff.brokers.trial.SecuredRepairTrial;
 import org.logdiff.brokers.trial.StateTrial;
@@ -73,6 +74,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "follows the status page of logdiff watch through reassignments, also of a stopped broker",
               MaintenanceTrial::main),
+          new Trial(
+              "pod",
+              "",
+              "pastes the commands of the manual and the status page into the chart's containers; needs root",
+              PodTrial::main),
           new Trial(
               "many-partitions",
               "",

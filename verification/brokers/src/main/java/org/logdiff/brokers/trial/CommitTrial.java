@@ -234,7 +234,7 @@ public final class CommitTrial {
 
   /** Runs the commands of the steps that save the records and commit, as they are printed. */
   private void follow(LogdiffRun run) throws Exception {
-    tools.set("BROKER_LOG_DIR", stage.directory(GONE, 2).getParent().toString());
+    tools.set("BACKUP_DIR", work.toString());
     List<String> types = new ArrayList<>();
     for (JsonNode step : run.json().at("/plan/steps")) {
       for (JsonNode action : step.path("actions")) {
