@@ -116,7 +116,12 @@ class MarkerLackedByAllTest {
       throws IOException {
     loseMarker(true, true);
     cluster.orders.settings().putAll(CompactionPause.settings(Map.of()));
-    Run first = expect(1, cluster.compare("--plan"), "add --plan and follow that plan");
+    Run first =
+        expect(
+            1,
+            cluster.compare("--plan"),
+            "add --plan and follow that plan",
+            "export \"$copies\"/broker-");
     assertFalse(first.out().contains("replaced-markers.txt"), first.out());
 
     log.appendMarker(7, isCommitted);

@@ -34,12 +34,8 @@ import org.logdiff.analysis.report.Impact;
  * lists the actions that can have it, and {@link #rule} decides for which partitions they do.
  */
 public enum Provision {
-  FETCH_FROM_CLUSTER(
-      SAVE_COPIES,
-      COMPARE_FIRST,
-      COMPARE), EXPORT_FROM_CLUSTER(Note.KEEP_COMMITTED_TRANSACTION,
-      Note.FIND_OUTCOME,
-      Note.CHECK_LATER_MARKER),
+  FETCH_FROM_CLUSTER(SAVE_COPIES, COMPARE_FIRST, COMPARE),
+  EXPORT_FROM_CLUSTER(Note.KEEP_COMMITTED_TRANSACTION, Note.FIND_OUTCOME, Note.CHECK_LATER_MARKER),
   REBUILD_IF_COPY_IS_WHOLE(COPY_AGAIN),
   START_IS_UNSAFE(KEEP_STOPPED, START_BROKER),
   START_TRUNCATES(KEEP_STOPPED, START_BROKER),
@@ -137,8 +133,11 @@ public enum Provision {
   private Predicate<Target> rule(Action action) {
     return switch (this) {
       case FETCH_FROM_CLUSTER -> partition(Assessment::isFetched);
-      case EXPORT_FROM_CLUSTER -> partition(Assessment::isFetched).and(target -> target.replicaOrFirst().broker().nodeId() != null).and(target -> !target.assessment().isStopped(target.replicaOrFirst()));
-case REBUILD_IF_COPY_IS_WHOLE -> finding(Finding::mayBeOfIncompleteCopy);
+      case EXPORT_FROM_CLUSTER ->
+          partition(Assessment::isFetched)
+              .and(target -> target.replicaOrFirst().broker().nodeId() != null)
+              .and(target -> !target.assessment().isStopped(target.replicaOrFirst()));
+      case REBUILD_IF_COPY_IS_WHOLE -> finding(Finding::mayBeOfIncompleteCopy);
       case START_IS_UNSAFE -> finding(each -> KindMeaning.of(each) == KindMeaning.UNSAFE_TO_START);
       case START_TRUNCATES ->
           target ->

@@ -187,6 +187,8 @@ public record Target(
         .toList();
   }
 
-/** Any replica stands for all if the action is about no single one. */
-public AssessedReplica replicaOrFirst() { return replica == null ? assessment.replicas().get(0) : replica; }
+  /** Any replica stands for all if the action is about no single one. */
+  public AssessedReplica replicaOrFirst() {
+    return replica == null ? assessment.replicas().get(0) : replica;
+  }
 }

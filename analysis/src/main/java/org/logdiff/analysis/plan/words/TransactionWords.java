@@ -7,7 +7,6 @@ import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
@@ -99,7 +98,7 @@ record TransactionWords(Subject subject) {
             "Otherwise save the records, and have the application write or delete their keys again. If compaction has removed records, look for them in the backup and in any earlier copy.",
             exports())
         .say(
-            "The finding ends when compaction has removed the transaction's records. Once the keys are right, you can give its fingerprints to --known until then.")
+            "The finding ends when compaction has removed the transaction's records. Let the consumers catch up before you resume compaction. Once the keys are right, you can give the finding to --known.")
         .build();
   }
 
@@ -193,7 +192,7 @@ record TransactionWords(Subject subject) {
   private static Command exportFromCluster(Target target) {
     String partition = "-p " + Shell.word(target.partition());
     // Another replica may have ended the transaction, and compacted its records away.
-int nodeId = target.replicaOrFirst().broker().nodeId();
+    int nodeId = target.replicaOrFirst().broker().nodeId();
     return Command.of("copies=" + BrokerFiles.newFolder("fetched"), "&&")
         .and(ClusterWords.fromCluster("logdiff collect --whole --no-coordinators").parts())
         .and(
