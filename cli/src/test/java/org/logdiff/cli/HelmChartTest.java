@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,20 @@ class HelmChartTest {
   @Test
   void helmFindsNothingWrong() throws Exception {
     run(0, "helm", "lint", "--strict", "deploy", "--set=" + REQUIRED + "," + ALL_RESOURCES);
+  }
+
+  @Test
+  void theValuesOfEarlierReleasesAreTaken() throws Exception {
+    try (Stream<Path> releases = Files.list(Released.folder())) {
+      List<Path> files =
+          releases.map(release -> release.resolve("values.yaml")).filter(Files::exists).toList();
+      assertFalse(files.isEmpty());
+      for (Path values : files) {
+        String rendered =
+            run(0, "helm", "template", "deploy", "--values=" + values, "--set=" + REQUIRED);
+        assertTrue(rendered.contains("--bootstrap-server=kafka:9093"), rendered);
+      }
+    }
   }
 
   @Test

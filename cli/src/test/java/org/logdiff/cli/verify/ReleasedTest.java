@@ -2,6 +2,7 @@ package org.logdiff.cli.verify;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -65,12 +66,12 @@ class ReleasedTest {
 
   static List<Path> documentsWithSchema() throws IOException {
     return recorded(
-        "{evidence*,export,ticket,check,risk,clean,transactions,inspection,start,producer,usage,key,record,records-export,salvage,survey,topic-export,outages,fleet/clusters/*}.json*");
+        "{evidence*,export,ticket,incident,check,risk,clean,cleaners,transactions,inspection,start,producer,usage,key,record,records-export,salvage,survey,topic-export,outages,fleet/clusters/*}.json*");
   }
 
   static List<Path> outputsOfCommands() throws IOException {
     return recorded(
-        "{evidence*,check,risk,clean,transactions,inspection,start,producer,verification,pages,usage,key,records-export,salvage,survey,topic-export}.json*");
+        "{evidence*,incident,check,risk,clean,cleaners,transactions,inspection,start,producer,verification,pages,usage,key,records-export,salvage,survey,topic-export}.json*");
   }
 
   static List<Path> schemas() throws IOException {
@@ -78,11 +79,15 @@ class ReleasedTest {
   }
 
   static List<Path> evidence() throws IOException {
-    return recorded("{evidence*,export,ticket}.json");
+    return recorded("{evidence*,export,ticket,incident}.json");
   }
 
   static List<Path> slimCopies() throws IOException {
     return recorded("slim");
+  }
+
+  static List<Path> slimCopiesWithTextLogs() throws IOException {
+    return recorded("slim-with-logs");
   }
 
   static List<Path> fetches() throws IOException {
@@ -250,6 +255,21 @@ class ReleasedTest {
         MAPPER.readTree(ending(1, "samples/captured/" + STUCK, "-p", "foo-0", "--json", "-"));
     for (String field : List.of("verdict", "fingerprint", "wrong", "right")) {
       assertFalse(ofOriginals.findValues(field).isEmpty(), field);
+      assertEquals(ofOriginals.findValues(field), ofCopies.findValues(field), field);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("slimCopiesWithTextLogs")
+  void theTextLogsInSlimCopiesStillDecide(Path folder) throws IOException {
+    String sample = "samples/broker-logs/2.8.2";
+    JsonNode ofCopies = MAPPER.readTree(ending(1, folder.toString(), "-p", "foo-0", "--json", "-"));
+    JsonNode ofOriginals =
+        MAPPER.readTree(
+            ending(1, sample, "-p", "foo-0", "--broker-logs", sample + "/logs", "--json", "-"));
+    JsonNode withoutLogs = MAPPER.readTree(ending(1, sample, "-p", "foo-0", "--json", "-"));
+    assertNotEquals(withoutLogs.findValues("right"), ofCopies.findValues("right"));
+    for (String field : List.of("fingerprint", "wrong", "right")) {
       assertEquals(ofOriginals.findValues(field), ofCopies.findValues(field), field);
     }
   }
