@@ -1,6 +1,5 @@
 package org.logdiff.format.privacy;
 
-import java.io.File;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -100,7 +99,7 @@ public final class Shown {
   public static String tail(Path path, int elements) {
     Path parent = path.getParent();
     return (elements > 1 && parent != null && parent.getNameCount() > 0
-            ? tail(parent, elements - 1) + File.separator
+            ? tail(parent, elements - 1) + System.getProperty("file.separator")
             : "")
         + fileName(path);
   }
