@@ -160,6 +160,14 @@ class RealLivesTest {
 
   /** Only the stopped one of the two replicas with the value shows an outage. */
   @Test
+  void aReplicaThatIsBehindMayHaveCopiedALossThatItsLeaderNoLongerShows() {
+    Tally tally = new Tally();
+    tally.add(6032, RealLife.of(6032), Knowledge.METADATA);
+
+    assertEquals(Map.of(), tally.counts());
+  }
+
+  @Test
   void twoReplicasAreNotBlamedWhereOneTruncationExplainsAsMuch() {
     Tally tally = new Tally();
     tally.add(3753, RealLife.of(3753), Knowledge.NO_METADATA);

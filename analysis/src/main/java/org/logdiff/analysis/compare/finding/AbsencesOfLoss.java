@@ -208,7 +208,7 @@ public final class AbsencesOfLoss {
                             isDuring(event, own)
                                 && event.leader() != node
                                 && wasAwayOrCopied(event.leader(), electedMs, event.timestampMs())
-                                && mayHaveLacked(event, finding)));
+                                && mayHaveLacked(event, finding, r)));
   }
 
   private static boolean isDuring(PartitionEvent event, ClusterWord.Absence absence) {
@@ -217,9 +217,13 @@ public final class AbsencesOfLoss {
             || event.timestampMs() < Math.max(absence.untilMs(), absence.fromMs() + 1));
   }
 
-  /** A leader that does not have the loss now cannot have had it, unless it was repaired since. */
-  private boolean mayHaveLacked(PartitionEvent led, Finding finding) {
-    return !losses.containsKey(led.leader())
+  /**
+   * A leader that does not have the loss now cannot have had it, unless it was repaired since, or
+   * records that the replica has not fetched yet have hidden the loss there.
+   */
+  private boolean mayHaveLacked(PartitionEvent led, Finding finding, int r) {
+    return context.isBehind(r)
+        || !losses.containsKey(led.leader())
         || losses.get(led.leader()).contains(FindingOffsets.of(finding))
         || context.cluster().absences(led.leader()).stream()
             .anyMatch(later -> later.isMadeAnew() && later.fromMs() >= led.timestampMs());
