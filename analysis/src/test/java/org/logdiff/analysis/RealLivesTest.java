@@ -158,7 +158,6 @@ class RealLivesTest {
     assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
   }
 
-  /** Only the stopped one of the two replicas with the value shows an outage. */
   @Test
   void aReplicaThatIsBehindMayHaveCopiedALossThatItsLeaderNoLongerShows() {
     Tally tally = new Tally();
@@ -167,6 +166,7 @@ class RealLivesTest {
     assertEquals(Map.of(), tally.counts());
   }
 
+  /** Only the stopped one of the two replicas with the value shows an outage. */
   @Test
   void twoReplicasAreNotBlamedWhereOneTruncationExplainsAsMuch() {
     Tally tally = new Tally();

@@ -32,14 +32,14 @@ record SideBySide(Console console, FormOptions output, ToolJson tool, Detail det
 
   /** The exit status is that of the comparison, so that a loss is never green. */
   ExitStatus run(ComparisonRequest request, TableRequest rows) {
+    boolean needsEachKey = rows.offset().isPresent() || rows.listedRecords() > 0;
     ComparisonReport report;
     try (ProgressLine progress = console.progress()) {
       report =
-          Comparison.result(
-                  console.view(),
-                  request.withLosses(request.losses().storingFindings(false)),
-                  progress)
-              .report();
+          Comparison.run(
+              console.view(),
+              request.withLosses(request.losses().storingFindings(needsEachKey)),
+              progress);
     }
     report.failures().forEach(console::complain);
     List<NotExamined> notes =
