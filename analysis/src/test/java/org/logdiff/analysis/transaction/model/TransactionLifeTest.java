@@ -19,7 +19,8 @@ import org.logdiff.samples.Effort;
 /** No abort without proof, on random histories. {@code TransactionsCampaign} runs more of them. */
 @Tag(Effort.SLOW)
 class TransactionLifeTest {
-  private static final int LIVES = Effort.of(60, 1000);
+  /** The shares that the test limits mean nothing in fewer lives. */
+  private static final int LIVES = Math.max(60, Effort.of(60, 1000));
 
   @TempDir Path work;
 
