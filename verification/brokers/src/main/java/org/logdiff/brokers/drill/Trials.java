@@ -12,6 +12,7 @@ import org.logdiff.brokers.trial.FullDisk;
 import org.logdiff.brokers.trial.LargeClusterTrial;
 import org.logdiff.brokers.trial.LargeOutageTrial;
 import org.logdiff.brokers.trial.MaintenanceTrial;
+import org.logdiff.brokers.trial.ManyMarkersTrial;
 import org.logdiff.brokers.trial.ManyPartitionsTrial;
 import org.logdiff.brokers.trial.OversizedBatch;
 import org.logdiff.brokers.trial.PodTrial;
@@ -129,6 +130,11 @@ final class Trials {
               "[KEYS]",
               "checks the key list of half a million lost tombstones against consumers, and repairs them",
               LargeOutageTrial::main),
+          new Trial(
+              "many-markers",
+              "[PRODUCERS]",
+              "has a broker miss the markers of 2,000 producers, checks the key list, and repairs the broker",
+              ManyMarkersTrial::main),
           new Trial(
               "oversized-batch",
               "",
