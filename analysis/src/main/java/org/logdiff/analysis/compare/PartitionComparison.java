@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.diagnosis.RepeatedKeys;
@@ -28,6 +30,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.analysis.transaction.TransactionPart;
 
 /** Compares the replicas of one partition: scan, evidence, diagnosis, findings. */
 public final class PartitionComparison implements AutoCloseable {
@@ -219,6 +222,11 @@ public final class PartitionComparison implements AutoCloseable {
    */
   public ExaminedPartition examined() {
     PartitionContext context = evidence.context();
+    Set<TransactionPart> aborted =
+        settled.stream()
+            .filter(decision -> decision.isSettled() && !decision.isCommit())
+            .map(OutcomeDecisions.Decision::part)
+            .collect(Collectors.toSet());
     return new ExaminedPartition(
         context.partition(),
         context.topic(),
@@ -226,7 +234,7 @@ public final class PartitionComparison implements AutoCloseable {
         context.replicas(),
         context.ranges(),
         evidence.transactions().ledger(),
-        this::settledOutcome,
+        (producerId, offset) -> settledOutcome(aborted, producerId, offset),
         evidence.survey().events,
         context.lastStableOffsets(),
         List.of(evidence.survey().lacking),
@@ -241,7 +249,8 @@ public final class PartitionComparison implements AutoCloseable {
   }
 
   /** What is proven, or else an ABORT that keys or the coordinator's clocks have settled. */
-  private Outcomes.Outcome settledOutcome(long producerId, long offset) {
+  private Outcomes.Outcome settledOutcome(
+      Set<TransactionPart> aborted, long producerId, long offset) {
     Outcomes.Outcome proven = evidence.transactions().ledger().of(producerId, offset);
     boolean isSettledAbort =
         proven == Outcomes.Outcome.UNPROVEN
@@ -249,8 +258,7 @@ public final class PartitionComparison implements AutoCloseable {
                 .transactions()
                 .ledger()
                 .partOf(producerId, offset)
-                .flatMap(part -> settled.stream().filter(d -> d.part().equals(part)).findFirst())
-                .filter(decision -> decision.isSettled() && !decision.isCommit())
+                .filter(aborted::contains)
                 .isPresent();
     return isSettledAbort ? Outcomes.Outcome.ABORTED : proven;
   }

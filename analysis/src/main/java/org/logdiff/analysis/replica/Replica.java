@@ -70,7 +70,26 @@ public record Replica(
   }
 
   /** A producer state and the log end offset that it belongs to. */
-  public record SnapshotAt(long offset, Path file, ProducerSnapshot state) {}
+  public record SnapshotAt(
+      long offset, Path file, ProducerSnapshot state, ByProducer<ProducerEntry> entries) {
+    SnapshotAt(long offset, Path file, ProducerSnapshot state) {
+      this(
+          offset,
+          file,
+          state,
+          new ByProducer<>(state.producerEntries(), ProducerEntry::producerId));
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof SnapshotAt that && file.equals(that.file);
+    }
+
+    @Override
+    public int hashCode() {
+      return file.hashCode();
+    }
+  }
 
   /** An entry of a transaction index, and the file it is in. */
   public record AbortedIn(Path file, AbortedTxn entry) {}

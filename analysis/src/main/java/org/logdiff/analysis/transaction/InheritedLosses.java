@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.replica.ByProducer;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.CatchUp;
 import org.logdiff.analysis.replica.key.ReplicaRange;
@@ -56,6 +57,7 @@ public final class InheritedLosses {
   /** Per replica. */
   private final List<List<OpenAtLogEnd>> open = new ArrayList<>();
 
+  private final List<ByProducer<OpenAtLogEnd>> openByProducer = new ArrayList<>();
   private final Map<Long, List<ProducerEvent>> eventsOf = new HashMap<>();
   private final List<InheritedLoss> losses = new ArrayList<>();
   private final List<UnexplainedOpen> unexplained = new ArrayList<>();
@@ -88,12 +90,13 @@ public final class InheritedLosses {
               || InheritedTransactions.of(replica).oldest().orElse(Long.MAX_VALUE)
                   < replica.logStartOffset();
       open.add(mayHaveOpen ? OpenAtLogEnd.of(r, replica, events) : List.of());
+      openByProducer.add(new ByProducer<>(open.get(r), OpenAtLogEnd::producerId));
       Stream.concat(open.get(r).stream(), OpenAtLogEnd.untilNextStart(replica).stream())
           .forEach(each -> eventsOf.put(each.producerId(), new ArrayList<>()));
     }
     if (!eventsOf.isEmpty()) {
       gatherAbove(events.table());
-      judgeAllBut(told);
+      judgeAllBut(new ByProducer<>(told, loss -> loss.part().producerId()));
     }
   }
 
@@ -131,6 +134,10 @@ public final class InheritedLosses {
   /** What a replica has open, the oldest first. */
   public List<OpenAtLogEnd> openOn(int replica) {
     return open.get(replica);
+  }
+
+  public List<OpenAtLogEnd> openOn(int replica, long producerId) {
+    return openByProducer.get(replica).of(producerId);
   }
 
   /**
@@ -179,7 +186,7 @@ public final class InheritedLosses {
     }
   }
 
-  private void judgeAllBut(List<MarkerLoss> told) throws IOException {
+  private void judgeAllBut(ByProducer<MarkerLoss> told) throws IOException {
     for (int r = 0; r < replicas.size(); r++) {
       for (OpenAtLogEnd transaction : open.get(r)) {
         if (!isTold(r, transaction, told)
@@ -214,13 +221,10 @@ public final class InheritedLosses {
     }
   }
 
-  private static boolean isTold(int r, OpenAtLogEnd transaction, List<MarkerLoss> told) {
-    return told.stream()
+  private static boolean isTold(int r, OpenAtLogEnd transaction, ByProducer<MarkerLoss> told) {
+    return told.of(transaction.producerId()).stream()
         .anyMatch(
-            loss ->
-                loss.replica() == r
-                    && loss.part().producerId() == transaction.producerId()
-                    && loss.part().lastOffset() >= transaction.firstOffset());
+            loss -> loss.replica() == r && loss.part().lastOffset() >= transaction.firstOffset());
   }
 
   private void judge(int r, OpenAtLogEnd transaction) throws IOException {
@@ -278,9 +282,8 @@ public final class InheritedLosses {
   }
 
   private boolean beginsLaterElsewhere(OpenAtLogEnd transaction) {
-    return open.stream()
-        .flatMap(List::stream)
-        .filter(other -> other.producerId() == transaction.producerId())
+    return openByProducer.stream()
+        .flatMap(each -> each.of(transaction.producerId()).stream())
         .anyMatch(
             other ->
                 other.firstOffset() > transaction.firstOffset()
@@ -329,7 +332,7 @@ public final class InheritedLosses {
   }
 
   private boolean hasOpen(int s, OpenAtLogEnd transaction) {
-    return open.get(s).stream().anyMatch(other -> other.producerId() == transaction.producerId());
+    return !openOn(s, transaction.producerId()).isEmpty();
   }
 
   /**
@@ -502,9 +505,7 @@ public final class InheritedLosses {
     boolean wasOpen = false;
     for (Replica.SnapshotAt snapshot : replicas.get(s).snapshots()) {
       Optional<ProducerEntry> known =
-          snapshot.state().producerEntries().stream()
-              .filter(entry -> entry.producerId() == transaction.producerId())
-              .findAny();
+          snapshot.entries().of(transaction.producerId()).stream().findAny();
       boolean isOpen = known.filter(ProducerEntry::hasOpenTransaction).isPresent();
       boolean isEnded =
           known.filter(entry -> entry.epoch() > transaction.producerEpoch()).isPresent()

@@ -9,7 +9,6 @@ import java.util.OptionalInt;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.Candidates;
-import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.index.AbortedTxn;
 
 /** Applies the rows of {@link MarkerCase} to transactions of the ledger. */
@@ -97,9 +96,7 @@ public final class MarkerJudge {
     Candidates gaps =
         isOwnEnd ? Candidates.NONE : ledger.gapsBetween(part.lastOffset(), end.offset(), LISTED);
     boolean isExact = gaps.isEmpty();
-    List<OffsetRange> ends = new ArrayList<>(gaps.ranges());
-    ends.add(new OffsetRange(end.offset(), end.offset()));
-    Candidates candidates = new Candidates(ends, gaps.isCut());
+    Candidates candidates = gaps.and(end.offset());
     ReplicaRange range = ranges.get(q);
     if (!range.covers(end.offset())) {
       return range.partsAtEnd() || end.offset() < range.start()
@@ -107,7 +104,7 @@ public final class MarkerJudge {
           : judgeBeyondEnd(q, transaction, part, end, witness, candidates, isExact);
     }
     MarkerCase row =
-        range.mayHide(ends.get(0).first(), end.offset())
+        range.mayHide(candidates.ranges().get(0).first(), end.offset())
             ? MarkerCase.Q
             : end.kind().isPresent() ? MarkerCase.I : MarkerCase.J;
     return new MarkerLoss(row, q, witness, transaction, part, candidates, isExact);

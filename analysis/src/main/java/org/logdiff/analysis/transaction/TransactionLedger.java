@@ -4,14 +4,15 @@ import java.io.IOException;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Confidence;
-import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.listing.Outcome;
 
 /**
@@ -44,6 +45,8 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
 
   private final RecentAnswers<Integer, ProducerTransaction> recent =
       new RecentAnswers<>(this::build);
+
+  private final Map<Integer, ProducerTransaction> kept = new ConcurrentHashMap<>();
 
   /**
    * @param events of all replicas
@@ -154,7 +157,15 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
     throw new IllegalArgumentException("a part of another ledger: " + part);
   }
 
+  /** Has all rules share one copy of a transaction that stays on the heap anyway. By any thread. */
+  public void keep(int number, ProducerTransaction transaction) {
+    kept.put(number, transaction);
+  }
+
   private ProducerTransaction build(int transaction) {
+    if (kept.containsKey(transaction)) {
+      return kept.get(transaction);
+    }
     int producer = byProducer.producerAt(table.place(transaction));
     return new ProducerLedger(producer).transaction(transaction);
   }
@@ -388,10 +399,7 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       boolean isEmptied =
           event.kind() == ProducerEvent.Kind.GRAVESTONE && !MissedEnds.hasFull(events, i);
       if (isEmptied || event.kind() == ProducerEvent.Kind.COMMIT) {
-        Candidates gaps = gapsBetween(after, event.firstOffset(), most);
-        List<OffsetRange> places = new ArrayList<>(gaps.ranges());
-        places.add(new OffsetRange(event.firstOffset(), event.firstOffset()));
-        return new Candidates(places, gaps.isCut());
+        return gapsBetween(after, event.firstOffset(), most).and(event.firstOffset());
       }
     }
     return gapsBetween(after, before, most);

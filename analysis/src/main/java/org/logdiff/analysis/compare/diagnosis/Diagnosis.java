@@ -1,11 +1,15 @@
 package org.logdiff.analysis.compare.diagnosis;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.report.OffsetRange;
 
 /**
  * What has happened to the transactions and the suspicious keys of a partition.
@@ -36,15 +40,22 @@ public record Diagnosis(
     List<LostEnds.LostEnd> ends = lostEnds.beside(OffsetRanges.firstOf(1));
     StorySearch search =
         new StorySearch(evidence, outcomes, tails, new TombstoneGaps(details.gaps(), ends));
-    List<Explanation> values = search.explainSamples(progress);
-    OffsetRanges tombstones =
-        OffsetRanges.of(
-            values.stream().flatMap(value -> value.provenTombstone().stream()).toList());
+    List<OffsetRange> proven = new ArrayList<>();
+    Set<Integer> blamed = new HashSet<>();
+    search.explainSamples(
+        progress,
+        value -> {
+          value.provenTombstone().ifPresent(proven::add);
+          value.stories().stream()
+              .filter(story -> story.cause() != Story.Harmless.CATCHES_UP)
+              .forEach(story -> blamed.add(story.replica()));
+        });
+    OffsetRanges tombstones = OffsetRanges.of(proven);
     return Optional.of(
         new Diagnosis(
             outcomes,
             ends.isEmpty() || tombstones.isEmpty() ? ends : lostEnds.beside(tombstones),
             search,
-            search.doubts(values)));
+            search.doubts(blamed)));
   }
 }

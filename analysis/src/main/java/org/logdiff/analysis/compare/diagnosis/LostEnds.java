@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -53,7 +54,7 @@ public final class LostEnds {
     this.context = context;
     this.transactions = transactions;
     this.decisions = decisions;
-    this.keys = keys.stream().filter(key -> key.unprovenParts().isEmpty()).toList();
+    this.keys = keys;
   }
 
   /**
@@ -168,15 +169,13 @@ public final class LostEnds {
    * there. A marker whose producer epoch ends with a control batch has a likelier offset anyway.
    */
   private static LostEnd settled(LostEnd end, List<LostEnd> sharing) {
-    List<LostEnd> rivals =
-        sharing.stream()
-            .filter(other -> other.part().producerId() != end.part().producerId())
-            .toList();
-    if (rivals.isEmpty()) {
+    Predicate<LostEnd> isRival = other -> other.part().producerId() != end.part().producerId();
+    if (sharing.stream().noneMatch(isRival)) {
       return end;
     }
     boolean isFirst =
-        rivals.stream()
+        sharing.stream()
+            .filter(isRival)
             .allMatch(
                 other ->
                     other.place().isGuessed()
@@ -220,12 +219,14 @@ public final class LostEnds {
   }
 
   private static Candidates withoutTombstones(Candidates candidates, OffsetRanges tombstones) {
-    boolean isShared =
-        !candidates.isCut()
-            && candidates.ranges().stream()
-                .anyMatch(range -> tombstones.intersects(range.first(), range.last()));
+    if (tombstones.isEmpty()
+        || candidates.isCut()
+        || candidates.ranges().stream()
+            .noneMatch(range -> tombstones.intersects(range.first(), range.last()))) {
+      return candidates;
+    }
     List<OffsetRange> left = OffsetRanges.of(candidates.ranges()).without(tombstones).toList();
-    return !isShared || left.isEmpty() ? candidates : new Candidates(left, false);
+    return left.isEmpty() ? candidates : new Candidates(left, false);
   }
 
   /**
@@ -239,6 +240,7 @@ public final class LostEnds {
 
   private List<TransactionPart> deletedFrom(int replica) {
     return keys.stream()
+        .filter(key -> key.unprovenParts().isEmpty())
         .flatMap(
             key ->
                 key.judge(decisions.reading()).stream()

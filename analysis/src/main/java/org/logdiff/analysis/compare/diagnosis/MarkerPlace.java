@@ -172,9 +172,8 @@ public record MarkerPlace(
   }
 
   private static boolean showsOpen(Replica.SnapshotAt snapshot, TransactionPart part) {
-    for (ProducerEntry entry : snapshot.state().producerEntries()) {
-      if (entry.producerId() == part.producerId()
-          && entry.epoch() == part.producerEpoch()
+    for (ProducerEntry entry : snapshot.entries().of(part.producerId())) {
+      if (entry.epoch() == part.producerEpoch()
           && entry.hasOpenTransaction()
           && entry.currentTxnFirstOffset() <= part.firstOffset()) {
         return true;

@@ -138,6 +138,9 @@ final class MissedCommits {
         .get(replica)
         .abortedTransactions()
         .forEach(aborted -> own.put(aborted.entry().lastOffset(), aborted));
+    transactions.missedByIndex().stream()
+        .filter(missed -> missed.replica() == replica)
+        .forEach(missed -> own.remove(missed.abortOffset()));
     List<Story.CommitBetweenIndexes> found = new ArrayList<>();
     for (int r = 0; r < context.replicas().size(); r++) {
       for (Replica.AbortedIn others : context.replicas().get(r).abortedTransactions()) {
@@ -149,12 +152,7 @@ final class MissedCommits {
             && transactions
                 .ledger()
                 .partOf(same.entry().producerId(), same.entry().firstOffset())
-                .isEmpty()
-            && transactions.missedByIndex().stream()
-                .noneMatch(
-                    missed ->
-                        missed.replica() == replica
-                            && missed.abortOffset() == same.entry().lastOffset())) {
+                .isEmpty()) {
           found.add(new Story.CommitBetweenIndexes(same, r, others));
         }
       }

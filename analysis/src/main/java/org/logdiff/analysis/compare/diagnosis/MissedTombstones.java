@@ -1,12 +1,11 @@
 package org.logdiff.analysis.compare.diagnosis;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -45,30 +44,27 @@ final class MissedTombstones {
       PartitionEvidence.Details details,
       TombstoneGaps gaps,
       OutcomeDecisions decisions,
-      List<Difference> differences)
+      Stream<Difference> differences)
       throws IOException {
     this.context = context;
     this.details = details;
     this.gaps = gaps;
     taken = decisions.reading();
     settled = decisions.settledReading();
-    Map<Long, List<OffsetRange>> asked = new HashMap<>();
-    for (Difference difference : differences) {
-      Long producerId = difference.key().producerAt(difference.offset());
-      if (producerId != null) {
-        asked
-            .computeIfAbsent(producerId, id -> new ArrayList<>())
-            .addAll(
-                TombstonePlace.askedOf(
-                    gaps,
-                    highest(difference),
-                    context
-                        .ranges()
-                        .get(difference.key().witnessOf(difference.judgement()))
-                        .end()));
-      }
-    }
-    asked.values().removeIf(List::isEmpty);
+    Map<Long, OffsetRanges> asked = new HashMap<>();
+    differences.forEach(
+        difference -> {
+          Long producerId = difference.key().producerAt(difference.offset());
+          if (producerId != null) {
+            long witnessEnd =
+                context.ranges().get(difference.key().witnessOf(difference.judgement())).end();
+            asked.merge(
+                producerId,
+                OffsetRanges.of(TombstonePlace.askedOf(gaps, highest(difference), witnessEnd)),
+                OffsetRanges::union);
+          }
+        });
+    asked.values().removeIf(OffsetRanges::isEmpty);
     if (!asked.isEmpty()) {
       // The keys between the samples have other producers, and can ask about any of the last gaps.
       List<OffsetRange> last =
@@ -77,16 +73,10 @@ final class MissedTombstones {
               .distinct()
               .flatMap(end -> details.gaps().lastBelow(end, details.gaps().listedPerKey()).stream())
               .toList();
-      details.groups().producerIds().forEach(id -> asked.put(id, last));
+      OffsetRanges shared = OffsetRanges.of(last);
+      details.groups().producerIds().forEach(id -> asked.put(id, shared));
     }
-    sequences =
-        details
-            .sequences()
-            .of(
-                asked.entrySet().stream()
-                    .collect(
-                        Collectors.toMap(
-                            Map.Entry::getKey, entry -> OffsetRanges.of(entry.getValue()))));
+    sequences = details.sequences().of(asked);
   }
 
   /**

@@ -45,6 +45,9 @@ final class MissingStretches {
   /** The replicas that have missed a tombstone which no lost segment explains. */
   private final Set<Integer> missedOthers = new HashSet<>();
 
+  private boolean hasInferredDeletion;
+  private boolean hasLostValue;
+
   /**
    * A stretch without any batch, known by where the log goes on.
    *
@@ -68,26 +71,26 @@ final class MissingStretches {
   /** Notes the stretches in which a record is missing that no cleaner can have removed. */
   void noteLosses(List<Explanation> some) throws IOException {
     for (Explanation each : some) {
+      hasInferredDeletion |= isInferredDeletion(each);
       for (Story story : each.told()) {
         if (story.cause() instanceof Story.Lost) {
+          hasLostValue = true;
           long offset = each.difference().offset();
-          stretch(story.replica(), offset).ifPresent(at -> lossIn.putIfAbsent(at.id(), offset));
+          stretch(story.replica(), offset)
+              .ifPresent(at -> lossIn.merge(at.id(), offset, Math::min));
         }
       }
     }
   }
 
   /** Whether a key's cause can depend on the very stretch that its value lies in. */
-  static boolean dependOnEachOther(List<Explanation> samples) {
-    return samples.stream().anyMatch(MissingStretches::isInferredDeletion)
-        && samples.stream()
-            .flatMap(each -> each.told().stream())
-            .anyMatch(story -> story.cause() instanceof Story.Lost);
+  boolean dependOnEachOther() {
+    return hasInferredDeletion && hasLostValue;
   }
 
-  /** Counts the keys that are missing between two segments; after {@link #noteLosses}. */
-  void count(List<Explanation> samples) throws IOException {
-    for (Explanation each : samples) {
+  /** Fills {@link #missedOthers}; after {@link #noteLosses}. */
+  void noteMissedOthers(List<Explanation> some) throws IOException {
+    for (Explanation each : some) {
       if (shownByOne(each)
               .filter(at -> at.isBetweenSegments || lossIn.containsKey(at.id()))
               .isEmpty()
@@ -96,12 +99,16 @@ final class MissingStretches {
         missedOthers.add(each.difference().holder());
       }
     }
-    Set<List<Object>> counted = new HashSet<>();
-    for (Explanation each : samples) {
+  }
+
+  /** Counts a key that is missing between two segments; after {@link #noteMissedOthers}. */
+  void count(List<Explanation> ofOneKey) throws IOException {
+    Set<List<Long>> counted = new HashSet<>();
+    for (Explanation each : ofOneKey) {
       Optional<List<Long>> id = shownAlone(each).map(Stretch::id);
       if (id.isPresent()) {
         KeyEvaluation key = each.difference().key();
-        keysIn.merge(id.get(), counted.add(List.of(id.get(), key)) ? key.weight : 0, Integer::sum);
+        keysIn.merge(id.get(), counted.add(id.get()) ? key.weight : 0, Integer::sum);
         holdersIn.merge(id.get(), 1 << each.difference().holder(), (a, b) -> a | b);
       }
     }

@@ -49,14 +49,11 @@ final class OpenOutcomes {
   /**
    * One for each such replica, by the first key that shows it.
    *
-   * @param certain what is said whatever the outcomes
+   * @param certain the replicas that a key speaks against whatever the outcomes
    */
-  List<Explanation> doubts(List<Explanation> certain) throws IOException {
+  List<Explanation> doubts(Set<Integer> certain) throws IOException {
     Set<Integer> named = new HashSet<>(LostEnds.lackingAny(transactions, decisions));
-    certain.stream()
-        .flatMap(each -> each.stories().stream())
-        .filter(story -> story.cause() != Story.Harmless.CATCHES_UP)
-        .forEach(story -> named.add(story.replica()));
+    named.addAll(certain);
     List<Explanation> doubts = new ArrayList<>();
     for (Tried tried : tried()) {
       if (named.size() == context.replicas().size()) {

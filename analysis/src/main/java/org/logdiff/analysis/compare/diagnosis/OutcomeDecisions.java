@@ -246,7 +246,11 @@ public final class OutcomeDecisions {
       return;
     }
     parts.forEach(part -> draft.set(part, ownIsCommit(part)));
-    keys.stream().map(this::weighedParts).distinct().forEach(this::tryTogether);
+    keys.stream()
+        .map(this::weighedParts)
+        .filter(some -> some.size() >= 2 && some.size() <= TRIED_TOGETHER)
+        .distinct()
+        .forEach(this::tryTogether);
     boolean hasChanged = true;
     for (int round = 0; round < ROUNDS && hasChanged; round++) {
       hasChanged = false;
@@ -307,9 +311,7 @@ public final class OutcomeDecisions {
    * contradicts the fewest markers.
    */
   private void tryTogether(List<TransactionPart> parts) {
-    if (parts.size() < 2 || parts.size() > TRIED_TOGETHER) {
-      return;
-    }
+
     OutcomeReading best = reading;
     long fewest = faults(reading, parts);
     if (fewest == 0) {

@@ -5,10 +5,14 @@ import static org.logdiff.analysis.compare.diagnosis.Story.Support.POSSIBLE;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -24,6 +28,8 @@ import org.logdiff.analysis.report.FindingKind;
  * (docs/internals/semantics.md, section 5).
  */
 public final class StorySearch {
+  private static final int KEPT_SAMPLES = 2048;
+
   private final PartitionContext context;
 
   private final PartitionEvidence.Details details;
@@ -39,8 +45,14 @@ public final class StorySearch {
   private final OpenOutcomes open;
   private final LostValues lostValues;
 
-  /** By the number of each sample. */
-  private final Map<Integer, List<Explanation>> ofSamples = new LinkedHashMap<>();
+  /** The explanations of the first samples, before {@link MissingStretches} weighs them. */
+  private final Map<Integer, List<Explanation>> kept = new HashMap<>();
+
+  /** The samples that differ under the outcomes that were taken. */
+  private final List<KeyEvaluation> differing;
+
+  /** The numbers of the other samples. */
+  private final BitSet withoutDifference = new BitSet();
 
   private boolean needsEachKey;
 
@@ -52,13 +64,21 @@ public final class StorySearch {
     details = evidence.details().orElseThrow();
     this.decisions = decisions;
     stretches = new MissingStretches(context);
+    differing =
+        LazyList.filter(
+            details.keys(),
+            key -> {
+              withoutDifference.set(
+                  key.history.number, CertainJudgements.of(key, decisions).isEmpty());
+              return !withoutDifference.get(key.history.number);
+            });
     tombstones =
         new MissedTombstones(
             context,
             details,
             gaps,
             decisions,
-            details.keys().stream().flatMap(key -> differences(key).stream()).toList());
+            differing.stream().flatMap(key -> differences(key).stream()));
     commits = new MissedCommits(context, transactions, details.vanished());
     aborts = new MissedAborts(evidence, decisions.reading(), decisions::undecidedFor);
     this.tails = tails;
@@ -70,27 +90,33 @@ public final class StorySearch {
   }
 
   /** Explains the samples of all groups. Call it once, before any other key is explained. */
-  List<Explanation> explainSamples(KeyProgress progress) throws IOException {
-    for (KeyEvaluation key : details.keys()) {
-      ofSamples.put(key.history.number, byItself(key));
+  void explainSamples(KeyProgress progress, Consumer<Explanation> into) throws IOException {
+    for (KeyEvaluation key : differing) {
+      List<Explanation> own = byItself(key);
+      if (kept.size() < KEPT_SAMPLES) {
+        kept.put(key.history.number, own);
+      }
+      stretches.noteLosses(own);
       progress.advance(key.weight);
     }
-    List<Explanation> samples = ofSamples.values().stream().flatMap(List::stream).toList();
     int keys = details.groups().histories().suspects().size();
-    needsEachKey = keys > ofSamples.size() && MissingStretches.dependOnEachOther(samples);
+    needsEachKey = keys > details.keys().size() && stretches.dependOnEachOther();
     for (int key = 0; needsEachKey && key < keys; key++) {
       stretches.noteLosses(byItself(details.evaluation().apply(key)));
     }
-    stretches.noteLosses(samples);
-    stretches.count(samples);
-    for (Map.Entry<Integer, List<Explanation>> sample : ofSamples.entrySet()) {
-      sample.setValue(stretches.weigh(sample.getValue(), this::explain));
+    for (KeyEvaluation key : differing) {
+      stretches.noteMissedOthers(byItself(key));
     }
-    return ofSamples.values().stream().flatMap(List::stream).toList();
+    for (KeyEvaluation key : differing) {
+      stretches.count(byItself(key));
+    }
+    for (KeyEvaluation key : differing) {
+      of(key.history.number).forEach(into);
+    }
   }
 
   /** See {@link OpenOutcomes#doubts}. */
-  List<Explanation> doubts(List<Explanation> certain) throws IOException {
+  List<Explanation> doubts(Set<Integer> certain) throws IOException {
     return open.doubts(certain);
   }
 
@@ -99,8 +125,8 @@ public final class StorySearch {
    * key.
    */
   public List<Explanation> of(int key) throws IOException {
-    return ofSamples.containsKey(key)
-        ? ofSamples.get(key)
+    return withoutDifference.get(key)
+        ? List.of()
         : stretches.weigh(byItself(details.evaluation().apply(key)), this::explain);
   }
 
@@ -116,6 +142,9 @@ public final class StorySearch {
   }
 
   private List<Explanation> byItself(KeyEvaluation key) throws IOException {
+    if (kept.containsKey(key.history.number)) {
+      return kept.get(key.history.number);
+    }
     List<Explanation> all = new ArrayList<>(1);
     for (Difference difference : differences(key)) {
       all.add(explain(difference));

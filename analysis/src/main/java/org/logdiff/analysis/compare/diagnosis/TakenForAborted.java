@@ -1,5 +1,6 @@
 package org.logdiff.analysis.compare.diagnosis;
 
+import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -54,7 +55,7 @@ public record TakenForAborted(
     if (!canBeCommitted || (part.holders() & 1 << replica) != 0 || hasCommit) {
       return Optional.empty();
     }
-    Optional<AbortedTxn> entry = inIndex(context.replicas().get(replica), part);
+    Optional<AbortedTxn> entry = inIndex(transactions.abortedOn(replica, part.producerId()), part);
     if (entry.isPresent()) {
       return Optional.of(
           new TakenForAborted(
@@ -77,13 +78,11 @@ public record TakenForAborted(
                     showingOpen(context.replicas().get(replica), part)));
   }
 
-  private static Optional<AbortedTxn> inIndex(Replica replica, TransactionPart part) {
-    return replica.abortedTransactions().stream()
-        .map(Replica.AbortedIn::entry)
+  private static Optional<AbortedTxn> inIndex(List<AbortedTxn> ofProducer, TransactionPart part) {
+    return ofProducer.stream()
         .filter(
             entry ->
-                entry.producerId() == part.producerId()
-                    && entry.firstOffset() >= part.firstOffset()
+                entry.firstOffset() >= part.firstOffset()
                     && entry.firstOffset() <= part.lastOffset()
                     && entry.lastOffset() > part.lastOffset())
         .findFirst();
@@ -92,9 +91,8 @@ public record TakenForAborted(
   /** The first that shows a part received and not ended; null for none. */
   static Replica.SnapshotAt showingOpen(Replica replica, TransactionPart part) {
     for (Replica.SnapshotAt snapshot : replica.snapshots()) {
-      for (ProducerEntry entry : snapshot.state().producerEntries()) {
-        if (entry.producerId() == part.producerId()
-            && entry.epoch() == part.producerEpoch()
+      for (ProducerEntry entry : snapshot.entries().of(part.producerId())) {
+        if (entry.epoch() == part.producerEpoch()
             && entry.hasOpenTransaction()
             && entry.currentTxnFirstOffset() <= part.lastOffset()
             && entry.lastOffset() >= part.lastOffset()) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.SegmentTraces;
 import org.logdiff.analysis.compare.scan.BeyondStableScan;
@@ -26,6 +27,7 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.HashRange;
 import org.logdiff.analysis.replica.key.KeyNotes;
 import org.logdiff.analysis.replica.key.KeyTable;
+import org.logdiff.analysis.replica.key.LongTable;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
@@ -39,6 +41,7 @@ import org.logdiff.analysis.transaction.EndMissedByIndex;
 import org.logdiff.analysis.transaction.MarkerLoss;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerProtocols;
+import org.logdiff.analysis.transaction.RecentAnswers;
 import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
@@ -71,12 +74,11 @@ public final class EvidenceScan implements AutoCloseable {
   private KeyHistories histories;
   private UncontestedCommits uncontested;
   private KeyGroups groups;
-  private List<KeyGroups.Sample> samples;
+  private LongTable samplesOfParts;
   private TakenForCommitted taken;
 
   /** Each takes a pass over the logs, and every statement that is tried asks for the same. */
-  private final Map<Map<Long, List<OffsetRange>>, ProducerSequences> knownSequences =
-      new HashMap<>();
+  private final Map<Map<Long, OffsetRanges>, ProducerSequences> knownSequences = new HashMap<>();
 
   /**
    * @param notes takes what could not be examined
@@ -157,6 +159,9 @@ public final class EvidenceScan implements AutoCloseable {
     }
     if (histories != null) {
       histories.close();
+    }
+    if (samplesOfParts != null) {
+      samplesOfParts.close();
     }
     if (groups != null) {
       groups.close();
@@ -388,10 +393,7 @@ public final class EvidenceScan implements AutoCloseable {
             new RecordTraits(context, transactions, uncontested, gaps),
             deletedSegments,
             request);
-    groups.form(
-        request.listing().mostGroups(),
-        new KeyProgress(request, "grouping the keys that differ", suspects.size()));
-    samples = groups.samples();
+    groups.form(new KeyProgress(request, "grouping the keys that differ", suspects.size()));
   }
 
   /** Adds the part of the details that depends on the brokers' outages. */
@@ -403,18 +405,22 @@ public final class EvidenceScan implements AutoCloseable {
       MarkerKeys markerKeys,
       List<VanishedTransaction> vanished) {
     Outages outages = new Outages(context, ledger, gaps, survey);
+    List<KeyEvaluation> made =
+        LazyList.map(
+            groups.samples(),
+            sample ->
+                new KeyEvaluation(
+                    sample.history(), sample.weight(), ranges, ledger, unseen, outages, taken));
     List<KeyEvaluation> keys =
-        samples.stream()
-            .map(
-                sample ->
-                    new KeyEvaluation(
-                        sample.history(), sample.weight(), ranges, ledger, unseen, outages, taken))
-            .toList();
+        LazyList.of(made.size(), new RecentAnswers<Integer, KeyEvaluation>(made::get)::to);
+    if (samplesOfParts == null) {
+      samplesOfParts = KeysOfParts.index(keys, request.memory());
+    }
     return new PartitionEvidence.Details(
         keys,
         groups,
         key -> new KeyEvaluation(histories.of(key), 1, ranges, ledger, unseen, outages, taken),
-        new KeysOfParts(keys, taken),
+        new KeysOfParts(keys, samplesOfParts, taken),
         uncontested,
         gaps,
         unseen,
@@ -462,10 +468,9 @@ public final class EvidenceScan implements AutoCloseable {
 
   /** What sequences say of gaps, by producer; no pass if there is nothing to ask. */
   private ProducerSequences sequences(Map<Long, OffsetRanges> gapsOf) throws IOException {
-    Map<Long, List<OffsetRange>> asked = new HashMap<>();
-    gapsOf.forEach((producerId, gaps) -> asked.put(producerId, gaps.toList()));
-    if (knownSequences.containsKey(asked)) {
-      return knownSequences.get(asked);
+
+    if (knownSequences.containsKey(gapsOf)) {
+      return knownSequences.get(gapsOf);
     }
     ProducerSequences sequences = new ProducerSequences(replicas);
     if (!gapsOf.isEmpty()) {
@@ -473,13 +478,13 @@ public final class EvidenceScan implements AutoCloseable {
           () -> new SequenceScan(gapsOf), sequences::take, request.progress().apply("sequences"));
     }
     sequences.finish();
-    knownSequences.put(asked, sequences);
+    knownSequences.put(gapsOf, sequences);
     return sequences;
   }
 
   /** Those without a proven outcome in which the keys occur. */
   private List<TransactionPart> unprovenParts() {
-    return samples.stream()
+    return groups.samples().stream()
         .flatMap(sample -> sample.history().records().stream())
         .filter(KeyRecord::isTransactional)
         .flatMap(record -> ledger.partOf(record.producerId(), record.batchBaseOffset()).stream())

@@ -88,11 +88,10 @@ public final class KeptData {
         .filter(snapshot -> snapshot.offset() > part.lastOffset())
         .filter(
             snapshot ->
-                snapshot.state().producerEntries().stream()
+                snapshot.entries().of(part.producerId()).stream()
                     .noneMatch(
                         entry ->
-                            entry.producerId() == part.producerId()
-                                && entry.hasOpenTransaction()
+                            entry.hasOpenTransaction()
                                 && entry.currentTxnFirstOffset() <= part.lastOffset()))
         .isPresent();
   }

@@ -374,6 +374,17 @@ public final class KeyEvaluation {
     };
   }
 
+  /** The evaluation of a key is made anew when it is needed again. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof KeyEvaluation key && history.number == key.history.number;
+  }
+
+  @Override
+  public int hashCode() {
+    return history.number;
+  }
+
   @Override
   public String toString() {
     return history.records() + " " + Arrays.toString(states(OutcomeReading.NONE));

@@ -2,17 +2,20 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.scan.DeletedSegments;
 import org.logdiff.analysis.compare.scan.KeyHistories;
 import org.logdiff.analysis.compare.scan.KeyHistory;
 import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.LongTable;
+import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.format.Bytes;
 
 /**
  * The suspicious keys, in groups for which the same evidence applies: their records have the same
@@ -30,18 +33,25 @@ public final class KeyGroups implements AutoCloseable {
   /** Many groups have fewer samples each, down to {@link #FEWEST_SAMPLES}. */
   private static final int SAMPLES_OF_ALL_GROUPS = 512;
 
+  /** The evidence of so many groups is kept on the heap, and that of further groups as a hash. */
+  private static final int GROUPS_ON_HEAP = 1024;
+
   private final KeyHistories histories;
   private final RecordTraits traits;
   private final DeletedSegments deleted;
   private final int fewKeys;
 
-  /** The keys' numbers, group by group. Each row has the group in its upper half. */
+  /** The keys' numbers, group by group. A row's upper half is the group's first key. */
   private final LongTable order;
 
-  private final List<Range> groups = new ArrayList<>();
+  /** The position at which each group starts, and then the number of keys. */
+  private final LongTable starts;
+
+  /** The number and the weight of each sample. */
+  private final LongTable samples;
+
+  private final PagePool memory;
   private final Set<Long> producerIds = new HashSet<>();
-  private int leftOut;
-  private int blamedByLeftOut;
 
   /** Positions in the order of {@link #keyAt}, both inclusive. */
   public record Range(int first, int last) {
@@ -59,34 +69,52 @@ public final class KeyGroups implements AutoCloseable {
     this.traits = traits;
     this.deleted = deleted;
     fewKeys = request.listing().options().fewKeys();
-    order = new LongTable(request.memory(), 1);
+    memory = request.memory();
+    order = new LongTable(memory, 1);
+    starts = new LongTable(memory, 1);
+    samples = new LongTable(memory, 2);
   }
 
-  /**
-   * @param mostGroups for which the heap has room. The keys of further groups are left out
-   */
-  void form(int mostGroups, KeyProgress progress) throws IOException {
-    Map<Object, Integer> numbers = new HashMap<>();
-    for (int key = 0; key < histories.suspects().size(); key++) {
-      Integer group =
-          numbers.computeIfAbsent(
-              areFew() ? key : evidenceOf(key),
-              any -> areFew() || numbers.size() < mostGroups ? numbers.size() : null);
-      if (group == null) {
-        leftOut++;
-        blamedByLeftOut |= histories.suspects().blamedBy(key);
-      } else {
-        order.addRow((long) group << Integer.SIZE | key);
+  void form(KeyProgress progress) throws IOException {
+    Map<Object, Integer> firstKeys = new HashMap<>();
+    try (LongTable byHash = new LongTable(memory, 3)) {
+      for (int key = 0; key < histories.suspects().size(); key++) {
+        Object evidence = areFew() ? key : evidenceOf(key);
+        if (firstKeys.size() < GROUPS_ON_HEAP) {
+          firstKeys.putIfAbsent(evidence, key);
+        }
+        Integer firstKey = firstKeys.get(evidence);
+        if (firstKey == null) {
+          // Evidence consists of records, lists and numbers, whose text has all their contents.
+          KeyHash hash = KeyHash.of(Bytes.ofUtf8(evidence.toString()));
+          byHash.addRow(hash.high(), hash.low(), key);
+        } else {
+          add(firstKey, key);
+        }
+        progress.advance(1);
       }
-      progress.advance(1);
+      addAll(byHash);
     }
     order.sort();
-    for (long group = 0; group < numbers.size(); group++) {
-      groups.add(
-          new Range(
-              order.firstAtOrAbove(group << Integer.SIZE),
-              order.firstAtOrAbove((group + 1) << Integer.SIZE) - 1));
+    for (int position = 0; position < order.size(); position++) {
+      if (order.get(position, 0) >>> Integer.SIZE == keyAt(position)) {
+        starts.addRow(position);
+      }
     }
+    starts.addRow(order.size());
+    chooseSamples();
+  }
+
+  private void addAll(LongTable byHash) {
+    byHash.sort();
+    for (int row = 0, first = 0; row < byHash.size(); row++) {
+      first = byHash.beginAlike(first, row, 2) ? first : row;
+      add(byHash.getInt(first, 2), byHash.getInt(row, 2));
+    }
+  }
+
+  private void add(int firstKey, int key) {
+    order.addRow((long) firstKey << Integer.SIZE | key);
   }
 
   private List<Object> evidenceOf(int key) throws IOException {
@@ -109,13 +137,21 @@ public final class KeyGroups implements AutoCloseable {
     return histories.suspects().size() <= fewKeys;
   }
 
-  /** The first keys of each group, its last, and some in between; in the order of the keys. */
+  /** In the order of the keys. */
   List<Sample> samples() {
+    return LazyList.of(
+        samples.size(),
+        row -> new Sample(histories.of(samples.getInt(row, 0)), samples.getInt(row, 1)));
+  }
+
+  /** The first keys of each group, its last, and some in between. */
+  private void chooseSamples() {
+    List<Range> groups = all();
     int most =
         Math.max(
             FEWEST_SAMPLES,
             Math.min(MOST_SAMPLES, SAMPLES_OF_ALL_GROUPS / Math.max(1, groups.size())));
-    List<Sample> samples = new ArrayList<>();
+
     for (Range group : groups) {
       int count = Math.min(most, group.size());
       for (int i = 0, position = group.first(); i < count; i++) {
@@ -124,16 +160,17 @@ public final class KeyGroups implements AutoCloseable {
             following == 0 || (following > 1 && i < FIRST_SAMPLES)
                 ? 1
                 : (group.last() - position) / following;
-        samples.add(new Sample(histories.of(keyAt(position)), weight));
+        samples.addRow(keyAt(position), weight);
         position += weight;
       }
     }
-    samples.sort(Comparator.comparingInt(sample -> sample.history().number));
-    return samples;
+    samples.sort();
   }
 
   public List<Range> all() {
-    return groups;
+    return LazyList.of(
+        starts.size() - 1,
+        group -> new Range(starts.getInt(group, 0), starts.getInt(group + 1, 0) - 1));
   }
 
   /** The number of a key. Within a group, the keys are in the order of their offsets. */
@@ -161,17 +198,10 @@ public final class KeyGroups implements AutoCloseable {
     return producerIds;
   }
 
-  /** How many keys are in no group, because the heap had no room for theirs. */
-  public int leftOut() {
-    return leftOut;
-  }
-
-  public boolean isBlamedByOneLeftOut(int replica) {
-    return (blamedByLeftOut & 1 << replica) != 0;
-  }
-
   @Override
   public void close() {
     order.close();
+    starts.close();
+    samples.close();
   }
 }

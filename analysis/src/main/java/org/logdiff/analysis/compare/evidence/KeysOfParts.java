@@ -11,6 +11,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.replica.key.LongTable;
+import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
@@ -28,37 +31,63 @@ public final class KeysOfParts {
 
   private final List<KeyEvaluation> keys;
   private final TakenForCommitted taken;
-  private final Map<TransactionPart, List<Integer>> written = new HashMap<>();
+  private final LongTable written;
   private final Map<Integer, List<Integer>> lacking = new HashMap<>();
 
-  KeysOfParts(List<KeyEvaluation> keys, TakenForCommitted taken) {
+  /**
+   * @param written the {@link #index} of the keys
+   */
+  KeysOfParts(List<KeyEvaluation> keys, LongTable written, TakenForCommitted taken) {
     this.keys = keys;
+    this.written = written;
     this.taken = taken;
+  }
+
+  /**
+   * A sorted table of each part's first offset and producer, and the index of a key in that part.
+   */
+  static LongTable index(List<KeyEvaluation> keys, PagePool memory) {
+    LongTable written = new LongTable(memory, 3);
     for (int i = 0; i < keys.size(); i++) {
       int number = i;
-      keys.get(i).history.records().stream()
-          .map(keys.get(i)::partOf)
+      KeyEvaluation key = keys.get(i);
+      key.history.records().stream()
+          .map(key::partOf)
           .filter(Objects::nonNull)
           .distinct()
-          .forEach(part -> written.computeIfAbsent(part, any -> new ArrayList<>()).add(number));
+          .forEach(part -> written.addRow(part.firstOffset(), part.producerId(), number));
     }
+    written.sort();
+    return written;
+  }
+
+  private List<Integer> indexesIn(TransactionPart part) {
+    List<Integer> indexes = new ArrayList<>();
+    for (int row = written.firstAtOrAbove(part.firstOffset());
+        row < written.size() && written.get(row, 0) == part.firstOffset();
+        row++) {
+      if (written.get(row, 1) == part.producerId()) {
+        indexes.add(written.getInt(row, 2));
+      }
+    }
+    return indexes;
   }
 
   /** Those with a record in it. */
   public List<KeyEvaluation> writtenIn(TransactionPart part) {
-    return written.getOrDefault(part, List.of()).stream().map(keys::get).toList();
+    return LazyList.map(indexesIn(part), keys::get);
   }
 
   /** Also those whose values it can have superseded with records that nobody has any more. */
   public List<KeyEvaluation> touchedBy(TransactionPart part) {
-    SortedSet<Integer> numbers = new TreeSet<>(written.getOrDefault(part, List.of()));
+    SortedSet<Integer> numbers = new TreeSet<>(indexesIn(part));
     for (int rest = part.holders(); rest != 0; rest &= rest - 1) {
       int replica = Integer.numberOfTrailingZeros(rest);
       if (mayHideRecord(part, replica)) {
         numbers.addAll(lacking.computeIfAbsent(replica, this::lackedBy));
       }
     }
-    return numbers.stream().map(keys::get).toList();
+    return LazyList.map(List.copyOf(numbers), keys::get);
   }
 
   /**
@@ -94,10 +123,15 @@ public final class KeysOfParts {
 
   /** First those that no transaction of their own can explain. */
   private List<Integer> lackedBy(int replica) {
-    return IntStream.range(0, keys.size())
-        .filter(i -> keys.get(i).lacksValue(replica))
-        .boxed()
-        .sorted(Comparator.comparing(i -> !keys.get(i).unprovenParts().isEmpty()))
+    return Stream.of(true, false)
+        .flatMap(
+            hasNone ->
+                IntStream.range(0, keys.size())
+                    .filter(
+                        i ->
+                            keys.get(i).unprovenParts().isEmpty() == hasNone
+                                && keys.get(i).lacksValue(replica))
+                    .boxed())
         .limit(Math.max(FEWEST_TRIED, PAIRS_TRIED / taken.openQuestions()))
         .toList();
   }

@@ -73,6 +73,9 @@ public final class OutcomeReading {
   }
 
   public OutcomeReading with(TransactionPart part, boolean isCommitted) {
+    if (changed.isEmpty()) {
+      return new OutcomeReading(shared, Map.of(part, isCommitted));
+    }
     Map<TransactionPart, Boolean> more = new HashMap<>(changed);
     more.put(part, isCommitted);
     return new OutcomeReading(shared, more);

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.replica.ByProducer;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.Candidates;
@@ -27,6 +29,7 @@ import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.analysis.transaction.listing.Outcome;
+import org.logdiff.format.index.AbortedTxn;
 
 /** The transactions of a partition, the ends that replicas lack, and what follows for keys. */
 public final class PartitionTransactions implements Outcomes {
@@ -34,11 +37,12 @@ public final class PartitionTransactions implements Outcomes {
   private final TransactionLedger ledger;
   private final List<ReplicaRange> ranges;
   private final List<MarkerLoss> losses;
-  private final Map<TransactionPart, Map<Integer, MarkerLoss>> lossOf = new HashMap<>();
+  private final Map<TransactionPart, List<MarkerLoss>> lossOf = new HashMap<>();
   private final RecentAnswers<TransactionPart, List<Integer>> disputantsOf =
       new RecentAnswers<>(this::findDisputants);
   private final List<EndMissedByIndex> missedByIndex;
   private final MarkerCatchUp catchUp;
+  private final List<ByProducer<AbortedTxn>> aborted;
   private final List<KeptData.Kept> kept;
   private final Set<TransactionPart> keptParts = new HashSet<>();
 
@@ -61,6 +65,14 @@ public final class PartitionTransactions implements Outcomes {
     this.catchUp = new MarkerCatchUp(ledger, ranges);
 
     this.missedByIndex = missedByIndex;
+    aborted =
+        replicas.stream()
+            .map(
+                replica ->
+                    new ByProducer<>(
+                        LazyList.map(replica.abortedTransactions(), Replica.AbortedIn::entry),
+                        AbortedTxn::producerId))
+            .toList();
     MarkerJudge judge =
         new MarkerJudge(
             ledger,
@@ -79,7 +91,7 @@ public final class PartitionTransactions implements Outcomes {
         });
     this.losses = MarkerJudge.sorted(found);
     for (MarkerLoss loss : losses) {
-      lossOf.computeIfAbsent(loss.part(), part -> new HashMap<>()).put(loss.replica(), loss);
+      lossOf.computeIfAbsent(loss.part(), part -> new ArrayList<>(1)).add(loss);
     }
     kept = keptData.found();
     kept.forEach(each -> keptParts.add(each.part()));
@@ -95,6 +107,9 @@ public final class PartitionTransactions implements Outcomes {
         keptData.lookAt(part);
       }
       boolean isDisputed = !findDisputants(part).isEmpty();
+      if (isDisputed || isLost) {
+        ledger.keep(number, transaction);
+      }
       if (isDisputed) {
         disputed.add(part);
       }
@@ -232,6 +247,11 @@ public final class PartitionTransactions implements Outcomes {
         .findFirst();
   }
 
+  /** A producer's entries in a replica's transaction indexes. */
+  public List<AbortedTxn> abortedOn(int replica, long producerId) {
+    return aborted.get(replica).of(producerId);
+  }
+
   /** Data that a cleaner has kept against the laws. */
   public List<KeptData.Kept> kept() {
     return kept;
@@ -252,12 +272,17 @@ public final class PartitionTransactions implements Outcomes {
 
   /** The ends that any replicas lack for a part. */
   public Collection<MarkerLoss> lossesOf(TransactionPart part) {
-    return lossOf.getOrDefault(part, Map.of()).values();
+    return lossOf.getOrDefault(part, List.of());
   }
 
   /** The end that a replica lacks for a part; empty if it lacks none for certain. */
   public Optional<MarkerLoss> loss(TransactionPart part, int replica) {
-    return Optional.ofNullable(lossOf.getOrDefault(part, Map.of()).get(replica));
+    for (MarkerLoss loss : lossesOf(part)) {
+      if (loss.replica() == replica) {
+        return Optional.of(loss);
+      }
+    }
+    return Optional.empty();
   }
 
   /**

@@ -54,15 +54,10 @@ public record ScanRequest(
   /**
    * @param mostKeys of the suspicious keys, so many get a stored finding, if the options ask for
    *     any
-   * @param mostGroups see {@link KeyGroups}
    * @param withExhibits reads the bytes that a finding cites
    */
   public record Listing(
-      LossOptions options,
-      Scratch scratch,
-      int mostKeys,
-      int mostGroups,
-      UnaryOperator<Finding> withExhibits) {}
+      LossOptions options, Scratch scratch, int mostKeys, UnaryOperator<Finding> withExhibits) {}
 
   /** Finds the partition of which a replica is proven to be a copy. */
   public interface Originals {

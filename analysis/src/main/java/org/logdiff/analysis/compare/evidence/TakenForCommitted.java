@@ -148,7 +148,8 @@ final class TakenForCommitted {
   }
 
   /**
-   * @param asked takes, by producer, the gaps in which the part can have had further records
+   * @param asked takes, by producer, the span of the gaps in which the part can have had further
+   *     records
    */
   private void note(int replica, TransactionPart part, Map<Long, List<OffsetRange>> asked) {
     if (part.outcome() == Outcomes.Outcome.ABORTED) {
@@ -158,7 +159,10 @@ final class TakenForCommitted {
     Candidates missing = missingWithin(part, replica);
 
     if (!missing.isEmpty() && !missing.isCut()) {
-      asked.computeIfAbsent(part.producerId(), id -> new ArrayList<>()).addAll(missing.ranges());
+      List<OffsetRange> all = missing.ranges();
+      asked
+          .computeIfAbsent(part.producerId(), id -> new ArrayList<>())
+          .add(new OffsetRange(all.get(0).first(), all.get(all.size() - 1).last()));
     }
   }
 

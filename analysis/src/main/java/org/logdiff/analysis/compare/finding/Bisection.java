@@ -60,7 +60,11 @@ final class Bisection<A> {
   }
 
   private void endAt(int last, A answer) {
-    into.computeIfAbsent(answer, any -> new ArrayList<>()).add(new KeyGroups.Range(first, last));
+    List<KeyGroups.Range> ranges = into.computeIfAbsent(answer, any -> new ArrayList<>());
+    boolean continuesLast = !ranges.isEmpty() && ranges.get(ranges.size() - 1).last() == first - 1;
+    ranges.add(
+        new KeyGroups.Range(
+            continuesLast ? ranges.remove(ranges.size() - 1).first() : first, last));
     first = last + 1;
   }
 }

@@ -240,7 +240,8 @@ public final class InheritedOpenFindings {
     Exhibits exhibits = new Exhibits();
     Optional<Replica.SnapshotAt> loaded = replica.snapshotAtStart();
     if (loaded.isPresent()
-        && loaded.get().state().producerEntries().stream().anyMatch(loss.open()::isShownBy)) {
+        && loaded.get().entries().of(loss.open().producerId()).stream()
+            .anyMatch(loss.open()::isShownBy)) {
       exhibits.snapshot(replica, loaded.get(), "shows the transaction open");
     }
     if (loss.coordinator() != null) {

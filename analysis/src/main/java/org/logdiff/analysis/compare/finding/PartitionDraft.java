@@ -34,7 +34,7 @@ public final class PartitionDraft implements Cloneable {
   private final String partition;
   private final String topicId;
   private final List<ReplicaSummary> replicas;
-  private final long findingsNotListed;
+
   private final OffsetRange compared;
   private final TouchedTransactions transactions;
 
@@ -58,13 +58,12 @@ public final class PartitionDraft implements Cloneable {
       String partition,
       String topicId,
       List<ReplicaSummary> replicas,
-      long findingsNotListed,
       OffsetRange compared,
       TouchedTransactions transactions) {
     this.partition = partition;
     this.topicId = topicId;
     this.replicas = replicas;
-    this.findingsNotListed = findingsNotListed;
+
     this.compared = compared;
     this.transactions = transactions;
   }
@@ -77,7 +76,7 @@ public final class PartitionDraft implements Cloneable {
   public static PartitionDraft notCompared(
       String partition, String topicId, List<NotExamined> notes) {
     PartitionDraft draft =
-        new PartitionDraft(partition, topicId, List.of(), 0, null, TouchedTransactions.NONE);
+        new PartitionDraft(partition, topicId, List.of(), null, TouchedTransactions.NONE);
     draft.addNotes(notes);
     return draft;
   }
@@ -217,7 +216,7 @@ public final class PartitionDraft implements Cloneable {
         replicas.isEmpty() ? Verdict.UNDETERMINED : VerdictRule.of(findings, notExamined),
         replicas,
         findings,
-        findingsNotListed,
+        0,
         0,
         compared,
         notExamined,

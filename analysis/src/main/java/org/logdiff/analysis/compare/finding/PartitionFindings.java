@@ -19,7 +19,6 @@ import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.KeptData;
-import org.logdiff.analysis.compare.evidence.KeyGroups;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -111,7 +110,7 @@ public final class PartitionFindings {
     settle(findings, notes);
     new InheritedOpenFindings(evidence, notes)
         .noteUnexplained(open, findings.stream().anyMatch(Trust::needsHealing));
-    evidence.details().ifPresent(details -> noteKeysLeftOut(details.groups()));
+
     noteLostWitnesses(findings);
     noteKeptData();
 
@@ -120,7 +119,6 @@ public final class PartitionFindings {
             context.partition(),
             context.topicId(),
             IntStream.range(0, replicas.size()).mapToObj(this::summary).toList(),
-            evidence.details().map(details -> details.groups().leftOut()).orElse(0),
             compared(),
             new TransactionSummaries(context, evidence.transactions())
                 .summaries(request.listsTransactions()));
@@ -323,23 +321,6 @@ public final class PartitionFindings {
                       + " has kept its records, though no COMMIT ends them there: a .txnindex was lost, or an old cleaner removed the marker too early",
                   true));
           break;
-        }
-      }
-    }
-  }
-
-  private void noteKeysLeftOut(KeyGroups groups) {
-    if (groups.leftOut() > 0) {
-      notes.add(
-          new NotExamined(
-              null,
-              groups.leftOut() + " more keys with suspicious differences",
-              "they are in more transactions of unproven outcome than the heap has room for; set a larger heap, as in LOGDIFF_OPTS=-Xmx4g",
-              true));
-      for (int r = 0; r < replicas.size(); r++) {
-        if (groups.isBlamedByOneLeftOut(r)) {
-          notes.add(
-              new NotExamined(context.name(r), "some of these keys", "it may be at fault", true));
         }
       }
     }

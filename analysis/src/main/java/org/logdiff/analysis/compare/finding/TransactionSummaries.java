@@ -31,7 +31,10 @@ public final class TransactionSummaries {
   TransactionSummaries(PartitionContext context, PartitionTransactions transactions) {
     this.context = context;
     this.transactions = transactions;
-    for (MarkerLoss loss : transactions.losses()) {
+    List<MarkerLoss> losses = transactions.losses();
+    // The losses are in the order of their transactions, and only the latest of those are listed.
+    for (int i = losses.size() - 1; i >= 0 && losers.size() <= LISTED; i--) {
+      MarkerLoss loss = losses.get(i);
       if (PartitionTransactions.isCertain(loss)) {
         losers
             .computeIfAbsent(loss.transaction(), transaction -> new TreeSet<>())

@@ -8,8 +8,6 @@ import org.logdiff.analysis.replica.key.PagePool;
  * all, since its log can be cut in pieces; of small ones each gets an equal part.
  */
 public final class Capacity {
-  /** Of heap, for the samples of a group of keys with their transactions and possible causes. */
-  private static final long BYTES_PER_GROUP = 6 << 10;
 
   private final int threads;
   private final PagePool memory;
@@ -36,14 +34,6 @@ public final class Capacity {
 
     int threads() {
       return taken == parts ? threads : threads / parts;
-    }
-
-    /** How many groups of suspicious keys the heap has room for. */
-    int mostGroups() {
-      return (int)
-          Math.min(
-              Integer.MAX_VALUE,
-              Runtime.getRuntime().maxMemory() / BYTES_PER_GROUP * taken / parts);
     }
 
     PagePool memory() {

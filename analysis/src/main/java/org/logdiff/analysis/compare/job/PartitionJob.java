@@ -243,7 +243,6 @@ public final class PartitionJob {
                     request.losses(),
                     request.losses().scratch().get(),
                     request.listedFindings(),
-                    share.mostGroups(),
                     exhibits::read),
                 request.itemized(),
                 step -> progressOf(step, replicas)),

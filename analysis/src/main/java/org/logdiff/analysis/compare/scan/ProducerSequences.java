@@ -99,8 +99,8 @@ public final class ProducerSequences {
     long latestAt = -1;
     for (Replica replica : replicas) {
       for (Replica.SnapshotAt snapshot : replica.snapshots()) {
-        for (ProducerEntry entry : snapshot.state().producerEntries()) {
-          if (entry.producerId() == producerId && snapshot.offset() > latestAt) {
+        for (ProducerEntry entry : snapshot.entries().of(producerId)) {
+          if (snapshot.offset() > latestAt) {
             latest = entry;
             latestAt = snapshot.offset();
           }

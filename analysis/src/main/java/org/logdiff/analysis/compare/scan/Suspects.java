@@ -23,8 +23,8 @@ public final class Suspects implements AutoCloseable {
 
   private static final int HASH_HIGH = 0;
   private static final int HASH_LOW = 1;
-  private static final int BLAMED = 2;
-  private static final int STATES = 3;
+
+  private static final int STATES = 2;
 
   private final List<ReplicaRange> ranges;
   private final KeyJudge judge;
@@ -65,18 +65,17 @@ public final class Suspects implements AutoCloseable {
       return;
     }
     long offset = Long.MAX_VALUE;
-    int blamed = 0;
+
     for (int from = 0; from < finalStates; from += replicaCount) {
       for (KeyJudgement judgement : judgeView(states, from)) {
         offset = Math.min(offset, judgement.offset());
-        blamed |= 1 << judgement.replica();
       }
     }
     if (finalStates < states.length && !judgeView(states, finalStates).isEmpty()) {
       differsBelowStableOffset = true;
     }
-    if (blamed != 0) {
-      keep(hash, states, offset, blamed);
+    if (offset != Long.MAX_VALUE) {
+      keep(hash, states, offset);
     }
   }
 
@@ -96,8 +95,8 @@ public final class Suspects implements AutoCloseable {
     return ranges.get(replica).partsAtEnd();
   }
 
-  private synchronized void keep(KeyHash hash, long[] states, long offset, int blamed) {
-    int row = rows.addRow(hash.high(), hash.low(), blamed);
+  private synchronized void keep(KeyHash hash, long[] states, long offset) {
+    int row = rows.addRow(hash.high(), hash.low());
     for (int i = 0; i < finalStates; i++) {
       rows.set(row, STATES + i, states[i]);
       if (!KeyState.isNone(states[i])) {
@@ -153,11 +152,6 @@ public final class Suspects implements AutoCloseable {
   /** The lowest offset at which a value of the key is wrongly there, or wrongly gone. */
   long offsetOf(int key) {
     return order.get(key, 0);
-  }
-
-  /** As a mask: the replicas that the key's final states speak against. */
-  public int blamedBy(int key) {
-    return rows.getInt(rowOf(key), BLAMED);
   }
 
   /** Whether the record at an offset is the key's last on some replica, in some view. */

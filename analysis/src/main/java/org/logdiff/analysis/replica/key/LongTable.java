@@ -69,6 +69,16 @@ public final class LongTable implements AutoCloseable {
     pages[(int) (position >>> pageShift)].putLong((int) position & pageMask, value);
   }
 
+  /** Whether two rows are equal in so many of their first columns. */
+  public boolean beginAlike(int row, int other, int firstColumns) {
+    for (int column = 0; column < firstColumns; column++) {
+      if (get(row, column) != get(other, column)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private long position(int row, int column) {
     return ((long) row * columns + column) * Long.BYTES;
   }

@@ -15,7 +15,7 @@ public record Candidates(List<OffsetRange> ranges, boolean isCut) {
   public static final Candidates NONE = new Candidates(List.of(), false);
 
   public Candidates {
-    ranges = List.copyOf(ranges);
+    ranges = ranges instanceof RangeView ? ranges : List.copyOf(ranges);
   }
 
   public boolean isEmpty() {
@@ -44,11 +44,23 @@ public record Candidates(List<OffsetRange> ranges, boolean isCut) {
 
   /** Those at or above an offset. */
   public Candidates from(long first) {
+    int below = (int) ranges.stream().takeWhile(range -> range.last() < first).count();
     return new Candidates(
-        ranges.stream()
-            .filter(r -> r.last() >= first)
-            .map(r -> new OffsetRange(Math.max(first, r.first()), r.last()))
-            .toList(),
+        RangeView.of(
+            ranges.size() - below,
+            i -> {
+              OffsetRange range = ranges.get(below + i);
+              return range.first() >= first ? range : new OffsetRange(first, range.last());
+            }),
+        isCut);
+  }
+
+  /** The same with an offset that lies above them all. */
+  public Candidates and(long offset) {
+    return new Candidates(
+        RangeView.of(
+            ranges.size() + 1,
+            i -> i < ranges.size() ? ranges.get(i) : new OffsetRange(offset, offset)),
         isCut);
   }
 }

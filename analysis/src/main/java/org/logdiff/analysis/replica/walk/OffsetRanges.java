@@ -1,10 +1,10 @@
 package org.logdiff.analysis.replica.walk;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**
@@ -148,23 +148,22 @@ public final class OffsetRanges {
    * many, the last one covers the others together with what lies between them.
    */
   public List<OffsetRange> within(long from, long to, int most) {
-    List<OffsetRange> ranges = new ArrayList<>();
     int until = firstEndingAtOrAbove(to);
     if (until < count && first(until) <= to) {
       until++;
     }
-    for (int i = firstEndingAtOrAbove(from); i < until; i++) {
-      boolean isLast = ranges.size() == most - 1;
-      long first = Math.max(from, first(i));
-      long last = Math.min(to, last(isLast ? until - 1 : i));
-      if (first <= last) {
-        ranges.add(new OffsetRange(first, last));
-      }
-      if (isLast) {
-        break;
-      }
+    int start = firstEndingAtOrAbove(from);
+    if (from > to || start >= until) {
+      return List.of();
     }
-    return ranges;
+    int size = Math.min(most, until - start);
+    // Only the end of the last range can still change.
+    long end = Math.min(to, last(until - 1));
+    return RangeView.of(
+        size,
+        i ->
+            new OffsetRange(
+                Math.max(from, first(start + i)), i == size - 1 ? end : last(start + i)));
   }
 
   /**
@@ -203,7 +202,7 @@ public final class OffsetRanges {
   }
 
   public List<OffsetRange> toList() {
-    return within(Long.MIN_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE);
+    return List.copyOf(within(Long.MIN_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE));
   }
 
   /** The last so many ranges that begin below an offset, as far as they lie below it. */
@@ -213,5 +212,21 @@ public final class OffsetRanges {
       until++;
     }
     return until == 0 ? List.of() : within(first(Math.max(0, until - most)), offset - 1, most);
+  }
+
+  public OffsetRanges union(OffsetRanges other) {
+    return of(Stream.concat(toList().stream(), other.toList().stream()).toList());
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof OffsetRanges that
+        && dropped == that.dropped
+        && Arrays.equals(bounds, 0, 2 * count, that.bounds, 0, 2 * that.count);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * count + Long.hashCode(bounds[0]);
   }
 }

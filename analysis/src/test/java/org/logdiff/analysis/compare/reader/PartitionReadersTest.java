@@ -189,7 +189,6 @@ class PartitionReadersTest {
               report.partition(),
               report.topicId(),
               report.replicas(),
-              0,
               report.compared(),
               report.transactions());
       draft.setFindings(report.findings());
