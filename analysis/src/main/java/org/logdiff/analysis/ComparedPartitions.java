@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -80,7 +81,8 @@ final class ComparedPartitions {
     return assessments.values().stream()
         .flatMap(
             each ->
-                each.findings().stream().flatMap(finding -> LostMarker.of(finding, each).stream()))
+                EachMarker.in(each.findings()).stream()
+                    .flatMap(finding -> LostMarker.of(finding, each).stream()))
         .toList();
   }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -33,8 +34,18 @@ public final class Aliases {
   /** Limits the number of combinations times the number of markers. */
   private static final long MOST_COMBINED_MARKERS = 1 << 19;
 
+  /**
+   * @param aliases the first of them is the same for all findings of one marker
+   */
+  private record Marker(
+      String fingerprint, List<String> aliases, String cause, Long producerId, long firstOffset) {
+    String identity() {
+      return aliases.get(0);
+    }
+  }
+
   /** The findings of each marker, in the order of the log. Each BitSet has indexes of this list. */
-  private final List<List<Finding>> markers;
+  private final List<List<Marker>> markers;
 
   private final long[] sums;
   private final Map<String, Integer> singles = new HashMap<>();
@@ -42,43 +53,73 @@ public final class Aliases {
   private final List<BitSet> groups;
   private Map<String, BitSet> guessedGroups;
 
-  private Aliases(List<Finding> findings) {
+  private Aliases(List<Marker> findings) {
     markers =
         List.copyOf(
             findings.stream()
-                .sorted(Comparator.comparingLong(Aliases::firstOffset))
+                .sorted(Comparator.comparingLong(Marker::firstOffset))
                 .collect(
                     Collectors.groupingBy(
-                        Aliases::identity, LinkedHashMap::new, Collectors.toList()))
+                        Marker::identity, LinkedHashMap::new, Collectors.toList()))
                 .values());
     sums = new long[markers.size()];
     for (int i = 0; i < sums.length; i++) {
-      sums[i] = MarkerSums.sum(identity(marker(i)));
-      anchors.add(MarkerSums.anchor(identity(marker(i))));
-      for (String alias : marker(i).detail().aliases()) {
+      sums[i] = MarkerSums.sum(marker(i).identity());
+      anchors.add(MarkerSums.anchor(marker(i).identity()));
+      for (String alias : marker(i).aliases()) {
         singles.put(alias, i);
       }
     }
-    groups = combinations(parts(FindingGroup::cause));
+    groups = combinations(parts(Marker::cause));
   }
 
   /** By replica, for those findings of a partition that are lost markers. */
   public static Map<String, Aliases> byReplica(List<Finding> findings) {
-    return findings.stream()
+    return byReplica(findings, UnaryOperator.identity());
+  }
+
+  private static Map<String, Aliases> byReplica(
+      List<Finding> findings, UnaryOperator<String> shown) {
+    return EachMarker.in(findings).stream()
         .filter(Aliases::isMarker)
         .collect(
             Collectors.groupingBy(
-                Finding::replica, Collectors.collectingAndThen(Collectors.toList(), Aliases::new)));
+                Finding::replica,
+                Collectors.mapping(
+                    each ->
+                        new Marker(
+                            each.fingerprint(),
+                            each.detail().aliases().stream().map(shown).toList(),
+                            FindingGroup.cause(each).intern(),
+                            each.producerId(),
+                            firstOffset(each)),
+                    Collectors.collectingAndThen(Collectors.toList(), Aliases::new))));
+  }
+
+  /**
+   * As {@link #mutedBy}, for all replicas of a partition.
+   *
+   * @param shown returns a fingerprint in the form that the known ones have
+   */
+  public static Set<String> muted(
+      List<Finding> findings, Set<String> known, UnaryOperator<String> shown) {
+    Set<String> muted = new HashSet<>();
+    byReplica(findings, shown).values().forEach(each -> muted.addAll(each.mutedBy(known)));
+    return muted;
   }
 
   /** The fingerprints that some findings get as one group, for each type of marker. */
   public static List<String> of(List<Finding> findings) {
-    int count = findings.stream().mapToInt(each -> each.detail().aliases().size()).min().orElse(0);
+    return ofGroup(
+        EachMarker.in(findings).stream()
+            .map(each -> List.copyOf(each.detail().aliases()))
+            .toList());
+  }
+
+  private static List<String> ofGroup(List<List<String>> aliases) {
+    int count = aliases.stream().mapToInt(List::size).min().orElse(0);
     return IntStream.range(0, count)
-        .mapToObj(
-            i ->
-                Fingerprint.ofGroup(
-                    findings.stream().map(each -> each.detail().aliases().get(i)).toList()))
+        .mapToObj(i -> Fingerprint.ofGroup(aliases.stream().map(each -> each.get(i)).toList()))
         .toList();
   }
 
@@ -86,7 +127,7 @@ public final class Aliases {
   public static String lasting(FindingGroup group) {
     return group.count() > 1 && group.findings().stream().allMatch(Aliases::isMarker)
         ? MarkerSums.fingerprint(
-            group.findings().stream().map(Aliases::identity).distinct().toList())
+            EachMarker.in(group.findings()).stream().map(Aliases::identity).distinct().toList())
         : group.fingerprint();
   }
 
@@ -124,7 +165,7 @@ public final class Aliases {
     return muted.stream()
         .mapToObj(markers::get)
         .flatMap(List::stream)
-        .map(Finding::fingerprint)
+        .map(Marker::fingerprint)
         .collect(Collectors.toSet());
   }
 
@@ -161,19 +202,19 @@ public final class Aliases {
     }
     if (guessedGroups == null) {
       Set<BitSet> likely = new HashSet<>(groups);
-      likely.addAll(combinations(parts(Finding::producerId)));
+      likely.addAll(combinations(parts(Marker::producerId)));
       LongStream.range(1, 1L << Math.min(markers.size(), MOST_COMBINED))
           .forEach(mask -> likely.add(BitSet.valueOf(new long[] {mask})));
       guessedGroups = new HashMap<>();
       for (BitSet group : likely) {
-        of(group.stream().mapToObj(this::marker).toList())
+        ofGroup(group.stream().mapToObj(i -> marker(i).aliases()).toList())
             .forEach(alias -> guessedGroups.put(alias, group));
       }
     }
     return Optional.ofNullable(guessedGroups.get(fingerprint));
   }
 
-  private List<List<Integer>> parts(Function<Finding, ?> property) {
+  private List<List<Integer>> parts(Function<Marker, ?> property) {
     Map<Object, List<Integer>> parts = new HashMap<>();
     for (int i = 0; i < markers.size(); i++) {
       parts.computeIfAbsent(property.apply(marker(i)), any -> new ArrayList<>()).add(i);
@@ -203,13 +244,14 @@ public final class Aliases {
     return group.stream().mapToLong(i -> sums[i]).reduce(0, (a, b) -> a ^ b);
   }
 
-  private Finding marker(int index) {
+  private Marker marker(int index) {
     return markers.get(index).get(0);
   }
 
-  /** The aliases of an example say nothing of the findings that it stands for. */
+  /** The aliases of an example say nothing of the keys that it stands for. */
   private static boolean isMarker(Finding finding) {
-    return !finding.detail().aliases().isEmpty() && FurtherKeys.count(finding) == 1;
+    return !finding.detail().aliases().isEmpty()
+        && (finding.key() == null || FurtherKeys.count(finding) == 1);
   }
 
   private static String identity(Finding marker) {

@@ -22,8 +22,8 @@ import org.logdiff.format.Bytes;
 
 /**
  * The findings that one finding is the example of. They have its kind, its replica and its causes,
- * and are about other keys. They are kept in scratch space, and the lists of this class read them
- * from there.
+ * and are about other keys, or about the markers of other transactions (see {@link EachMarker}).
+ * They are kept in scratch space, and the lists of this class read them from there.
  */
 public final class FurtherKeys {
   public static final FurtherKeys NONE = new FurtherKeys(List.of());
@@ -34,8 +34,10 @@ public final class FurtherKeys {
   /**
    * One such finding.
    *
-   * @param valueOffset of the value that is wrongly there, or wrongly gone
-   * @param stored null unless the whole finding was stored
+   * @param key null for a marker
+   * @param valueOffset of the value that is wrongly there or wrongly gone, or of a transaction's
+   *     first record
+   * @param stored null unless the whole finding was stored, as that of a marker always is
    */
   public record Member(Bytes key, long valueOffset, Supplier<String> fingerprint, Stored stored) {}
 
@@ -120,9 +122,9 @@ public final class FurtherKeys {
         others.stream().map(Finding::fingerprint).collect(Collectors.toCollection(HashSet::new));
     Set<Bytes> sought =
         findings.stream()
-            .filter(each -> each.key() != null && !shared.contains(each.fingerprint()))
-            .map(each -> each.key().bytes())
-            .collect(Collectors.toSet());
+            .filter(each -> !shared.contains(each.fingerprint()))
+            .map(each -> each.key() == null ? null : each.key().bytes())
+            .collect(Collectors.toCollection(HashSet::new));
     Set<FindingKind> kinds = findings.stream().map(Finding::kind).collect(Collectors.toSet());
     others.stream()
         .filter(each -> !sought.isEmpty() && kinds.contains(each.kind()))
@@ -175,6 +177,8 @@ public final class FurtherKeys {
     return this == other
         || (other instanceof FurtherKeys that
             && members.size() == that.members.size()
+            && LazyList.map(members, Member::valueOffset)
+                .equals(LazyList.map(that.members, Member::valueOffset))
             && LazyList.map(members, Member::key).equals(LazyList.map(that.members, Member::key)));
   }
 

@@ -27,7 +27,7 @@ import org.logdiff.analysis.report.PartitionRisk;
  */
 public final class ListedFindings {
   /** As {@link PartitionReport#ORDER}. */
-  private static final Comparator<Entry> ORDER =
+  static final Comparator<Entry> ORDER =
       Comparator.comparing((Entry each) -> each.example.severity())
           .thenComparing(each -> each.example.kind())
           .thenComparing(
@@ -40,7 +40,11 @@ public final class ListedFindings {
   private final List<Entry> entries = new ArrayList<>();
   private final long notListed;
 
-  private record Entry(int group, Finding example, String fingerprint, FurtherKeys.Stored stored) {}
+  record Entry(int group, Finding example, String fingerprint, FurtherKeys.Stored stored) {
+    Finding finding() {
+      return stored.finding().get().withRemedy(example.remedy());
+    }
+  }
 
   /** A group with the fingerprints of its listed findings. */
   public record Group(FindingGroup group, List<String> fingerprints) {}
@@ -81,7 +85,7 @@ public final class ListedFindings {
     background =
         background
             .withDifferingKeys(first(background.differingKeys(), mostKeys))
-            .withImpacts(background.impacts().stream().map(ListedFindings::listed).toList());
+            .withImpacts(LazyList.map(background.impacts(), ListedFindings::listed));
     return new PartitionReport(
         report.partition(),
         report.topicId(),
@@ -218,8 +222,7 @@ public final class ListedFindings {
   }
 
   public List<Finding> findings() {
-    return LazyList.map(
-        entries, each -> each.stored.finding().get().withRemedy(each.example.remedy()));
+    return LazyList.map(entries, Entry::finding);
   }
 
   public long notListed() {

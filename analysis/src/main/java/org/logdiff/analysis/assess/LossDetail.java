@@ -1,5 +1,6 @@
 package org.logdiff.analysis.assess;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,9 +60,20 @@ public record LossDetail(Offsets possible, Period written, String transactionalI
    * @param examples the first few
    * @param isCountExact false if the count is only a lower bound
    * @param digest the {@link KeyListDigest} of all the keys; null if it is not known
+   * @param shared those that other transactions with a lost marker wrote too; null if that is not
+   *     known
    */
-  public record Keys(List<KeyEvidence> examples, long count, boolean isCountExact, String digest) {
+  public record Keys(
+      List<KeyEvidence> examples,
+      long count,
+      boolean isCountExact,
+      String digest,
+      @JsonIgnore SharedKeys shared) {
     public static final int MOST_EXAMPLES = 3;
+
+    public Keys(List<KeyEvidence> examples, long count, boolean isCountExact, String digest) {
+      this(examples, count, isCountExact, digest, null);
+    }
 
     /** Counts the distinct keys, and keeps the first few. */
     public static Keys of(Stream<Bytes> keys, boolean areAll) {

@@ -117,7 +117,7 @@ public record PartitionFacts(
             background.coverage(),
             report.evidence().stream().flatMap(each -> each.configuration().stream()).toList(),
             background.premises(),
-            background.impacts()),
+            ImpactRuns.examples(background.impacts())),
         OfCommand.NONE,
         copies);
   }

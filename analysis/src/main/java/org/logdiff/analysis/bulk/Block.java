@@ -1,7 +1,12 @@
 package org.logdiff.analysis.bulk;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.logdiff.format.Bytes;
 
 /** Numbers, bytes and text that are written to a growing array, or read back in the same order. */
@@ -65,6 +70,24 @@ public final class Block {
     return new String(array, position - length, length, StandardCharsets.UTF_8);
   }
 
+  /**
+   * @param writer puts one element into this block
+   */
+  public <T> Block putList(List<T> list, Consumer<T> writer) {
+    putLong(list.size());
+    list.forEach(writer);
+    return this;
+  }
+
+  public <T> List<T> getList(Supplier<T> reader) {
+    int size = getInt();
+    List<T> list = new ArrayList<>(size);
+    while (list.size() < size) {
+      list.add(reader.get());
+    }
+    return List.copyOf(list);
+  }
+
   private Block put(byte[] bytes) {
     putLong(bytes.length).reserve(bytes.length);
     System.arraycopy(bytes, 0, array, position, bytes.length);
@@ -78,6 +101,28 @@ public final class Block {
     }
   }
 
+  /** Leaves room for {@link #endSection} to write the length of what follows. */
+  int beginSection() {
+    reserve(Integer.BYTES);
+    position += Integer.BYTES;
+    return position;
+  }
+
+  void endSection(int start) {
+    ByteBuffer.wrap(array).putInt(start - Integer.BYTES, position - start);
+  }
+
+  int getSectionBytes() {
+    position += Integer.BYTES;
+    return ByteBuffer.wrap(array).getInt(position - Integer.BYTES);
+  }
+
+  Block skip(int bytes) {
+    position += bytes;
+    return this;
+  }
+
+  /** How many bytes were written or read. */
   int sizeBytes() {
     return position;
   }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** An unmodifiable list whose elements are made each time that they are read. */
 public final class LazyList<T> extends AbstractList<T> {
@@ -24,6 +25,14 @@ public final class LazyList<T> extends AbstractList<T> {
    */
   public static <T> List<T> of(int size, IntFunction<T> elements) {
     return size == 0 ? List.of() : new LazyList<>(size, elements);
+  }
+
+  /**
+   * Elements that are read together, and then stay on the heap until the next garbage collection.
+   */
+  static <T> List<T> readTogether(int size, Supplier<List<T>> reader) {
+    Supplier<List<T>> cached = new WeaklyKept<>(reader);
+    return of(size, index -> cached.get().get(index));
   }
 
   /** As {@link List#copyOf}, but a lazy list is not loaded into the heap. */

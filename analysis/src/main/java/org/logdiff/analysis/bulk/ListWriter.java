@@ -1,12 +1,11 @@
 package org.logdiff.analysis.bulk;
 
-import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Writes a list to scratch space in blocks. A short list stays on the heap, as its bytes. */
 public final class ListWriter<T> {
@@ -41,7 +40,7 @@ public final class ListWriter<T> {
   }
 
   private void flush() {
-    blocks.add(LazyList.of(count, new Stored<>(store(scratch, open.drain()), count, decoder)));
+    blocks.add(decoded(store(scratch, open.drain()), count, decoder));
     count = 0;
   }
 
@@ -53,31 +52,13 @@ public final class ListWriter<T> {
     return () -> scratch.get(address);
   }
 
-  /** One block, which stays decoded until the next garbage collection. */
-  private static final class Stored<T> implements IntFunction<T> {
-    private final Supplier<byte[]> bytes;
-    private final int count;
-    private final Function<Block, T> decoder;
-    private volatile WeakReference<List<T>> decoded = new WeakReference<>(null);
-
-    Stored(Supplier<byte[]> bytes, int count, Function<Block, T> decoder) {
-      this.bytes = bytes;
-      this.count = count;
-      this.decoder = decoder;
-    }
-
-    @Override
-    public T apply(int index) {
-      List<T> elements = decoded.get();
-      if (elements == null) {
-        Block block = new Block(bytes.get());
-        elements = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-          elements.add(decoder.apply(block));
-        }
-        decoded = new WeakReference<>(elements);
-      }
-      return elements.get(index);
-    }
+  private static <T> List<T> decoded(
+      Supplier<byte[]> bytes, int count, Function<Block, T> decoder) {
+    return LazyList.readTogether(
+        count,
+        () -> {
+          Block block = new Block(bytes.get());
+          return IntStream.range(0, count).mapToObj(any -> decoder.apply(block)).toList();
+        });
   }
 }

@@ -2,7 +2,6 @@ package org.logdiff.analysis.bulk;
 
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -15,16 +14,24 @@ import java.util.stream.Stream;
  *     examples of each loss do, which is much faster
  * @param choices each chooses findings by their fingerprints, as {@code --known} does. A chosen
  *     finding is never the example of one that is not chosen, nor the reverse
- * @param fewKeys up to so many suspicious keys, each key of a partition is an example
+ * @param fewKeys up to so many suspicious keys, each key of a partition is an example. The same
+ *     holds for lost markers
  */
 public record LossOptions(
-    Supplier<Scratch> scratch,
-    boolean storesFindings,
-    List<Predicate<String>> choices,
-    int fewKeys) {
+    Supplier<Scratch> scratch, boolean storesFindings, List<Choice> choices, int fewKeys) {
   /** The library's: each listed key has its finding, in direct memory. */
   public static final LossOptions DEFAULT =
       new LossOptions(MemoryScratch::new, true, List.of(), 32);
+
+  /**
+   * @param redaction returns the fingerprint that a redacted report shows
+   */
+  public record Choice(Set<String> fingerprints, UnaryOperator<String> redaction) {
+    public boolean has(String fingerprint) {
+      return fingerprints.contains(fingerprint)
+          || fingerprints.contains(redaction.apply(fingerprint));
+    }
+  }
 
   /** Up to so many transactions of unproven outcome, the keys are asked about each. */
   public long fewTransactions() {
@@ -39,19 +46,17 @@ public record LossOptions(
     return new LossOptions(scratch, stores, choices, fewKeys);
   }
 
-  /**
-   * @param redaction returns the fingerprint that a redacted report shows
-   */
+  /** With one more {@link Choice}. */
   public LossOptions settingApart(Set<String> fingerprints, UnaryOperator<String> redaction) {
-    if (fingerprints.isEmpty()) {
+    if (fingerprints.isEmpty()
+        || choices.stream().anyMatch(each -> each.fingerprints.equals(fingerprints))) {
       return this;
     }
-    Predicate<String> chosen =
-        each -> fingerprints.contains(each) || fingerprints.contains(redaction.apply(each));
+
     return new LossOptions(
         scratch,
         storesFindings,
-        Stream.concat(choices.stream(), Stream.of(chosen)).toList(),
+        Stream.concat(choices.stream(), Stream.of(new Choice(fingerprints, redaction))).toList(),
         fewKeys);
   }
 }

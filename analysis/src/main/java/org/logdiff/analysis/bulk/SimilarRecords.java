@@ -5,18 +5,21 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 import org.logdiff.format.Bytes;
 
 /**
  * Stores records that resemble a model, each as its differences from that model. The bytes are read
- * only by this object, so they are no file format, and a new component needs no change here.
+ * only by this object, so they are no file format, and a new component needs no change here. A long
+ * list is decoded only when it is read, so a record whose proof nobody asks for is quick to get,
+ * and small.
  */
 public final class SimilarRecords<T extends Record> {
   private enum Tag {
@@ -32,6 +35,7 @@ public final class SimilarRecords<T extends Record> {
     CONSTANT
   }
 
+  private static final int SHORT_LIST_BYTES = 64;
   private static final List<Tag> TAGS = List.of(Tag.values());
 
   private record Layout(Constructor<?> constructor, List<Method> accessors) {}
@@ -67,7 +71,7 @@ public final class SimilarRecords<T extends Record> {
     this.model = model;
   }
 
-  /** Returns the record's address. For one thread, and before any record is read. */
+  /** Returns the record's address. No other thread may use this object meanwhile. */
   public long put(T record) {
     Block out = new Block();
     write(record, model, out);
@@ -75,7 +79,8 @@ public final class SimilarRecords<T extends Record> {
   }
 
   public T get(long address) {
-    return type.cast(read(model, new Block(scratch.get(address))));
+    Supplier<byte[]> bytes = new WeaklyKept<>(() -> scratch.get(address));
+    return type.cast(read(model, new Block(bytes.get()), bytes));
   }
 
   private void write(Object value, Object like, Block out) {
@@ -94,10 +99,11 @@ public final class SimilarRecords<T extends Record> {
     } else if (value instanceof OptionalLong optional && optional.isPresent()) {
       tag(Tag.OPTIONAL_LONG, out).putLong(optional.getAsLong());
     } else if (value instanceof List<?> list) {
-      tag(Tag.LIST, out).putLong(list.size());
+      int start = tag(Tag.LIST, out).putLong(list.size()).beginSection();
       for (int i = 0; i < list.size(); i++) {
         write(list.get(i), element(like, i), out);
       }
+      out.endSection(start);
     } else if (value instanceof Record) {
       tag(Tag.RECORD, out).putLong(indexOf(value.getClass()));
       for (Method accessor : LAYOUTS.get(value.getClass()).accessors()) {
@@ -108,26 +114,46 @@ public final class SimilarRecords<T extends Record> {
     }
   }
 
-  private Object read(Object like, Block in) {
+  /**
+   * @param source of the block's bytes; null to decode all lists at once
+   */
+  private Object read(Object like, Block in, Supplier<byte[]> source) {
     return switch (TAGS.get(in.getInt())) {
       case AS_MODEL -> like;
       case LONG -> Long.valueOf(in.getLong());
       case INT -> Integer.valueOf(in.getInt());
       case TEXT -> in.getText();
       case BYTES -> in.getBytes();
-      case OPTIONAL -> Optional.ofNullable(read(content(like), in));
+      case OPTIONAL -> Optional.ofNullable(read(content(like), in, source));
       case OPTIONAL_LONG -> OptionalLong.of(in.getLong());
-      case LIST ->
-          IntStream.range(0, in.getInt()).mapToObj(i -> read(element(like, i), in)).toList();
-      case RECORD -> readRecord(like, in);
+      case LIST -> readList(like, in, source);
+      case RECORD -> readRecord(like, in, source);
       case CONSTANT -> constants.get(in.getInt());
     };
   }
 
-  private Object readRecord(Object like, Block in) {
+  private List<Object> readList(Object like, Block in, Supplier<byte[]> source) {
+    int size = in.getInt();
+    int sizeBytes = in.getSectionBytes();
+    int start = in.sizeBytes();
+    if (source == null || sizeBytes <= SHORT_LIST_BYTES) {
+      return readElements(size, like, in);
+    }
+    in.skip(sizeBytes);
+    return LazyList.readTogether(
+        size, () -> readElements(size, like, new Block(source.get()).skip(start)));
+  }
+
+  private List<Object> readElements(int size, Object like, Block in) {
+    Object[] elements = new Object[size];
+    Arrays.setAll(elements, i -> read(element(like, i), in, null));
+    return Collections.unmodifiableList(Arrays.asList(elements));
+  }
+
+  private Object readRecord(Object like, Block in, Supplier<byte[]> source) {
     Layout layout = LAYOUTS.get((Class<?>) constants.get(in.getInt()));
     Object[] components = new Object[layout.accessors().size()];
-    Arrays.setAll(components, i -> read(component(like, layout.accessors().get(i)), in));
+    Arrays.setAll(components, i -> read(component(like, layout.accessors().get(i)), in, source));
     try {
       return layout.constructor().newInstance(components);
     } catch (ReflectiveOperationException e) {

@@ -45,6 +45,7 @@ import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.replica.ByProducer;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
@@ -58,10 +59,20 @@ final class FindingActions {
 
   private final Assessment assessment;
   private final PartitionActions actions;
+  private final ByProducer<Finding> openOnAll;
 
   FindingActions(Assessment assessment, PartitionActions actions) {
     this.assessment = assessment;
     this.actions = actions;
+    openOnAll =
+        new ByProducer<>(
+            assessment.allFindings().stream()
+                .filter(
+                    each ->
+                        each.detail().has(Fact.OPEN_ON_ALL_REPLICAS)
+                            && isLackedByAll(assessment, each))
+                .toList(),
+            Finding::producerId);
   }
 
   /**
@@ -184,10 +195,7 @@ final class FindingActions {
       return List.of(Note.CHECK_LATER_MARKER);
     }
     List<Finding> ofProducer =
-        assessment.allFindings().stream()
-            .filter(each -> isLackedByAll(assessment, each))
-            .filter(each -> each.detail().has(Fact.OPEN_ON_ALL_REPLICAS))
-            .filter(each -> each.producerId().equals(finding.producerId()))
+        openOnAll.of(finding.producerId()).stream()
             .sorted(Comparator.comparingLong(Target::startOffset))
             .toList();
     // No marker is written while a replica that was not compared may still be the source of a

@@ -10,6 +10,7 @@ import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
@@ -73,7 +74,7 @@ public record Target(
   /** The offsets of its findings and of its open transactions. */
   public List<Long> offsets() {
     return Stream.concat(
-            findings.stream().map(Finding::offset).filter(Objects::nonNull),
+            EachMarker.in(findings).stream().map(Finding::offset).filter(Objects::nonNull),
             openTransactions.stream())
         .toList();
   }
@@ -101,7 +102,8 @@ public record Target(
   /** Where the open records of each producer begin, the lowest offset first. */
   public List<Long> startOffsets() {
     Map<Long, Long> byProducer = new HashMap<>();
-    findings.forEach(each -> byProducer.merge(each.producerId(), startOffset(each), Math::min));
+    EachMarker.in(findings)
+        .forEach(each -> byProducer.merge(each.producerId(), startOffset(each), Math::min));
     return Stream.concat(byProducer.values().stream(), openTransactions.stream()).sorted().toList();
   }
 
@@ -182,7 +184,7 @@ public record Target(
                       .toList();
               return group.isMany() && replaced.size() == group.findings().size()
                   ? Stream.of(Aliases.lasting(group))
-                  : replaced.stream().map(Finding::fingerprint);
+                  : FurtherKeys.fingerprints(replaced).stream();
             })
         .toList();
   }

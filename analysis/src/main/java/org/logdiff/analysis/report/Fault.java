@@ -2,6 +2,7 @@ package org.logdiff.analysis.report;
 
 import java.util.Collection;
 import java.util.List;
+import org.logdiff.analysis.bulk.LazyList;
 
 /**
  * What a finding or a reading says has happened to its replica, as data.
@@ -19,8 +20,8 @@ public record Fault(
     boolean isPlaceAssumed,
     List<OffsetRange> records) {
   public Fault {
-    place = List.copyOf(place);
-    records = List.copyOf(records);
+    place = LazyList.copyOf(place);
+    records = LazyList.copyOf(records);
   }
 
   /** An event, and the offsets of the records that it concerns. */

@@ -2,6 +2,7 @@ package org.logdiff.analysis.report;
 
 import java.util.List;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.bulk.LazyList;
 
 /**
  * One fault that was found, with everything that is needed to check it by hand.
@@ -50,14 +51,14 @@ public record Finding(
 
   public Finding {
     detail = detail == null ? Detail.NONE : detail;
-    candidateOffsets = List.copyOf(candidateOffsets);
-    reasoning = List.copyOf(reasoning);
-    assumptions = List.copyOf(assumptions);
-    effects = List.copyOf(effects);
+    candidateOffsets = LazyList.copyOf(candidateOffsets);
+    reasoning = LazyList.copyOf(reasoning);
+    assumptions = LazyList.copyOf(assumptions);
+    effects = LazyList.copyOf(effects);
     remedy = List.copyOf(remedy);
-    exhibits = List.copyOf(exhibits);
-    readings = List.copyOf(readings);
-    timeline = List.copyOf(timeline);
+    exhibits = LazyList.copyOf(exhibits);
+    readings = LazyList.copyOf(readings);
+    timeline = LazyList.copyOf(timeline);
   }
 
   /** Without a detail. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.assess.Aliases;
@@ -133,7 +134,10 @@ public record FindingGroup(List<Finding> findings) {
           .filter(group -> known.contains(group.fingerprint()))
           .forEach(group -> group.findings().forEach(f -> fingerprints.add(f.fingerprint())));
     }
-    Aliases.byReplica(findings).values().forEach(each -> fingerprints.addAll(each.mutedBy(known)));
+    Set<String> byAlias = Aliases.muted(findings, known, UnaryOperator.identity());
+    findings.stream()
+        .filter(finding -> byAlias.containsAll(FurtherKeys.fingerprints(List.of(finding))))
+        .forEach(finding -> fingerprints.add(finding.fingerprint()));
     return fingerprints;
   }
 }

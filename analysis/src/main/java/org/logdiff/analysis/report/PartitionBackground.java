@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.bulk.LazyList;
 
 /**
  * What is known around a partition's findings.
@@ -42,7 +43,7 @@ public record PartitionBackground(
 
   public PartitionBackground {
     knownFindings = List.copyOf(knownFindings);
-    impacts = List.copyOf(impacts);
+    impacts = LazyList.copyOf(impacts);
   }
 
   /** Without the keys that differ. */
@@ -147,9 +148,7 @@ public record PartitionBackground(
                 .filter(reader -> !fingerprints.containsAll(reader.fingerprints()))
                 .toList();
     copy.impacts =
-        impacts.stream()
-            .filter(impact -> !fingerprints.containsAll(impact.fingerprints()))
-            .toList();
+        LazyList.filter(impacts, impact -> !fingerprints.containsAll(impact.fingerprints()));
     copy.differingKeys = differingKeys.without(FurtherKeys.keys(known));
     return copy.build();
   }

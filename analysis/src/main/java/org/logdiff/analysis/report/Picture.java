@@ -1,6 +1,7 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import org.logdiff.analysis.bulk.LazyList;
 
 /**
  * Who has what around a finding.
@@ -10,7 +11,7 @@ import java.util.List;
 public record Picture(List<String> replicas, List<Row> rows) {
   public Picture {
     replicas = List.copyOf(replicas);
-    rows = List.copyOf(rows);
+    rows = LazyList.copyOf(rows);
   }
 
   /** What one replica has at a row's offsets. */

@@ -258,7 +258,10 @@ public final class CompareCommand extends ConsoleCommand {
         return fetched.print(stream.estimate());
       }
       Result<ComparisonReport> result =
-          fetched.compare(stream, run.request(), pages::needsReplicasOf);
+          fetched.compare(
+              stream,
+              privacy.settingApart(run.known(fingerprints), run.request()),
+              pages::needsReplicasOf);
       Optional<ShownState> remembered = run.finish(result.report(), !redact.redacts());
       int status =
           tell(

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KeyLists;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -167,9 +168,9 @@ public final class Excerpt {
     PartitionBackground part =
         background
             .withImpacts(
-                background.impacts().stream()
-                    .filter(impact -> !Collections.disjoint(chosen, impact.fingerprints()))
-                    .toList())
+                LazyList.filter(
+                    background.impacts(),
+                    impact -> !Collections.disjoint(chosen, impact.fingerprints())))
             .withDifferingKeys(
                 new DifferingKeys(
                     differing,

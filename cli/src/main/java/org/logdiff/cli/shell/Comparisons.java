@@ -112,7 +112,8 @@ final class Comparisons {
     ReportRecipe recipe = session.recipe().orElseThrow();
     ComparisonRequest old = recipe.request();
     if (((chosen.isEmpty() && (isDrawn || old.losses().storesFindings()))
-            || session.numbered().stream().allMatch(each -> FurtherKeys.count(each.finding()) == 1))
+            || last.report().partitions().stream()
+                .allMatch(each -> FurtherKeys.count(each.findings()) == each.findings().size()))
         && old.exhibitBytes() == hasValues
         && (old.outline() || !isDrawn)) {
       return Map.entry(recipe, last);
@@ -182,7 +183,7 @@ final class Comparisons {
   static List<Numbered> numbered(Result<ComparisonReport> result) {
     List<Numbered> findings = new ArrayList<>();
     for (List<PlacedFinding> cause : new ComparisonSummary(result).causes().findingsByCause()) {
-      for (PlacedFinding placed : cause) {
+      for (PlacedFinding placed : PlacedFinding.withEachMarker(cause)) {
         findings.add(new Numbered(findings.size() + 1, placed.partition(), placed.finding()));
       }
     }

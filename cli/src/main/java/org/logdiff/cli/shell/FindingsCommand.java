@@ -80,7 +80,7 @@ final class FindingsCommand extends ShowingCommand {
     int first = 0;
     int listed = 0;
     for (Causes.Group cause : causes) {
-      int end = first + cause.findings().size();
+      int end = first + PlacedFinding.withEachMarker(cause.findings()).size();
       listed += list(page, cause, session().numbered().subList(first, end), most);
       first = end;
     }

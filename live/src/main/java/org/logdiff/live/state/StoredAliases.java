@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Aliases;
+import org.logdiff.analysis.assess.EachMarker;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
@@ -77,6 +79,7 @@ final class StoredAliases {
       return stored;
     }
     List<StoredFindings> before = earlier.stream().filter(stored::blamesSameAs).toList();
+    List<Finding> findings = EachMarker.in(group.findings());
     List<String> whole = List.of(stored.fingerprint());
     Map<String, List<String>> aliases = new TreeMap<>();
     for (String alias : candidates(before, markers)) {
@@ -84,9 +87,8 @@ final class StoredAliases {
       Set<String> given = new HashSet<>(parts);
       before.forEach(each -> given.addAll(lastingOfMuted(each, parts)));
       Set<String> muted = markers.mutedBy(given);
-      List<Finding> members =
-          group.findings().stream().filter(each -> muted.contains(each.fingerprint())).toList();
-      if (members.size() == group.findings().size()) {
+      List<Finding> members = LazyList.filter(findings, each -> muted.contains(each.fingerprint()));
+      if (members.size() == findings.size()) {
         aliases.put(alias, whole);
       } else if (!members.isEmpty()) {
         aliases.put(
@@ -97,7 +99,7 @@ final class StoredAliases {
       }
     }
     if (!stored.members().isEmpty()) {
-      for (Finding each : group.findings()) {
+      for (Finding each : findings) {
         each.detail().aliases().forEach(alias -> aliases.put(alias, List.of(each.fingerprint())));
       }
     }

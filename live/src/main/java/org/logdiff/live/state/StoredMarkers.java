@@ -9,7 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
@@ -42,8 +44,22 @@ record StoredMarkers(List<StoredFindings> stored) {
   PartitionReport withKnownMarkers(PartitionReport report) {
     return report.with(
         report.evidence(),
-        report.findings().stream().map(this::withKnownMarker).toList(),
+        report.findings().stream().flatMap(this::withKnownMarkers).toList(),
         report.outline());
+  }
+
+  /**
+   * An example cannot stand for markers of another type, so its loss is then listed marker by
+   * marker.
+   */
+  private Stream<Finding> withKnownMarkers(Finding example) {
+    if (example.kind() != FindingKind.LOST_END_MARKER || stuck().findAny().isEmpty()) {
+      return Stream.of(example);
+    }
+    List<Finding> typed = LazyList.map(EachMarker.in(List.of(example)), this::withKnownMarker);
+    return typed.stream().allMatch(each -> each.kind() == example.kind())
+        ? Stream.of(example)
+        : typed.stream();
   }
 
   private Finding withKnownMarker(Finding finding) {
@@ -98,11 +114,12 @@ record StoredMarkers(List<StoredFindings> stored) {
     if (report.background().coverage().replicasNotCompared() > 0) {
       return Optional.empty();
     }
+    Set<Long> reported =
+        EachMarker.in(report.findings()).stream()
+            .map(Finding::producerId)
+            .collect(Collectors.toSet());
     return perhapsCommitted()
-        .filter(
-            each ->
-                report.findings().stream()
-                    .noneMatch(finding -> Objects.equals(finding.producerId(), each.producerId())))
+        .filter(each -> !reported.contains(each.producerId()))
         .filter(
             each ->
                 report.replicas().stream()

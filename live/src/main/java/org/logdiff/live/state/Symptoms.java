@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
@@ -100,7 +101,7 @@ public record Symptoms(
     List<Key> keys = areDeleted ? deletedKeys(group) : differingKeys(differing, wrong, others);
     boolean isBlocked = isBlocked(group, replicas.get(wrong));
     List<Transaction> stuck =
-        group.findings().stream()
+        EachMarker.in(group.findings()).stream()
             .filter(each -> isBlocked && each.fault() != null)
             .flatMap(each -> stuck(each.fault(), replicas.get(wrong).lastStableOffset()).stream())
             .toList();

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.cleaner.CleanerConfig;
 import org.logdiff.analysis.cleaner.CleanerProfile;
@@ -104,7 +105,8 @@ public final class CleanerTables {
   public CleanerTable of(
       PartitionReport compared, PartitionReport shown, TableRequest request, Progress progress)
       throws IOException {
-    List<Finding> findings = shown.findings().stream().filter(ShownLoss::isLoss).toList();
+    List<Finding> findings =
+        EachMarker.in(shown.findings().stream().filter(ShownLoss::isLoss).toList());
     List<ShownLoss> losses = ShownLoss.among(findings, request);
     SortedSet<Long> offsets = new TreeSet<>();
     request.offset().ifPresent(offsets::add);

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
@@ -63,23 +64,28 @@ public final class ExhibitReader {
   public List<Exhibit> readAll(List<Exhibit> exhibits) {
     List<Exhibit> read = new ArrayList<>();
     for (Exhibit exhibit : exhibits) {
-      read.add(read(named(withOriginal(view, exhibit))));
+      read.add(
+          exhibit.content() == null ? read(named(withOriginal(view, exhibit), logDirs)) : exhibit);
     }
     return read;
   }
 
   /** The same findings, each exhibit with the name of its broker; nothing is read. */
   public List<Finding> named(List<Finding> findings) {
-    return findings.stream()
-        .map(
-            finding ->
-                finding.with(
-                    finding.timeline(), finding.exhibits().stream().map(this::named).toList()))
-        .toList();
+    return findings.stream().map(finding -> named(finding, logDirs)).toList();
+  }
+
+  private static Finding named(Finding finding, Map<Path, String> logDirs) {
+    return finding
+        .with(finding.timeline(), LazyList.map(finding.exhibits(), each -> named(each, logDirs)))
+        .withDetail(
+            finding
+                .detail()
+                .with(finding.detail().further().map(same -> same, each -> named(each, logDirs))));
   }
 
   /** Witnesses know only the log dir that they have read. */
-  private Exhibit named(Exhibit exhibit) {
+  private static Exhibit named(Exhibit exhibit, Map<Path, String> logDirs) {
     return logDirs.entrySet().stream()
         .filter(logDir -> exhibit.file().startsWith(logDir.getKey()))
         .findFirst()

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.bulk.Scratch;
+import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.PagePool;
@@ -57,7 +58,12 @@ public record ScanRequest(
    * @param withExhibits reads the bytes that a finding cites
    */
   public record Listing(
-      LossOptions options, Scratch scratch, int mostKeys, UnaryOperator<Finding> withExhibits) {}
+      LossOptions options, Scratch scratch, int mostKeys, UnaryOperator<Finding> withExhibits) {
+    /** For findings that one step of the diagnosis hands to the next. */
+    public Spool<Finding> spool() {
+      return new Spool<>(scratch, Finding.class, options.fewTransactions());
+    }
+  }
 
   /** Finds the partition of which a replica is proven to be a copy. */
   public interface Originals {

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -55,24 +55,32 @@ public final class AbsencesOfLoss {
   private final PartitionContext context;
   private final Outages outages;
 
-  /** For each node, the offsets of the records about which it has a finding. */
-  private final Map<Integer, Set<Long>> losses = new HashMap<>();
+  private final Related related;
 
-  AbsencesOfLoss(PartitionContext context, Outages outages, List<Finding> all) {
-    this.outages = outages;
-    for (Replica replica : context.replicas()) {
-      replica
-          .nodeId()
-          .ifPresent(
-              node ->
-                  losses.put(
-                      node,
-                      all.stream()
-                          .filter(each -> replica.name().equals(each.replica()))
-                          .map(FindingOffsets::of)
-                          .collect(Collectors.toSet())));
+  /** Tells whether a replica has a finding about the record at an offset. */
+  interface Related {
+    boolean has(String replica, long offset);
+
+    static Related among(List<Finding> findings) {
+      Map<String, Set<Long>> offsets = new HashMap<>();
+      findings.forEach(
+          each ->
+              offsets
+                  .computeIfAbsent(each.replica(), any -> new HashSet<>())
+                  .add(FindingOffsets.of(each)));
+      return (replica, offset) -> offsets.getOrDefault(replica, Set.of()).contains(offset);
     }
+
+    default Related and(List<Finding> findings) {
+      Related further = among(findings);
+      return (replica, offset) -> has(replica, offset) || further.has(replica, offset);
+    }
+  }
+
+  AbsencesOfLoss(PartitionContext context, Outages outages, Related related) {
     this.context = context;
+    this.outages = outages;
+    this.related = related;
   }
 
   Finding addedTo(Finding found) throws IOException {
@@ -223,8 +231,9 @@ public final class AbsencesOfLoss {
    */
   private boolean mayHaveLacked(PartitionEvent led, Finding finding, int r) {
     return context.isBehind(r)
-        || !losses.containsKey(led.leader())
-        || losses.get(led.leader()).contains(FindingOffsets.of(finding))
+        || context.replicas().stream()
+            .filter(each -> each.nodeId().equals(Optional.of(led.leader())))
+            .allMatch(leader -> related.has(leader.name(), FindingOffsets.of(finding)))
         || context.cluster().absences(led.leader()).stream()
             .anyMatch(later -> later.isMadeAnew() && later.fromMs() >= led.timestampMs());
   }

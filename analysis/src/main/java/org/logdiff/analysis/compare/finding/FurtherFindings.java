@@ -5,12 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.bulk.Block;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.bulk.ListWriter;
+import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.bulk.SimilarRecords;
 import org.logdiff.analysis.compare.evidence.KeyGroups;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
@@ -128,9 +128,9 @@ final class FurtherFindings {
   /** As a mask: which of a key's findings the options set apart. */
   long setApart(List<Form> forms, int key) {
     long mask = 0;
-    for (Predicate<String> choice : request.listing().options().choices()) {
+    for (LossOptions.Choice choice : request.listing().options().choices()) {
       for (Form form : forms) {
-        mask = mask << 1 | (isKept && choice.test(fingerprint(form, key)) ? 1 : 0);
+        mask = mask << 1 | (isKept && choice.has(fingerprint(form, key)) ? 1 : 0);
       }
     }
     return mask;

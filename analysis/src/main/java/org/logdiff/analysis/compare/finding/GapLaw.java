@@ -1,10 +1,11 @@
 package org.logdiff.analysis.compare.finding;
 
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.BatchLocator;
@@ -24,21 +25,21 @@ import org.logdiff.format.batch.RecordBatchHeader;
  */
 record GapLaw(List<Replica> replicas, List<ReplicaRange> ranges) {
   /**
-   * Takes out the findings that break the law. What has led to such a finding stays unexplained, so
-   * a note in its place leaves the verdict open.
+   * Returns the findings without those that break the law. What has led to such a finding stays
+   * unexplained, so a note in its place leaves the verdict open.
    */
-  void enforce(List<Finding> findings, List<NotExamined> notes) throws IOException {
-    List<Finding> upheld = new ArrayList<>();
+  List<Finding> enforce(List<Finding> findings, List<NotExamined> notes) throws IOException {
+    BitSet upheld = new BitSet();
     BatchLocator locator = new BatchLocator();
-    for (Finding finding : findings) {
+    for (int i = 0; i < findings.size(); i++) {
+      Finding finding = findings.get(i);
       if (KindMeaning.of(finding) != KindMeaning.MISSED || hasGapFor(finding, locator)) {
-        upheld.add(finding);
+        upheld.set(i);
       } else {
         notes.add(note(finding));
       }
     }
-    findings.clear();
-    findings.addAll(upheld);
+    return LazyList.select(findings, upheld);
   }
 
   private boolean hasGapFor(Finding finding, BatchLocator locator) throws IOException {

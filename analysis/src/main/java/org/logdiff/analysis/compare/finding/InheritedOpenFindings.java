@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -53,13 +54,11 @@ public final class InheritedOpenFindings {
     this.notes = notes;
   }
 
-  List<Finding> of(InheritedLosses open) throws IOException {
-
-    List<Finding> findings = new ArrayList<>();
+  List<Finding> of(InheritedLosses open, Spool<Finding> findings) throws IOException {
     for (InheritedLoss loss : open.losses()) {
-      findings.add(finding(loss));
+      findings.accept(finding(loss));
     }
-    return findings;
+    return findings.toList();
   }
 
   /**

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.compare.finding;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.compare.diagnosis.Story;
@@ -75,13 +77,28 @@ final class KeyLosses {
     return Math.max(PROBES * PROBES, range.size() / PROBES + 1);
   }
 
-  /** Those of all examples, by offset. */
+  /**
+   * Those of all examples, by offset. Each of thousands of markers can have examples, so most are
+   * made when they are read.
+   */
   List<Explanation> explanations() throws IOException {
-    List<Explanation> all = new ArrayList<>();
+    List<List<Explanation>> all = new ArrayList<>();
     for (int key : examples.keySet()) {
-      all.addAll(search.of(key));
+      List<Explanation> own = search.of(key);
+      all.add(
+          all.size() < request.listing().options().fewTransactions()
+              ? own
+              : LazyList.of(own.size(), index -> explainAgain(key).get(index)));
     }
-    return all;
+    return LazyList.concat(all);
+  }
+
+  private List<Explanation> explainAgain(int key) {
+    try {
+      return search.of(key);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** For how many keys an example stands, itself included. */

@@ -5,10 +5,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.compare.diagnosis.Difference;
+import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
@@ -41,11 +46,20 @@ public final class LostTransactions {
                     : new LossDetail.Keys(keys.examples(), count, true, null)));
   }
 
-  public List<Finding> addedTo(List<Finding> findings, ScanRequest request, ParallelWalk walk)
+  public List<Finding> addedTo(List<Finding> examples, ScanRequest request, ParallelWalk walk)
       throws IOException {
+    Map<Boolean, List<Finding>> areOfMarker =
+        examples.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    each -> KindTable.of(each).lack().isMarker() && each.key() == null));
+    List<Finding> findings = EachMarker.in(areOfMarker.get(true));
+    ScanRequest.Listing listing = request.listing();
+    Spool<Finding> complete =
+        new Spool<>(listing.scratch(), Finding.class, listing.options().fewKeys());
     List<TransactionKeys.Data> unread =
         findings.stream()
-            .filter(LostTransactions::isOfMarker)
+            .filter(LostTransactions::hasProducer)
             .flatMap(each -> unreadData(each).stream())
             .distinct()
             .toList();
@@ -57,14 +71,25 @@ public final class LostTransactions {
                   walk,
                   context.ranges(),
                   request.progress().apply("reading the keys of transactions"));
-      return findings.stream()
-          .map(each -> isOfMarker(each) ? each.withDetail(detail(each, keys)) : each)
-          .toList();
+      KeyProgress progress = new KeyProgress(request, "listing the lost markers", findings.size());
+      for (Finding each : findings) {
+        Finding named = hasProducer(each) ? each.withDetail(detail(each, keys)) : each;
+        complete.accept(
+            listing.options().storesFindings() && findings.size() > listing.options().fewKeys()
+                ? listing.withExhibits().apply(named)
+                : named);
+        progress.advance(1);
+      }
     }
+    return Stream.concat(
+            areOfMarker.get(false).stream(),
+            new MarkerLosses(context, request, complete.toList())
+                .examples(listing.options().choices()).stream())
+        .toList();
   }
 
-  private static boolean isOfMarker(Finding finding) {
-    return KindTable.of(finding).lack().isMarker() && finding.producerId() != null;
+  private static boolean hasProducer(Finding finding) {
+    return finding.producerId() != null;
   }
 
   private static Optional<TransactionKeys.Data> unreadData(Finding finding) {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.Detail;
@@ -14,15 +13,18 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.LostEnds;
 import org.logdiff.analysis.compare.diagnosis.MarkerPlace;
 import org.logdiff.analysis.compare.diagnosis.OldCleanerBugs;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
+import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.finding.Exhibits;
 import org.logdiff.analysis.report.Confidence;
@@ -64,8 +66,8 @@ public final class MarkerFindings {
   private final List<LostEnds.LostEnd> ends;
   private final OldCleanerBugs bugs;
 
-  /** By the first offset of a transaction, the replicas that lack its marker. */
-  private final Map<Long, Set<Integer>> lacking;
+  /** By the first offset of a transaction, the mask of the replicas that lack its marker. */
+  private final Map<Long, Integer> lacking;
 
   private final List<NotExamined> notes;
 
@@ -79,9 +81,10 @@ public final class MarkerFindings {
     lacking =
         ends.stream()
             .collect(
-                Collectors.groupingBy(
+                Collectors.toMap(
                     end -> end.part().firstOffset(),
-                    Collectors.mapping(LostEnds.LostEnd::replica, Collectors.toSet())));
+                    end -> 1 << end.replica(),
+                    (one, other) -> one | other));
     kinds = new MarkerKinds(context, decisions, details.keysOfParts(), details.outages());
     seen = new MarkerSteps(context, transactions, details.deletedSegments());
     effects = new MarkerEffects(context, transactions, decisions, details.keysOfParts());
@@ -90,8 +93,9 @@ public final class MarkerFindings {
   }
 
   /** All findings about end markers. */
-  List<Finding> findings() throws IOException {
-    List<Finding> findings = new ArrayList<>();
+  List<Finding> findings(ScanRequest request) throws IOException {
+    Spool<Finding> findings = request.listing().spool();
+    KeyProgress progress = new KeyProgress(request, "judging the lost markers", ends.size());
     for (MarkerLoss loss : transactions.losses()) {
       if (loss.row() == MarkerCase.Q) {
         notes.add(
@@ -111,12 +115,13 @@ public final class MarkerFindings {
       }
     }
     for (LostEnds.LostEnd end : ends) {
-      findings.add(
+      progress.advance(1);
+      findings.accept(
           end.loss() == null
               ? contradiction(end.part(), end.replica(), end.place())
               : finding(end.loss(), end.place()));
     }
-    return findings;
+    return findings.toList();
   }
 
   /**
@@ -199,7 +204,7 @@ public final class MarkerFindings {
         .allMatch(
             replica ->
                 transactions.ownOutcome(replica, part).equals(Optional.of(marker))
-                    && lacking.getOrDefault(part.firstOffset(), Set.of()).contains(replica));
+                    && (lacking.getOrDefault(part.firstOffset(), 0) & 1 << replica) != 0);
   }
 
   /** Bugs can only have taken what the replica had received. */

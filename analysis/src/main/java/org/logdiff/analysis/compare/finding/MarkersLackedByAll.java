@@ -1,9 +1,14 @@
 package org.logdiff.analysis.compare.finding;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.InheritedLosses;
@@ -18,52 +23,57 @@ record MarkersLackedByAll(InheritedLosses open, int replicas) {
    * @param findings all that are about lost markers
    */
   List<Finding> mark(List<Finding> findings) {
-    List<Finding> marked = findings;
-    for (OpenAtLogEnd transaction : open.openOn(0)) {
-      marked = mark(marked, transaction);
-    }
-    return marked;
-  }
-
-  private List<Finding> mark(List<Finding> findings, OpenAtLogEnd transaction) {
-    List<OpenAtLogEnd> onEach =
-        IntStream.range(0, replicas)
-            .mapToObj(replica -> sameOn(replica, transaction))
-            .flatMap(Optional::stream)
-            .toList();
-    List<OffsetRange> ended =
-        findings.stream()
-            .filter(each -> isPartOf(transaction, each))
-            .flatMap(each -> each.fault().records().stream())
-            .toList();
-    if (onEach.size() < replicas
-        || ended.stream().noneMatch(range -> range.first() == transaction.firstOffset())) {
+    if (open.openOn(0).isEmpty()) {
       return findings;
     }
-    long endedUpTo = ended.stream().mapToLong(OffsetRange::last).max().orElseThrow();
-    boolean hasLaterData = onEach.stream().anyMatch(each -> each.lastOffset() > endedUpTo);
-    return findings.stream()
-        .map(
-            each ->
-                isPartOf(transaction, each)
-                    ? each.withDetail(
-                        each.detail()
-                            .with(Fact.OPEN_ON_ALL_REPLICAS, true)
-                            .with(Fact.JOINS_LATER_TRANSACTION, hasLaterData))
-                    : each)
-        .toList();
+    Map<OpenAtLogEnd, List<OffsetRange>> ended = new HashMap<>();
+    findings.forEach(
+        each ->
+            openOnAll(each)
+                .ifPresent(
+                    transaction ->
+                        ended
+                            .computeIfAbsent(transaction, any -> new ArrayList<>())
+                            .addAll(each.fault().records())));
+    return LazyList.map(
+        findings,
+        each ->
+            openOnAll(each)
+                .map(transaction -> mark(each, transaction, ended.get(transaction)))
+                .orElse(each));
   }
 
-  private Optional<OpenAtLogEnd> sameOn(int replica, OpenAtLogEnd transaction) {
-    return open.openOn(replica).stream()
-        .filter(each -> each.producerId() == transaction.producerId())
-        .filter(each -> each.firstOffset() == transaction.firstOffset())
+  /**
+   * @param ended the records of all findings about the transaction
+   */
+  private Finding mark(Finding finding, OpenAtLogEnd transaction, List<OffsetRange> ended) {
+    if (ended.stream().noneMatch(range -> range.first() == transaction.firstOffset())) {
+      return finding;
+    }
+    long endedUpTo = ended.stream().mapToLong(OffsetRange::last).max().orElseThrow();
+    boolean hasLaterData = onEach(transaction).anyMatch(each -> each.lastOffset() > endedUpTo);
+    return finding.withDetail(
+        finding
+            .detail()
+            .with(Fact.OPEN_ON_ALL_REPLICAS, true)
+            .with(Fact.JOINS_LATER_TRANSACTION, hasLaterData));
+  }
+
+  private Optional<OpenAtLogEnd> openOnAll(Finding finding) {
+    return open.openOn(0, finding.producerId()).stream()
+        .filter(each -> isPartOf(each, finding) && onEach(each).count() == replicas)
         .findAny();
   }
 
+  private Stream<OpenAtLogEnd> onEach(OpenAtLogEnd transaction) {
+    return IntStream.range(0, replicas)
+        .boxed()
+        .flatMap(replica -> open.openOn(replica, transaction.producerId()).stream())
+        .filter(each -> each.firstOffset() == transaction.firstOffset());
+  }
+
   private static boolean isPartOf(OpenAtLogEnd transaction, Finding finding) {
-    return finding.producerId() == transaction.producerId()
-        && finding.fault() != null
+    return finding.fault() != null
         && !finding.fault().records().isEmpty()
         && finding.fault().records().get(0).first() >= transaction.firstOffset();
   }

@@ -13,6 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
@@ -87,27 +89,20 @@ public final class PartitionFindings {
             evidence.transactions().ledger(),
             evidence.transactions().losses(),
             coordinator);
-    List<Finding> findings = ofLogs(open);
+    List<List<Finding>> all = new ArrayList<>(List.of(ofLogs(open)));
     if (diagnosis.isPresent()) {
-
-      findings.addAll(
+      List<Finding> ofMarkers =
+          new MarkerFindings(evidence, diagnosis.get(), notes).findings(request);
+      all.add(
           losses(
               diagnosis.get(),
-              new MarkersLackedByAll(open, replicas.size())
-                  .mark(new MarkerFindings(evidence, diagnosis.get(), notes).findings()),
+              new MarkersLackedByAll(open, replicas.size()).mark(ofMarkers),
               isKept));
     }
-    for (int r = 0; r < replicas.size(); r++) {
-      for (Entry missing : evidence.missing().get(r)) {
-        findings.add(
-            MissingSegmentFinding.of(
-                context.partition(), context.topicId(), replicas.get(r), missing));
-      }
-    }
-    if (context.areAllGiven()) {
-      MissingSegmentFinding.join(context.partition(), context.topicId(), findings, replicas.size());
-    }
-    settle(findings, notes);
+    all.add(ofMissingSegments());
+    List<Finding> findings =
+        new MarkerLosses(context, request, settled(LazyList.concat(all), notes))
+            .examples(List.of());
     new InheritedOpenFindings(evidence, notes)
         .noteUnexplained(open, findings.stream().anyMatch(Trust::needsHealing));
 
@@ -127,62 +122,78 @@ public final class PartitionFindings {
     return draft;
   }
 
+  private List<Finding> ofMissingSegments() throws IOException {
+    List<Finding> findings = new ArrayList<>();
+    for (int r = 0; r < replicas.size(); r++) {
+      for (Entry missing : evidence.missing().get(r)) {
+        findings.add(
+            MissingSegmentFinding.of(
+                context.partition(), context.topicId(), replicas.get(r), missing));
+      }
+    }
+    if (context.areAllGiven()) {
+      MissingSegmentFinding.join(context.partition(), context.topicId(), findings, replicas.size());
+    }
+    return findings;
+  }
+
   /** The findings about markers, and those about the examples of each loss of keys. */
   private List<Finding> losses(Diagnosis diagnosis, List<Finding> ofMarkers, boolean isKept)
       throws IOException {
     LoggedSteps lines = new LoggedSteps(evidence);
-    Map<Long, List<Finding>> markersAt =
-        ofMarkers.stream().collect(Collectors.groupingBy(FindingOffsets::of));
+    AbsencesOfLoss.Related markers = AbsencesOfLoss.Related.among(ofMarkers);
     FurtherFindings further =
         new FurtherFindings(
-            evidence, request, key -> ofKey(diagnosis.keys().of(key), markersAt, lines), isKept);
+            evidence, request, key -> ofKey(diagnosis.keys().of(key), markers, lines), isKept);
     KeyLosses keys =
         new KeyLosses(
             evidence.details().orElseThrow().groups(), diagnosis.keys(), request, further);
-    ValueFindings values = new ValueFindings(context, evidence.transactions(), notes);
-    List<Finding> losses = new ArrayList<>(ofMarkers);
-    losses.addAll(values.of(keys.explanations(), keys::keysOf));
-    losses.addAll(values.of(diagnosis.doubts(), each -> 1));
-    return dated(losses, losses, lines).stream().map(further::addedTo).toList();
+    ValueFindings values = new ValueFindings(evidence, request, notes);
+    List<Finding> ofKeys =
+        LazyList.concat(
+            List.of(
+                values.of(keys.explanations(), keys::keysOf),
+                values.of(diagnosis.doubts(), each -> 1)));
+    return LazyList.map(
+        dated(LazyList.concat(List.of(ofMarkers, ofKeys)), markers.and(ofKeys), lines),
+        further::addedTo);
   }
 
   /** The findings that name one key, as {@link #draft} makes them for an example. */
   private List<Finding> ofKey(
-      List<Explanation> explanations, Map<Long, List<Finding>> markersAt, LoggedSteps lines)
+      List<Explanation> explanations, AbsencesOfLoss.Related markers, LoggedSteps lines)
       throws IOException {
     List<NotExamined> notedForExamples = new ArrayList<>();
     List<Finding> own =
-        new ValueFindings(context, evidence.transactions(), notedForExamples)
-            .of(explanations, each -> 1);
-    List<Finding> related = new ArrayList<>(own);
-    own.forEach(each -> related.addAll(markersAt.getOrDefault(FindingOffsets.of(each), List.of())));
-    List<Finding> findings =
-        dated(own.stream().filter(each -> each.key() != null).toList(), related, lines);
-    settle(findings, notedForExamples);
-    return findings;
+        new ValueFindings(evidence, request, notedForExamples).of(explanations, each -> 1);
+    return settled(
+        dated(own.stream().filter(each -> each.key() != null).toList(), markers.and(own), lines),
+        notedForExamples);
   }
 
   /**
    * @param related the losses of all replicas at the same offsets
    */
-  private List<Finding> dated(List<Finding> losses, List<Finding> related, LoggedSteps lines)
-      throws IOException {
+  private List<Finding> dated(
+      List<Finding> losses, AbsencesOfLoss.Related related, LoggedSteps lines) throws IOException {
     AbsencesOfLoss absences = new AbsencesOfLoss(context, evidence.outages(), related);
     RetentionAssumptions retention =
         new RetentionAssumptions(context, evidence.outages().lowestRetention());
-    List<Finding> findings = new ArrayList<>();
+    Spool<Finding> findings = request.listing().spool();
     for (Finding loss : losses) {
       Finding withOutage = lines.addedTo(absences.addedTo(retention.addedTo(loss)));
-      findings.add(withChoice(withObservations(withAssumption(withOutage))));
+      findings.accept(withChoice(withObservations(withAssumption(withOutage))));
     }
-    return findings;
+    return findings.toList();
   }
 
-  private void settle(List<Finding> findings, List<NotExamined> intoNotes) throws IOException {
-    new GapLaw(replicas, ranges).enforce(findings, intoNotes);
-    SharedLosses.settle(findings);
+  private List<Finding> settled(List<Finding> findings, List<NotExamined> intoNotes)
+      throws IOException {
     Set<String> seen = new HashSet<>();
-    findings.removeIf(finding -> !seen.add(finding.fingerprint()));
+    return SharedLosses.settle(
+        LazyList.filter(
+            new GapLaw(replicas, ranges).enforce(findings, intoNotes),
+            finding -> seen.add(finding.fingerprint())));
   }
 
   /**
@@ -253,9 +264,11 @@ public final class PartitionFindings {
     new OpenOnAll(context, transactions, open, survey.events, request.outlooks())
         .finding()
         .ifPresent(findings::add);
-    findings.addAll(new InheritedOpenFindings(evidence, notes).of(open));
-    findings.addAll(logFindings.lossesWithoutCleaner(lackingWithoutCleaner()));
-    return findings;
+    return LazyList.concat(
+        List.of(
+            findings,
+            new InheritedOpenFindings(evidence, notes).of(open, request.listing().spool()),
+            logFindings.lossesWithoutCleaner(lackingWithoutCleaner())));
   }
 
   /**

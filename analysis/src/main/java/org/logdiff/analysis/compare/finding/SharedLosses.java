@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.finding;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
@@ -16,18 +17,24 @@ import org.logdiff.analysis.report.Reading;
 final class SharedLosses {
   private record Loss(FindingKind kind, String replica, List<OffsetRange> records) {}
 
-  private final Map<Loss, Finding> findings = new HashMap<>();
+  private final List<Finding> all;
+  private final Map<Loss, Integer> indexes = new HashMap<>();
 
   private SharedLosses(List<Finding> all) {
-    all.stream()
-        .filter(finding -> finding.fault() != null)
-        .forEach(finding -> findings.put(lossOf(finding, finding.replica()), finding));
+    this.all = all;
+    for (int i = 0; i < all.size(); i++) {
+      Finding finding = all.get(i);
+      if (finding.fault() != null && !finding.readings().isEmpty()) {
+        indexes.put(lossOf(finding, finding.replica()), i);
+      }
+    }
   }
 
   /** Takes each such replica out of the alternatives of the other's finding. */
-  static void settle(List<Finding> all) {
+  static List<Finding> settle(List<Finding> all) {
     SharedLosses shared = new SharedLosses(all);
-    all.replaceAll(
+    return LazyList.map(
+        all,
         finding ->
             finding.fault() == null || finding.replica() == null
                 ? finding
@@ -42,11 +49,11 @@ final class SharedLosses {
   }
 
   private boolean blamesBoth(Finding finding, Reading cause) {
-    Finding ofOther =
+    Integer ofOther =
         cause.replica() == null || cause.replica().equals(finding.replica())
             ? null
-            : findings.get(lossOf(finding, cause.replica()));
-    return ofOther != null && hasAsOwn(finding, cause) && hasAsOwn(ofOther, cause);
+            : indexes.get(lossOf(finding, cause.replica()));
+    return ofOther != null && hasAsOwn(finding, cause) && hasAsOwn(all.get(ofOther), cause);
   }
 
   private static boolean hasAsOwn(Finding finding, Reading cause) {

@@ -3,18 +3,18 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.KeyListDigest;
 import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.assess.SharedKeys;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.replica.key.LongTable;
 import org.logdiff.analysis.replica.key.PagePool;
@@ -42,7 +42,13 @@ final class TransactionKeys implements AutoCloseable {
   /** For each record: 16 bytes of its key's SHA-256, and its transaction's index. */
   private final LongTable hashes;
 
-  private final Map<Integer, Set<Bytes>> examples = new HashMap<>();
+  /**
+   * Each row has a transaction's index in its upper half, and the number of one of its {@link
+   * SharedKeys}.
+   */
+  private final LongTable shared;
+
+  private final Map<Integer, List<Bytes>> examples = new HashMap<>();
 
   TransactionKeys(List<Data> transactions, PagePool memory) {
     this.transactions = transactions;
@@ -51,6 +57,7 @@ final class TransactionKeys implements AutoCloseable {
             .boxed()
             .collect(Collectors.groupingBy(i -> transactions.get(i).producerId));
     hashes = new LongTable(memory, 3);
+    shared = new LongTable(memory, 1);
   }
 
   Map<Data, LossDetail.Keys> read(
@@ -66,10 +73,11 @@ final class TransactionKeys implements AutoCloseable {
                 (index, keys) -> keys.forEach(key -> addExample(examples, index, () -> key))),
         progress);
     hashes.sort();
+    findShared();
     long[] counts = new long[transactions.size()];
     List<KeyListDigest> digests = transactions.stream().map(any -> new KeyListDigest()).toList();
     for (int row = 0; row < hashes.size(); row++) {
-      if (row == 0 || differs(row, 0) || differs(row, 1) || differs(row, 2)) {
+      if (isFirstInTransaction(row)) {
         counts[hashes.getInt(row, 2)]++;
         digests.get(hashes.getInt(row, 2)).add(hashes.get(row, 0), hashes.get(row, 1));
       }
@@ -82,28 +90,57 @@ final class TransactionKeys implements AutoCloseable {
       keys.put(
           transactions.get(i),
           new LossDetail.Keys(
-              examples.getOrDefault(i, Set.of()).stream().map(KeyEvidence::new).toList(),
+              examples.getOrDefault(i, List.of()).stream().map(KeyEvidence::new).toList(),
               counts[i],
               areAll,
-              areAll ? digests.get(i).toString() : null));
+              areAll ? digests.get(i).toString() : null,
+              sharedBy(i)));
     }
     return keys;
   }
 
-  private boolean differs(int row, int column) {
-    return hashes.get(row, column) != hashes.get(row - 1, column);
+  /** Numbers the keys of several transactions, after the hashes were sorted. */
+  private void findShared() {
+    for (int first = 0, row = 1, number = 0; row <= hashes.size(); row++) {
+      if (row < hashes.size() && hashes.beginAlike(first, row, 2)) {
+        continue;
+      }
+      if (!hashes.beginAlike(first, row - 1, 3)) {
+        for (int each = first; each < row; each++) {
+          if (isFirstInTransaction(each)) {
+            shared.addRow(hashes.get(each, 2) << Integer.SIZE | number);
+          }
+        }
+        number++;
+      }
+      first = row;
+    }
+    shared.sort();
+  }
+
+  private boolean isFirstInTransaction(int row) {
+    return row == 0 || !hashes.beginAlike(row - 1, row, 3);
+  }
+
+  private SharedKeys sharedBy(long transaction) {
+    int from = shared.firstAtOrAbove(transaction << Integer.SIZE);
+    int until = shared.firstAtOrAbove((transaction + 1) << Integer.SIZE);
+    return from == until
+        ? SharedKeys.NONE
+        : SharedKeys.of(IntStream.range(from, until).map(row -> shared.getInt(row, 0)));
   }
 
   private static void addExample(
-      Map<Integer, Set<Bytes>> into, int transaction, Supplier<Bytes> key) {
-    Set<Bytes> own = into.computeIfAbsent(transaction, any -> new LinkedHashSet<>());
-    if (own.size() < LossDetail.Keys.MOST_EXAMPLES) {
+      Map<Integer, List<Bytes>> into, int transaction, Supplier<Bytes> key) {
+    List<Bytes> own =
+        into.computeIfAbsent(transaction, any -> new ArrayList<>(LossDetail.Keys.MOST_EXAMPLES));
+    if (own.size() < LossDetail.Keys.MOST_EXAMPLES && !own.contains(key.get())) {
       own.add(key.get());
     }
   }
 
   private final class Scan extends QuietScan {
-    private final Map<Integer, Set<Bytes>> first = new HashMap<>();
+    private final Map<Integer, List<Bytes>> first = new HashMap<>();
     private final MessageDigest sha256 = Fingerprint.digest("SHA-256");
 
     @Override
@@ -142,5 +179,6 @@ final class TransactionKeys implements AutoCloseable {
   @Override
   public void close() {
     hashes.close();
+    shared.close();
   }
 }

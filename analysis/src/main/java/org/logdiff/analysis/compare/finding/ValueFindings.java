@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.compare.diagnosis.Story;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
+import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
 import org.logdiff.analysis.report.Finding;
@@ -57,6 +60,10 @@ final class ValueFindings {
   private final PartitionTransactions transactions;
   private final List<NotExamined> notes;
   private final Readings readings;
+  private final ScanRequest request;
+
+  /** The indexes of an explanation, and of one of its told stories. */
+  private record Place(int explanation, int story) {}
 
   /**
    * One story of one difference.
@@ -78,10 +85,10 @@ final class ValueFindings {
     }
   }
 
-  ValueFindings(
-      PartitionContext context, PartitionTransactions transactions, List<NotExamined> notes) {
-    this.context = context;
-    this.transactions = transactions;
+  ValueFindings(PartitionEvidence evidence, ScanRequest request, List<NotExamined> notes) {
+    context = evidence.context();
+    transactions = evidence.transactions();
+    this.request = request;
     this.notes = notes;
     readings = new Readings(context);
   }
@@ -92,8 +99,9 @@ final class ValueFindings {
   List<Finding> of(List<Explanation> explanations, ToIntFunction<Explanation> keys)
       throws IOException {
     Map<Long, List<Explanation>> disputes = new LinkedHashMap<>();
-    Map<Object, List<Case>> byCause = new LinkedHashMap<>();
-    for (Explanation explanation : explanations) {
+    Map<Object, List<Place>> byCause = new LinkedHashMap<>();
+    for (int i = 0; i < explanations.size(); i++) {
+      Explanation explanation = explanations.get(i);
       if (explanation.isDisputed()) {
         disputes
             .computeIfAbsent(explanation.difference().offset(), offset -> new ArrayList<>())
@@ -103,17 +111,16 @@ final class ValueFindings {
             .stories()
             .forEach(story -> note(explanation, story, keys.applyAsInt(explanation)));
       } else {
-        explanation
-            .told()
-            .forEach(
-                story ->
-                    byCause
-                        .computeIfAbsent(
-                            shared(story).orElseGet(Object::new), cause -> new ArrayList<>())
-                        .add(new Case(explanation, story, keys.applyAsInt(explanation))));
+        List<Story> told = explanation.told();
+        for (int story = 0; story < told.size(); story++) {
+          byCause
+              .computeIfAbsent(
+                  shared(told.get(story)).orElseGet(Object::new), cause -> new ArrayList<>())
+              .add(new Place(i, story));
+        }
       }
     }
-    List<Finding> findings = new ArrayList<>();
+    Spool<Finding> findings = request.listing().spool();
     KeyFindings tombstones =
         new KeyFindings(
             context,
@@ -121,15 +128,22 @@ final class ValueFindings {
             notes,
             explanations.size() > NOTED_ONE_BY_ONE
                 || explanations.stream().anyMatch(each -> keys.applyAsInt(each) > 1));
-    for (List<Case> cases : byCause.values()) {
-      findings.add(finding(cases, tombstones));
+    for (List<Place> places : byCause.values()) {
+      List<Case> cases = new ArrayList<>();
+      for (Place place : places) {
+        Explanation explanation = explanations.get(place.explanation);
+        cases.add(
+            new Case(
+                explanation, explanation.told().get(place.story), keys.applyAsInt(explanation)));
+      }
+      findings.accept(finding(cases, tombstones));
     }
     for (List<Explanation> dispute : disputes.values()) {
-      findings.add(
+      findings.accept(
           new DisputedValues(context, transactions)
               .finding(dispute.get(0), readings.ofAll(dispute)));
     }
-    return findings;
+    return findings.toList();
   }
 
   /** The causes for which a key shares a finding with other keys. */

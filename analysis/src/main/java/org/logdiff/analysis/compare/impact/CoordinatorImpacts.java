@@ -3,31 +3,36 @@ package org.logdiff.analysis.compare.impact;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.NamedText.Name;
-import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.format.Bytes;
 import org.logdiff.format.message.InternalTopic;
 
 /**
  * Loads each replica of a coordinator's partition as its broker would, for just the groups or
- * transactional ids that the findings touch, and tells how the results differ.
+ * transactional ids that the findings touch, and tells how the results differ. If those are more
+ * than the heap holds, it takes them in several rounds.
  */
 final class CoordinatorImpacts {
+  /** Of heap, for a key that is the only one of its group, on three replicas. */
+  private static final int BYTES_PER_KEY = 2560;
+
   private final ExaminedPartition partition;
   private final KeyDecoder keys;
   private final List<Loss> losses;
@@ -35,13 +40,16 @@ final class CoordinatorImpacts {
   /** Places of the replicas: those that are right first, then those with fewer losses. */
   private final List<Integer> soundestFirst;
 
-  /** Per replica: its findings by the group or transactional id that they touch. */
-  private final List<Map<Name, Set<Finding>>> touched = new ArrayList<>();
+  /** Per replica, for the current round. */
+  private final List<TouchedOwners> touched = new ArrayList<>();
 
   private final List<CoordinatorState> states = new ArrayList<>();
 
   /** Replicas of which not everything could be read. */
   private final Set<Integer> damaged = new HashSet<>();
+
+  /** By replica: the first record that its coordinator cannot load, and the impact of that. */
+  private final Map<Integer, Map.Entry<Long, Impact>> failures = new HashMap<>();
 
   /**
    * @param right names of the replicas that nothing speaks against
@@ -56,116 +64,117 @@ final class CoordinatorImpacts {
             .boxed()
             .sorted(
                 Comparator.<Integer, Boolean>comparing(r -> !right.contains(replica(r).name()))
-                    .thenComparingInt(r -> findingsOf(r).size())
+                    .thenComparingLong(r -> FurtherKeys.count(findingsOf(r)))
                     .thenComparingLong(r -> -end(r))
                     .thenComparing(r -> replica(r).name()))
             .toList();
   }
 
-  List<Impact> impacts() throws IOException {
-    for (int r = 0; r < soundestFirst.size(); r++) {
-      touched.add(touchedBy(findingsOf(r)));
+  /** In the order of the losses, and then by kind. */
+  List<Impact> impacts(Scratch scratch, long heapBytes) throws IOException {
+    long rounds =
+        1
+            + losses.stream().mapToLong(loss -> FurtherKeys.count(loss.findings())).sum()
+                * BYTES_PER_KEY
+                / heapBytes;
+    Map<Integer, ImpactLists> lists = new HashMap<>();
+    losses.forEach(loss -> lists.put(loss.replica(), new ImpactLists(scratch, loss)));
+    for (long round = 0; round < rounds; round++) {
+      loadRound(round, rounds);
+      losses.forEach(loss -> compare(loss, lists.get(loss.replica())));
     }
-    Set<String> names =
-        touched.stream()
-            .flatMap(byOwner -> byOwner.keySet().stream())
-            .map(Name::value)
-            .collect(Collectors.toSet());
-    for (int r = 0; r < soundestFirst.size(); r++) {
-      states.add(load(r, names));
-    }
-    List<Impact> impacts = new ArrayList<>();
-    losses.forEach(loss -> impacts.addAll(of(loss)));
-    return impacts;
+    return LazyList.concat(
+        losses.stream()
+            .map(
+                loss ->
+                    failures.containsKey(loss.replica())
+                        ? List.of(failures.get(loss.replica()).getValue())
+                        : LazyList.concat(
+                            List.of(lists.get(loss.replica()).toList(), ofHashedKeys(loss))))
+            .toList());
   }
 
-  private List<Impact> of(Loss loss) {
-    List<Impact> impacts = new ArrayList<>();
-    List<OwnerDifference> differences = new ArrayList<>();
-    touched
-        .get(loss.replica())
+  private void loadRound(long round, long rounds) throws IOException {
+    touched.clear();
+    states.clear();
+    Set<String> names = new HashSet<>();
+    for (int r = 0; r < soundestFirst.size(); r++) {
+      TouchedOwners own =
+          new TouchedOwners(
+              keys,
+              name -> Math.floorMod(KeyHash.of(Bytes.ofUtf8(name.value())).low(), rounds) == round,
+              findingsOf(r));
+      for (int holder : soundestFirst) {
+        own.addRecordsOf(replica(holder), end(holder));
+      }
+      own.all().keySet().forEach(name -> names.add(name.value()));
+      touched.add(own);
+    }
+    for (int r = 0; r < soundestFirst.size() && !names.isEmpty(); r++) {
+      states.add(load(r, names));
+    }
+  }
+
+  private void compare(Loss loss, ImpactLists into) {
+    TouchedOwners own = touched.get(loss.replica());
+    own.all()
         .forEach(
-            (name, findings) ->
+            (name, owner) ->
                 reference(loss.replica(), name)
                     .ifPresent(
                         other ->
-                            differences.add(
+                            add(
                                 new OwnerDifference(
                                     name,
-                                    loss.only(List.copyOf(findings)),
+                                    own.partOf(loss, owner),
+                                    owner,
                                     states.get(loss.replica()).of(name),
-                                    states.get(other).of(name)))));
+                                    states.get(other).of(name)),
+                                into)));
+    into.endRound();
+  }
+
+  private void add(OwnerDifference difference, ImpactLists into) {
+    int wrong = difference.loss().replica();
     // Damage may hide the record that makes loading succeed.
-    Optional<OwnerDifference> failing =
-        differences.stream()
-            .filter(difference -> difference.failsToLoad() && !damaged.contains(loss.replica()))
-            .min(Comparator.comparingLong(each -> each.wrong().failure.recordOffset()));
-    if (failing.isPresent()) {
-      return List.of(GroupImpacts.ofFailure(failing.get()));
+    if (difference.failsToLoad() && !damaged.contains(wrong)) {
+      failures.merge(
+          wrong,
+          Map.entry(difference.wrong().failure.recordOffset(), GroupImpacts.ofFailure(difference)),
+          BinaryOperator.minBy(Map.Entry.comparingByKey()));
+      return;
     }
-    for (OwnerDifference difference : differences) {
-      impacts.addAll(
-          keys.topic() == InternalTopic.TRANSACTION_STATE
-              ? TransactionalIdImpacts.of(difference)
-              : GroupImpacts.of(difference, keys));
-    }
+    List<Impact> impacts =
+        keys.topic() == InternalTopic.TRANSACTION_STATE
+            ? TransactionalIdImpacts.of(difference)
+            : GroupImpacts.of(difference, keys);
+    impacts.forEach(each -> into.add(difference.touched().rank(), each));
+  }
+
+  private List<Impact> ofHashedKeys(Loss loss) {
     List<Finding> hashed =
         loss.findings().stream()
-            .filter(finding -> finding.key() != null && keys.isHashed(finding.key().bytes()))
+            .filter(
+                finding ->
+                    keys.isRedacted()
+                        && FurtherKeys.keys(List.of(finding)).stream().anyMatch(keys::isHashed))
             .toList();
-    if (!hashed.isEmpty()) {
-      impacts.add(
-          loss.only(hashed)
-              .impact(
-                  Impact.Kind.GROUP_DIFFERS,
-                  NamedText.of(
-                      "Records of groups or their members differ. A redacted slim copy does not"
-                          + " show which, nor whether the group coordinator can load them.")));
-    }
-    return impacts;
+    return hashed.isEmpty()
+        ? List.of()
+        : List.of(
+            loss.only(hashed)
+                .impact(
+                    Impact.Kind.GROUP_DIFFERS,
+                    NamedText.of(
+                        "Records of groups or their members differ. A redacted slim copy does not"
+                            + " show which, nor whether the group coordinator can load them.")));
   }
 
   /** The soundest other replica that has lost nothing of a group or transactional id. */
   private Optional<Integer> reference(int wrong, Name name) {
     return soundestFirst.stream()
-        .filter(r -> r != wrong && !touched.get(r).containsKey(name))
+        .filter(r -> r != wrong && !touched.get(r).all().containsKey(name))
         .findFirst();
-  }
-
-  /** A lost marker names no key: its records do, on the replicas that still have them. */
-  private Map<Name, Set<Finding>> touchedBy(List<Finding> findings) throws IOException {
-    Map<Name, Set<Finding>> byOwner = new LinkedHashMap<>();
-    NavigableMap<Long, Map.Entry<OffsetRange, Finding>> ranges = new TreeMap<>();
-    for (Finding finding : findings) {
-      if (finding.key() != null) {
-        keys.decode(finding.key().bytes()).ifPresent(key -> note(byOwner, key, finding));
-      } else {
-        Loss.records(finding)
-            .forEach(range -> ranges.put(range.first(), Map.entry(range, finding)));
-      }
-    }
-    if (ranges.isEmpty()) {
-      return byOwner;
-    }
-    long until = ranges.lastEntry().getValue().getKey().last() + 1;
-    for (int r : soundestFirst) {
-      LogRecords.read(
-          replica(r),
-          ranges.firstKey(),
-          Math.min(until, end(r)),
-          (batch, record) -> {
-            Map.Entry<OffsetRange, Finding> range = ranges.floorEntry(record.offset()).getValue();
-            if (range.getKey().contains(record.offset())) {
-              keys.decode(record.key().orElseThrow())
-                  .ifPresent(key -> note(byOwner, key, range.getValue()));
-            }
-          });
-    }
-    return byOwner;
-  }
-
-  private static void note(Map<Name, Set<Finding>> byOwner, CoordinatorKey key, Finding finding) {
-    byOwner.computeIfAbsent(key.owner(), owner -> new LinkedHashSet<>()).add(finding);
   }
 
   /** A replica leads only once it has caught up, so its log goes on with the longest one. */

@@ -3,14 +3,12 @@ package org.logdiff.analysis.compare.impact;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.impact.CoordinatorState.Owner;
 import org.logdiff.analysis.compare.impact.CoordinatorState.Position;
 import org.logdiff.analysis.compare.impact.GroupRecordType.GroupType;
-import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.NamedText.Name;
@@ -143,26 +141,14 @@ final class GroupImpacts {
               ": an offset commit waits for the lost transaction marker, and consumers retry on"
                   + " UNSTABLE_OFFSET_COMMIT."));
     }
-    Map<Optional<Name>, List<Finding>> byPartition =
-        difference.loss().findings().stream()
-            .collect(
-                Collectors.groupingBy(
-                    finding ->
-                        Optional.ofNullable(finding.key())
-                            .flatMap(key -> keys.decode(key.bytes()))
-                            .map(CoordinatorKey::partition)));
+    Set<Name> arePending = Set.copyOf(pending);
     for (Name partition :
         sorted(
             Stream.concat(wrong.positions.keySet().stream(), sound.positions.keySet().stream()))) {
       Long here = offset(wrong, partition);
       Long there = offset(sound, partition);
-      if (!pending.contains(partition) && (here == null || !here.equals(there))) {
-        // A group can have thousands of offsets, so each cites no finding about another one.
-        List<Finding> causes =
-            Stream.of(Optional.of(partition), Optional.<Name>empty())
-                .flatMap(each -> byPartition.getOrDefault(each, List.of()).stream())
-                .toList();
-        Loss loss = causes.isEmpty() ? difference.loss() : difference.loss().only(causes);
+      if (!arePending.contains(partition) && (here == null || !here.equals(there))) {
+        Loss loss = difference.lossOfOffset(partition);
         impacts.add(
             loss.impact(Impact.Kind.OFFSET_DIFFERS, moved(partition, here, there), here, there));
       }

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.replica.Replica;
@@ -22,14 +22,21 @@ import org.logdiff.format.message.InternalTopic;
 
 /** Adds to a partition's draft what its losses mean (docs/reference/internal-topics.md). */
 public final class Impacts {
+  private static final int MOST_ON_HEAP = 100;
+
   private Impacts() {}
 
   /**
    * @param events of the partition, by the cluster's metadata
+   * @param heapBytes about how much may be used; the result does not depend on it
    * @throws IOException if the medium fails
    */
   public static void addTo(
-      PartitionDraft draft, ExaminedPartition partition, List<PartitionEvent> events)
+      PartitionDraft draft,
+      ExaminedPartition partition,
+      List<PartitionEvent> events,
+      Scratch scratch,
+      long heapBytes)
       throws IOException {
     if (draft.findings().isEmpty()) {
       return;
@@ -41,23 +48,13 @@ public final class Impacts {
         InternalTopic.of(partition.topic())
             .filter(InternalTopic::isOfCoordinator)
             .map(topic -> new KeyDecoder(topic, isSlim, isSlim && slim.get().isRedacted()));
-    List<Impact> impacts = new ArrayList<>();
-    if (keys.isEmpty()) {
-      impacts.addAll(ofRestores(partition, losses, isSlim));
-    } else if (!losses.isEmpty()) {
-      impacts.addAll(
-          new CoordinatorImpacts(
-                  partition,
-                  keys.get(),
-                  losses.stream().map(Loss::byKey).toList(),
-                  draft.replicasThatAre(ReplicaState.CORRECT))
-              .impacts());
-    }
-    impacts.sort(
-        Comparator.comparing((Impact impact) -> !impact.isLeader())
-            .thenComparing(Impact::replica)
-            .thenComparing(Impact::kind));
-    draft.setImpacts(impacts);
+    List<Impact> impacts =
+        keys.isEmpty() || losses.isEmpty()
+            ? ofRestores(partition, losses, isSlim)
+            : new CoordinatorImpacts(
+                    partition, keys.get(), losses, draft.replicasThatAre(ReplicaState.CORRECT))
+                .impacts(scratch, heapBytes);
+    draft.setImpacts(impacts.size() <= MOST_ON_HEAP ? List.copyOf(impacts) : impacts);
     keys.ifPresent(
         decoder ->
             draft.setFindings(draft.findings().stream().map(f -> decoded(f, decoder)).toList()));
@@ -82,9 +79,12 @@ public final class Impacts {
                 replica.nodeId().equals(Optional.of(leader)),
                 PastLeadership.of(replica.nodeId(), findings, events),
                 findings,
-                Map.of()));
+                null));
       }
     }
+    losses.sort(
+        Comparator.comparing((Loss loss) -> !loss.isLeader())
+            .thenComparing(loss -> replicas.get(loss.replica()).name()));
     return losses;
   }
 

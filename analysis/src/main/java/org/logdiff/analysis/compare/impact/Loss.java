@@ -1,7 +1,5 @@
 package org.logdiff.analysis.compare.impact;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.assess.CitedFindings;
@@ -20,8 +18,8 @@ import org.logdiff.analysis.report.OffsetRange;
  *
  * @param replica its place among the partition's replicas
  * @param findings not empty
- * @param exampleOf after {@link #byKey}: by the fingerprint of each further key, that of its
- *     example
+ * @param exampleOf for findings that {@link #briefOf} has made: by their fingerprints, those of
+ *     their examples. Null if each finding stands for its further keys
  */
 record Loss(
     int replica,
@@ -29,32 +27,28 @@ record Loss(
     Impact.Leadership leadership,
     List<Finding> findings,
     Map<String, String> exampleOf) {
+  /** The same, with each finding standing for itself alone. */
+  Loss withExamples(Map<String, String> examples) {
+    return new Loss(replica, isLeader, leadership, findings, examples);
+  }
+
   /** The same replica with some of its findings. */
   Loss only(List<Finding> some) {
     return new Loss(replica, isLeader, leadership, some, exampleOf);
   }
 
-  /** The same with a finding for each key. Those of further keys have no proof of their own. */
-  Loss byKey() {
-    List<Finding> all = new ArrayList<>();
-    Map<String, String> examples = new HashMap<>();
-    for (Finding example : findings) {
-      all.add(example);
-      for (FurtherKeys.Member member : FurtherKeys.of(example)) {
-        String fingerprint = member.fingerprint().get();
-        examples.put(fingerprint, example.fingerprint());
-        all.add(
-            new FindingBuilder(example.kind(), fingerprint, example.replica(), example.summary())
-                .key(new KeyEvidence(member.key()))
-                .records(member.valueOffset())
-                .build());
-      }
-    }
-    return new Loss(replica, isLeader, leadership, all, examples);
+  /** A finding for one that an example stands for, with only its key and its records. */
+  static Finding briefOf(Finding example, FurtherKeys.Member member) {
+    FindingBuilder brief =
+        new FindingBuilder(
+            example.kind(), member.fingerprint().get(), example.replica(), example.summary());
+    return member.key() == null
+        ? brief.records(records(member.stored().finding().get())).build()
+        : brief.key(new KeyEvidence(member.key())).records(member.valueOffset()).build();
   }
 
   private List<String> cited() {
-    if (exampleOf.isEmpty()) {
+    if (exampleOf == null) {
       return CitedFindings.of(findings);
     }
     List<String> own = findings.stream().map(Finding::fingerprint).distinct().toList();

@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -109,9 +110,12 @@ final class RestoreImpacts {
 
   private static NamedText connectors(Loss loss) {
     List<String> names =
-        loss.byKey().findings().stream()
-            .filter(finding -> finding.key() != null && fault(finding) == Fault.DELETED_RETURNS)
-            .map(finding -> new String(finding.key().bytes().toArray(), StandardCharsets.UTF_8))
+        FurtherKeys.keys(
+                loss.findings().stream()
+                    .filter(finding -> fault(finding) == Fault.DELETED_RETURNS)
+                    .toList())
+            .stream()
+            .map(key -> new String(key.toArray(), StandardCharsets.UTF_8))
             .filter(key -> key.startsWith(CONNECTOR_PREFIX))
             .map(key -> key.substring(CONNECTOR_PREFIX.length()))
             .sorted()

@@ -36,6 +36,11 @@ public final class Capacity {
       return taken == parts ? threads : threads / parts;
     }
 
+    /** Of the heap, for work that can be done in rounds. */
+    long heapBytes() {
+      return Runtime.getRuntime().maxMemory() / 3 * taken / parts;
+    }
+
     PagePool memory() {
       return taken == parts ? memory : memory.part(parts);
     }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.compare.job;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.check.account.CompactedLogStart;
 import org.logdiff.analysis.check.start.ReplicaStarts;
 import org.logdiff.analysis.compare.ExaminedPartition;
@@ -182,6 +184,8 @@ public final class PartitionJob {
           replicas.stream().anyMatch(replica -> replica.sizeBytes() > work.chunkBytes());
       try (Capacity.Share share = work.capacity().take(isLarge)) {
         draft = compare(replicas, listings, topicId, new SeparateLogs(placed, ids), share);
+      } catch (UncheckedIOException e) {
+        throw e.getCause();
       }
     } catch (IOException e) {
       failures.add(Shown.partition(partition) + ": " + Unreadable.why(e));
@@ -212,6 +216,7 @@ public final class PartitionJob {
             replicas,
             ofBrokerLogs::add);
     Coverage coverage = PartitionCoverage.of(partition, cluster, replicas, work.given(), notes);
+    Scratch scratch = request.losses().scratch().get();
     ExhibitReader exhibits =
         new ExhibitReader(view, work.logDirs(), request.exhibitBytes(), failures);
     try (PartitionComparison comparison =
@@ -240,10 +245,7 @@ public final class PartitionJob {
                 share.threads(),
                 share.memory(),
                 new ScanRequest.Listing(
-                    request.losses(),
-                    request.losses().scratch().get(),
-                    request.listedFindings(),
-                    exhibits::read),
+                    request.losses(), scratch, request.listedFindings(), exhibits::read),
                 request.itemized(),
                 step -> progressOf(step, replicas)),
             work.chunkBytes(),
@@ -277,7 +279,7 @@ public final class PartitionJob {
           new SplitTransactions(
                   partition, topicId, compared.replicas(), examined.ledger(), witnesses.siblings())
               .of(compared.findings()));
-      Impacts.addTo(compared, examined, cluster.leadership().events());
+      Impacts.addTo(compared, examined, cluster.leadership().events(), scratch, share.heapBytes());
       compared.setCluster(
           clusterId(),
           cluster

@@ -11,14 +11,17 @@ import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.replica.key.LongTable;
 import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.GroupStanding.Standing;
 import org.logdiff.analysis.witness.GroupPosition;
 
 /**
- * The wrong values that one finding is the example of, and how each consumer group has passed them.
+ * The wrong values or transactions that one finding is the example of, and how each consumer group
+ * has passed them.
  */
 final class FurtherValues {
   private final WrongRecords example;
+  private final Function<Finding, WrongRecords> ofMarker;
   private final List<FurtherKeys.Member> members;
   private final long firstOffset;
   private final long lastOffset;
@@ -31,7 +34,8 @@ final class FurtherValues {
    * Values that a group stands to in one way: the first of them, how it was passed, and all of
    * them.
    */
-  record Part(WrongRecords first, Passage passage, List<FurtherKeys.Member> members) {}
+  record Part(
+      Finding example, WrongRecords first, Passage passage, List<FurtherKeys.Member> members) {}
 
   /** The sets have indexes of values. A value can have been passed several times. */
   private static final class Passed {
@@ -58,7 +62,8 @@ final class FurtherValues {
     }
   }
 
-  FurtherValues(WrongRecords example) {
+  FurtherValues(WrongRecords example, Function<Finding, WrongRecords> ofMarker) {
+    this.ofMarker = ofMarker;
     this.example = example;
     members = FurtherKeys.of(example.finding());
     firstOffset = members.get(0).valueOffset();
@@ -76,9 +81,13 @@ final class FurtherValues {
     int until = indexOf(untilOffset);
     if (from < until) {
       Passed passed = byGroup.computeIfAbsent(group, any -> new Passed());
-      // The committed offset can prove more about the last value than about those before it.
-      passed.note(from, until - 1, passage.apply(at(from)));
-      passed.note(until - 1, until, passage.apply(at(until - 1)));
+      // The committed offset can prove more about the last value than about those before it, and
+      // each marker has a time of its own.
+      int alikeUntil = isOfMarkers() ? from : until - 1;
+      passed.note(from, alikeUntil, passage.apply(at(from)));
+      for (int index = alikeUntil; index < until; index++) {
+        passed.note(index, index + 1, passage.apply(at(index)));
+      }
     }
   }
 
@@ -110,11 +119,23 @@ final class FurtherValues {
 
   private void add(BitSet values, Passage passage, List<Part> parts) {
     if (!values.isEmpty()) {
-      parts.add(new Part(at(values.nextSetBit(0)), passage, LazyList.select(members, values)));
+      parts.add(
+          new Part(
+              example.finding(),
+              at(values.nextSetBit(0)),
+              passage,
+              LazyList.select(members, values)));
     }
   }
 
+  private boolean isOfMarkers() {
+    return example.finding().key() == null;
+  }
+
   private WrongRecords at(int index) {
+    if (isOfMarkers()) {
+      return ofMarker.apply(members.get(index).stored().finding().get());
+    }
     return example.at(offsets == null ? members.get(index).valueOffset() : offsets.get(index, 0));
   }
 

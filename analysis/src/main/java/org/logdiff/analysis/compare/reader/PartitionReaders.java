@@ -81,8 +81,19 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     further =
         within(0, Long.MAX_VALUE)
             .filter(records -> FurtherKeys.count(records.finding()) > 1)
-            .map(FurtherValues::new)
+            .map(
+                records ->
+                    new FurtherValues(
+                        records,
+                        marker -> WrongRecords.of(marker, replicaOf(marker), events).orElseThrow()))
             .toList();
+  }
+
+  private ReplicaSummary replicaOf(Finding finding) {
+    return draft.replicas().stream()
+        .filter(each -> each.name().equals(finding.replica()))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Override
@@ -171,7 +182,9 @@ final class PartitionReaders implements Consumer<GroupPosition> {
             within(0, Long.MAX_VALUE)
                 .filter(records -> records.finding().replica().equals(replica))
                 .map(
-                    records -> new FurtherValues.Part(records, passage(group, records), List.of())),
+                    records ->
+                        new FurtherValues.Part(
+                            records.finding(), records, passage(group, records), List.of())),
             further.stream()
                 .filter(values -> values.replica().equals(replica))
                 .flatMap(values -> values.partsOf(group.last, notYet(group, replica)).stream()))
@@ -195,7 +208,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     List<String> own =
         alike.stream()
             .filter(part -> part.members().isEmpty())
-            .map(part -> part.first().finding().fingerprint())
+            .map(part -> part.example().fingerprint())
             .toList();
     List<FurtherKeys.Member> members =
         LazyList.concat(alike.stream().map(FurtherValues.Part::members).toList());
@@ -206,7 +219,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
         first.standing(),
         replica,
         CitedFindings.of(
-            alike.stream().map(part -> part.first().finding().fingerprint()).distinct().toList(),
+            alike.stream().map(part -> part.example().fingerprint()).distinct().toList(),
             own,
             members),
         alike.get(0).first().inWords()

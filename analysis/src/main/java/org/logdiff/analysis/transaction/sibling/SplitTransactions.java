@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction.sibling;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.report.Effect;
@@ -31,7 +32,7 @@ public record SplitTransactions(
 
   /** One warning beside each such error. */
   public List<Finding> of(List<Finding> findings) {
-    return findings.stream()
+    return EachMarker.in(findings).stream()
         .filter(finding -> KindTable.of(finding).lack().isKnownMarker())
         .filter(finding -> finding.producerId() != null && finding.fault() != null)
         .limit(MOST_ASKED)

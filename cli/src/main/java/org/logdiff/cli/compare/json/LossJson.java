@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KeyListDigest;
 import org.logdiff.analysis.assess.LossDetail;
@@ -145,8 +146,12 @@ record LossJson(
             .toList(),
         loss.offsets().map(offsets -> Names.of(offsets.span())).orElse(null),
         loss.likeliestOffsets().map(Names::of).orElse(null),
-        findings.stream().map(Finding::producerId).filter(Objects::nonNull).distinct().toList(),
-        findings.stream()
+        EachMarker.in(findings).stream()
+            .map(Finding::producerId)
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList(),
+        EachMarker.in(findings).stream()
             .map(each -> each.detail().loss().transactionalId())
             .filter(Objects::nonNull)
             .distinct()
@@ -177,7 +182,9 @@ record LossJson(
       return Optional.of(new LossDetail.Keys(List.of(), all.size(), true, KeyListDigest.of(all)));
     }
     List<LossDetail.Keys> each =
-        group.findings().stream().map(finding -> finding.detail().loss().keys()).toList();
+        EachMarker.in(group.findings()).stream()
+            .map(finding -> finding.detail().loss().keys())
+            .toList();
     return each.stream().anyMatch(keys -> keys == null || !keys.isCountExact())
         ? Optional.empty()
         : each.stream()

@@ -122,7 +122,7 @@ record PartitionJson(
         since.map(TimelineEntry::statement).orElse(null),
         brief.map(Brief::now).orElse(null),
         listed.groups().stream().map(GroupJson::of).toList(),
-        report.background().impacts().stream().map(impact -> ImpactJson.of(impact, keys)).toList(),
+        LazyList.map(report.background().impacts(), impact -> ImpactJson.of(impact, keys)),
         DifferingKeysJson.of(
             ListedFindings.first(report.background().differingKeys(), mostKeys), keys),
         report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList(),

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.ImpactRuns;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Impact;
@@ -266,7 +267,7 @@ public final class ComparisonSummary {
         unwell.stream()
             .flatMap(
                 each ->
-                    each.background().impacts().stream()
+                    ImpactRuns.examples(each.background().impacts()).stream()
                         .map(one -> Map.entry(each.partition(), one)))
             .sorted(
                 Map.Entry.comparingByValue(
@@ -292,9 +293,9 @@ public final class ComparisonSummary {
       }
     }
     List<String> hints = new ArrayList<>();
-    if (all.size() > points.size()) {
-      hints.add(
-          (all.size() - points.size()) + (isAboveProof ? " more below" : " more with --verbose"));
+    long count = unwell.stream().mapToLong(each -> each.background().impacts().size()).sum();
+    if (count > points.size()) {
+      hints.add((count - points.size()) + (isAboveProof ? " more below" : " more with --verbose"));
     }
     if (hidesNames) {
       hints.add("names with --show-keys");

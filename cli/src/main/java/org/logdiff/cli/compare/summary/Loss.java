@@ -1,22 +1,20 @@
 package org.logdiff.cli.compare.summary;
 
 import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.assess.LossDetail.Keys;
 import org.logdiff.analysis.assess.LossDetail.Offsets;
 import org.logdiff.analysis.assess.LossDetail.Period;
+import org.logdiff.analysis.assess.MarkerKeyCount;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Symptom;
@@ -30,22 +28,6 @@ import org.logdiff.cli.output.text.Symptom;
 public record Loss(List<PlacedFinding> findings) {
   public Loss {
     findings = List.copyOf(findings);
-  }
-
-  /**
-   * One loss for each marker, and one for the tombstones that share a cause.
-   *
-   * @param findings of one partition; those that are about no tombstone or marker are left out
-   */
-  public static List<Loss> of(List<PlacedFinding> findings) {
-    Map<Finding, PlacedFinding> placed = new IdentityHashMap<>();
-    findings.forEach(each -> placed.put(each.finding(), each));
-    return FindingGroup.of(
-            findings.stream().filter(PlacedFinding::isLoss).map(PlacedFinding::finding).toList())
-        .stream()
-        .map(group -> new Loss(group.findings().stream().map(placed::get).toList()))
-        .flatMap(loss -> loss.kind().isMarker() ? loss.oneByOne() : Stream.of(loss))
-        .toList();
   }
 
   /** A loss for each finding. */
@@ -123,7 +105,7 @@ public record Loss(List<PlacedFinding> findings) {
 
   /** Of the markers, as far as they are known; empty for tombstones. */
   public List<Long> producerIds() {
-    return all()
+    return eachMarker()
         .filter(any -> kind().isMarker())
         .map(Finding::producerId)
         .filter(Objects::nonNull)
@@ -134,7 +116,11 @@ public record Loss(List<PlacedFinding> findings) {
   /** Empty unless all markers are known to have the same one. */
   public Optional<String> transactionalId() {
     List<String> ids =
-        all().map(finding -> finding.detail().loss().transactionalId()).distinct().toList();
+        eachMarker()
+            .map(finding -> finding.detail().loss().transactionalId())
+            .distinct()
+            .limit(2)
+            .toList();
     return Optional.ofNullable(ids.size() == 1 ? ids.get(0) : null);
   }
 
@@ -155,23 +141,11 @@ public record Loss(List<PlacedFinding> findings) {
           isCountExact(),
           null);
     }
-    List<Keys> known =
-        all().map(finding -> finding.detail().loss().keys()).filter(Objects::nonNull).toList();
-    if (count() == 1 && known.size() == 1) {
-      return known.get(0);
-    }
-    // Transactions may share keys, so their counts cannot be added.
-    Keys seen =
-        Keys.of(
-            known.stream().flatMap(each -> each.examples().stream()).map(KeyEvidence::bytes),
-            false);
+    Keys keys = MarkerKeyCount.of(all().toList());
     return new Keys(
-        seen.examples(),
-        known.stream().mapToLong(Keys::count).reduce(seen.count(), Math::max),
-        known.size() == count()
-            && isCountExact()
-            && known.stream()
-                .allMatch(each -> each.isCountExact() && each.count() == each.examples().size()),
+        keys.examples(),
+        keys.count(),
+        keys.isCountExact() && (count() == 1 || isCountExact()),
         null);
   }
 
@@ -182,5 +156,9 @@ public record Loss(List<PlacedFinding> findings) {
 
   private Stream<Finding> all() {
     return findings.stream().map(PlacedFinding::finding);
+  }
+
+  private Stream<Finding> eachMarker() {
+    return EachMarker.in(all().toList()).stream();
   }
 }

@@ -115,8 +115,7 @@ public final class LossWords {
             switch (producers.size()) {
               case 0 -> "an unknown producer";
               case 1 -> "producer " + producers.get(0);
-              default ->
-                  atLeast(loss.count() == loss.findings().size()) + producers.size() + " producers";
+              default -> producers.size() + " producers";
             });
   }
 

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.ImpactRuns;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.words.PlanWords;
@@ -65,11 +67,6 @@ public final class PartitionSummary {
     return findings;
   }
 
-  /** The tombstones and markers that replicas lack. */
-  public List<Loss> losses() {
-    return Loss.of(findings);
-  }
-
   /** Orders partitions by their gravest causes. A lower number is graver. */
   public int gravity() {
     return gravity.orElse(Integer.MAX_VALUE);
@@ -114,7 +111,7 @@ public final class PartitionSummary {
 
   /** A coordinator that is down is worse than anything that the consumers of one topic see. */
   Optional<String> failingCoordinator() {
-    return report.background().impacts().stream()
+    return ImpactRuns.examples(report.background().impacts()).stream()
         .filter(impact -> impact.kind() == Impact.Kind.COORDINATOR_CANNOT_LOAD && impact.isLeader())
         .findFirst()
         .map(
@@ -167,10 +164,12 @@ public final class PartitionSummary {
 
   /** The effects on applications, under conditions such as {@code If kafka2 is the leader}. */
   public Map<String, List<Impact>> impacts() {
-    return report.background().impacts().stream()
+    return ImpactRuns.of(report.background().impacts()).stream()
         .collect(
             Collectors.groupingBy(
-                PartitionSummary::condition, LinkedHashMap::new, Collectors.toList()));
+                run -> condition(run.get(0)),
+                LinkedHashMap::new,
+                Collectors.collectingAndThen(Collectors.toList(), LazyList::concat)));
   }
 
   private static String condition(Impact impact) {

@@ -56,7 +56,9 @@ public final class ComparisonWords {
   /** Leaves the answer as it is if the comparison blames no replica for this key. */
   public static void addTo(Answer answer, KeyHistory history, Assessment partition) {
     List<PlacedFinding> losses =
-        PlacedFinding.of(history.partition(), partition.findings(), partition).stream()
+        PlacedFinding.withEachMarker(
+                PlacedFinding.of(history.partition(), partition.findings(), partition))
+            .stream()
             .filter(
                 placed ->
                     placed.isLoss()

@@ -18,6 +18,8 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.CitedFindings;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.SharedKeys;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.words.ReleasedRecords.Remedies;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
@@ -76,6 +78,7 @@ final class RedactedCopy {
       return new ExhibitContent(salt.digest(content.sha256()), Optional.empty(), Optional.empty());
     } else if (value instanceof Optional<?> optional) {
       return optional.map(each -> of(each, strings));
+
     } else if (value instanceof List<?> list) {
       return list.stream().map(each -> of(each, strings)).toList();
     } else if (value instanceof Set<?> set) {
@@ -102,6 +105,7 @@ final class RedactedCopy {
         || value instanceof OptionalLong
         || value instanceof KeyEvidence
         || value instanceof NamedText
+        || value instanceof SharedKeys
         || value instanceof SlimCopies;
   }
 
@@ -159,6 +163,8 @@ final class RedactedCopy {
                   && finding.kind() == FindingKind.DUPLICATE_PARTITION_DIRECTORY
               ? finding.exhibits().stream().map(RedactedCopy::withLogDir).toList()
               : of(value);
+      case "impacts" ->
+          value instanceof LazyList<?> many ? LazyList.map(many, this::of) : of(value);
       case "clusterId" -> null;
       case "logFolders", "unknownTaggedFields" -> List.of();
       case "differingKeys" -> value; // it may be in scratch space, and the renderers hash keys

@@ -228,7 +228,11 @@ final class MissedRecords implements Cause {
                   + " that it needs.";
           default ->
               mayBeReopened()
-                  ? " has " + findings.size() + " transactions open" + where + " that have ended."
+                  ? " has "
+                      + PlacedFinding.count(findings)
+                      + " transactions open"
+                      + where
+                      + " that have ended."
                   : " missed " + counts() + where + ".";
         };
   }

@@ -1,14 +1,18 @@
 package org.logdiff.cli.output.text;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 
 /**
@@ -42,6 +46,27 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
         .filter(Objects::nonNull)
         .distinct()
         .toList();
+  }
+
+  /** As {@link EachMarker#in}, partition by partition. */
+  public static List<PlacedFinding> withEachMarker(List<PlacedFinding> findings) {
+    if (findings.stream().noneMatch(each -> EachMarker.isExample(each.finding))) {
+      return findings;
+    }
+    return LazyList.concat(
+        findings.stream()
+            .collect(
+                Collectors.groupingBy(
+                    PlacedFinding::partition, LinkedHashMap::new, Collectors.toList()))
+            .values()
+            .stream()
+            .map(
+                own ->
+                    LazyList.map(
+                        EachMarker.in(LazyList.map(own, PlacedFinding::finding)),
+                        each ->
+                            new PlacedFinding(own.get(0).partition, each, own.get(0).assessment)))
+            .toList());
   }
 
   /** With the findings that the examples stand for. */
