@@ -41,6 +41,14 @@ public interface CoordinatorWord {
     return Optional.empty();
   }
 
+  /** About the transaction whose last data has this producer epoch and this timestamp. */
+  record Question(long producerId, short epoch, long lastMs) {}
+
+  /**
+   * Announces decisions that will be asked for, to a source that finds several as quickly as one.
+   */
+  default void prepare(List<Question> questions) {}
+
   /** The transactional id of a producer; empty if no entry about the producer is left. */
   default Optional<String> transactionalId(long producerId) {
     return Optional.empty();

@@ -72,6 +72,11 @@ public record TransactionPart(
     return data.get(data.size() - 1).lastOffset();
   }
 
+  public CoordinatorWord.Question question() {
+    return new CoordinatorWord.Question(
+        producerId, producerEpoch, data.get(data.size() - 1).lastTimestamp());
+  }
+
   /** First offset of the data that a replica has, even emptied; MAX_VALUE if it has none. */
   public long firstOffsetOn(int replica) {
     return data.stream()

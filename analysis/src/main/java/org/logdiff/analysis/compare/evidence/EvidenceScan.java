@@ -376,7 +376,24 @@ public final class EvidenceScan implements AutoCloseable {
         new UnseenRecords(ledger, ranges, gaps, use),
         use,
         markerKeys,
-        VanishedTransactions.find(replicas, survey.byProducer, word::ask));
+        vanished());
+  }
+
+  /**
+   * The first search only collects the questions, which the other partitions then answer in one
+   * pass.
+   */
+  private List<VanishedTransaction> vanished() {
+    List<CoordinatorWord.Question> questions = new ArrayList<>();
+    VanishedTransactions.find(
+        replicas,
+        survey.byProducer,
+        (producerId, epoch, firstMs, lastMs) -> {
+          questions.add(new CoordinatorWord.Question(producerId, epoch, lastMs));
+          return Optional.empty();
+        });
+    word.prepare(questions);
+    return VanishedTransactions.find(replicas, survey.byProducer, word::ask);
   }
 
   private void groupKeys(PartitionContext context, RecordGaps gaps) throws IOException {

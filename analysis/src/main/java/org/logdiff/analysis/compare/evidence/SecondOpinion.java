@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.transaction.CoordinatorWord;
@@ -34,16 +35,36 @@ public final class SecondOpinion implements CoordinatorWord {
    */
   boolean askAbout(List<TransactionPart> parts) {
     int known = answers.size();
-    for (TransactionPart part : parts) {
-      if (part.outcome() == Outcomes.Outcome.UNPROVEN || part.outcome() == Outcomes.Outcome.OPEN) {
-        ask(
-            part.producerId(),
-            part.producerEpoch(),
-            part.data().get(0).lastTimestamp(),
-            part.data().get(part.data().size() - 1).lastTimestamp());
-      }
+    List<TransactionPart> open =
+        parts.stream()
+            .filter(
+                part ->
+                    part.outcome() == Outcomes.Outcome.UNPROVEN
+                        || part.outcome() == Outcomes.Outcome.OPEN)
+            .toList();
+    prepare(LazyList.map(open, TransactionPart::question));
+    for (int i = 0; i < open.size() && questions < MOST_QUESTIONS; i++) {
+      TransactionPart part = open.get(i);
+      ask(
+          part.producerId(),
+          part.producerEpoch(),
+          part.data().get(0).lastTimestamp(),
+          part.question().lastMs());
     }
     return answers.size() > known;
+  }
+
+  @Override
+  public void prepare(List<Question> coming) {
+    siblings.prepare(
+        coming.stream()
+            .filter(
+                each ->
+                    decision(each.producerId(), each.epoch(), each.lastMs(), each.lastMs())
+                        .filter(SecondOpinion::isProof)
+                        .isEmpty())
+            .limit(Math.max(0, MOST_QUESTIONS - questions))
+            .toList());
   }
 
   /** As {@link #decision}, after asking the siblings if that is needed. */

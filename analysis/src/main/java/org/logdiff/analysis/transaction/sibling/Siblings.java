@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -22,7 +24,8 @@ import org.logdiff.format.layout.PartitionDirectory;
 
 /**
  * Asks the other partitions of a transaction. Each new question reads segments, so it is for those
- * that stay open. Serves several threads.
+ * that stay open, and several are best {@linkplain #prepare prepared} together. Serves several
+ * threads.
  *
  * <p>A segment is read if a producer snapshot around it names the producer at a fitting epoch, or
  * if it has 64 KiB at most. So a producer is missed that came and expired within one larger
@@ -37,11 +40,14 @@ public final class Siblings {
    */
   private static final int MOST_TRACES = 500_000;
 
+  private static final int MOST_TRACES_TOGETHER = 100_000;
+
   /** A segment up to this size is read even if no producer snapshot names the producer. */
   public static final long ALWAYS_READ_BYTES = 64 << 10;
 
   private final Traces traces;
-  private final Map<String, Optional<SiblingVerdict>> answers = new HashMap<>();
+  private final Map<Map.Entry<TopicPartition, CoordinatorWord.Question>, Optional<SiblingVerdict>>
+      answers = new HashMap<>();
 
   /**
    * @param logDirs the brokers' names by log dir
@@ -62,10 +68,10 @@ public final class Siblings {
    */
   public synchronized Optional<Answer> ask(
       TopicPartition asking, long producerId, short epoch, long lastMs) {
+    CoordinatorWord.Question question = new CoordinatorWord.Question(producerId, epoch, lastMs);
+    prepare(asking, List.of(question));
     return answers
-        .computeIfAbsent(
-            asking + " " + producerId + " " + epoch + " " + lastMs,
-            question -> SiblingVerdict.of(around(producerId, epoch, lastMs), asking, epoch, lastMs))
+        .get(Map.entry(asking, question))
         .map(
             verdict ->
                 new Answer(
@@ -79,8 +85,33 @@ public final class Siblings {
 
   /** In the place of the coordinator's log. */
   public CoordinatorWord wordFor(TopicPartition asking) {
-    return (producerId, epoch, firstMs, lastMs) ->
-        ask(asking, producerId, epoch, lastMs).map(Answer::decision);
+    return new CoordinatorWord() {
+      @Override
+      public Optional<Decision> decision(long producerId, short epoch, long firstMs, long lastMs) {
+        return ask(asking, producerId, epoch, lastMs).map(Answer::decision);
+      }
+
+      @Override
+      public void prepare(List<Question> questions) {
+        Siblings.this.prepare(asking, questions);
+      }
+    };
+  }
+
+  /**
+   * Answers some questions with one pass over the segments, unless their traces are too many for
+   * that.
+   */
+  synchronized void prepare(TopicPartition asking, List<CoordinatorWord.Question> questions) {
+    List<CoordinatorWord.Question> open =
+        questions.stream()
+            .distinct()
+            .filter(each -> !answers.containsKey(Map.entry(asking, each)))
+            .toList();
+    if (!open.isEmpty() && !answer(asking, open)) {
+      prepare(asking, open.subList(0, open.size() / 2));
+      prepare(asking, open.subList(open.size() / 2, open.size()));
+    }
   }
 
   /** Whether a question has been asked, with or without an answer. */
@@ -93,25 +124,56 @@ public final class Siblings {
     return traces.notes();
   }
 
-  private List<Trace> around(long producerId, short epoch, long lastMs) {
+  /** Returns false, and answers none, if several questions have too many traces. */
+  private boolean answer(TopicPartition asking, List<CoordinatorWord.Question> questions) {
+    int most = questions.size() == 1 ? MOST_TRACES : MOST_TRACES_TOGETHER;
+    AtomicLong count = new AtomicLong();
+    Map<CoordinatorWord.Question, List<Trace>> found = new HashMap<>();
+    traces.find(
+        questions.stream()
+            .map(
+                question ->
+                    around(
+                        question,
+                        trace -> {
+                          if (count.incrementAndGet() <= most) {
+                            found.computeIfAbsent(question, any -> new ArrayList<>()).add(trace);
+                          }
+                        }))
+            .toList(),
+        Set.of(),
+        () -> count.get() > most);
+    if (count.get() > most) {
+      if (questions.size() > 1) {
+        return false;
+      }
+      found.clear();
+    }
+    questions.forEach(
+        each ->
+            answers.put(
+                Map.entry(asking, each),
+                SiblingVerdict.of(
+                    found.getOrDefault(each, List.of()), asking, each.epoch(), each.lastMs())));
+    return true;
+  }
+
+  private static Traces.Search around(CoordinatorWord.Question question, Consumer<Trace> sink) {
+    short epoch = question.epoch();
+    long lastMs = question.lastMs();
     Traces.Window window =
         new Traces.Window(
             epoch, epoch + 1, lastMs - LONGEST_TRANSACTION_MS, lastMs + LONGEST_TRANSACTION_MS);
-    List<Trace> found = new ArrayList<>();
-    traces.find(
-        producerId,
+    return new Traces.Search(
+        question.producerId(),
         window,
-        Set.of(),
         trace -> {
           int at = trace.data() == null ? trace.marker().epoch() : trace.data().epoch();
           long atMs = trace.hasMarkerOf(epoch) ? trace.marker().timestampMs() : lastMs;
-          if (found.size() <= MOST_TRACES
-              && !window.beginsAfter(at, atMs)
-              && !window.endsBefore(at, atMs)) {
-            found.add(trace);
+          if (!window.beginsAfter(at, atMs) && !window.endsBefore(at, atMs)) {
+            sink.accept(trace);
           }
         });
-    return found.size() > MOST_TRACES ? List.of() : found;
   }
 
   /**
@@ -128,14 +190,17 @@ public final class Siblings {
       Function<Set<TopicPartition>, List<LostMarker>> comparison) {
     List<Trace> found = new ArrayList<>();
     traces.find(
-        producerId,
-        Traces.Window.ALL,
+        List.of(
+            new Traces.Search(
+                producerId,
+                Traces.Window.ALL,
+                trace -> {
+                  if (found.size() <= MOST_TRACES) {
+                    found.add(trace);
+                  }
+                })),
         named,
-        trace -> {
-          if (found.size() <= MOST_TRACES) {
-            found.add(trace);
-          }
-        });
+        () -> found.size() > MOST_TRACES);
     if (found.size() > MOST_TRACES) {
       return Optional.empty();
     }

@@ -32,10 +32,23 @@ public record SplitTransactions(
 
   /** One warning beside each such error. */
   public List<Finding> of(List<Finding> findings) {
-    return EachMarker.in(findings).stream()
-        .filter(finding -> KindTable.of(finding).lack().isKnownMarker())
-        .filter(finding -> finding.producerId() != null && finding.fault() != null)
-        .limit(MOST_ASKED)
+    List<Finding> losses =
+        EachMarker.in(findings).stream()
+            .filter(finding -> KindTable.of(finding).lack().isKnownMarker())
+            .filter(finding -> finding.producerId() != null && finding.fault() != null)
+            .limit(MOST_ASKED)
+            .toList();
+    siblings.prepare(
+        partition,
+        losses.stream()
+            .flatMap(
+                loss ->
+                    transactionOf(loss)
+                        .filter(part -> wrongOutcome(loss, part).isPresent())
+                        .stream())
+            .map(TransactionPart::question)
+            .toList());
+    return losses.stream()
         .flatMap(loss -> transactionOf(loss).flatMap(part -> of(loss, part)).stream())
         .toList();
   }
@@ -48,18 +61,28 @@ public record SplitTransactions(
         .flatMap(offset -> ledger.partOf(loss.producerId(), offset));
   }
 
+  /** How the replica has the transaction; empty if that is its true outcome. */
+  private Optional<String> wrongOutcome(Finding loss, TransactionPart part) {
+    return Optional.of(indexOf(loss))
+        .filter(replica -> replica >= 0)
+        .map(
+            replica ->
+                ledger
+                    .decidingOn(replica, part)
+                    .map(end -> outcome(end.kind() == ProducerEvent.Kind.COMMIT))
+                    .orElse("open"))
+        .filter(here -> !here.equals(outcome(loss.kind() == FindingKind.LOST_COMMIT_MARKER)));
+  }
+
+  private int indexOf(Finding loss) {
+    return replicas.stream().map(ReplicaSummary::name).toList().indexOf(loss.replica());
+  }
+
   private Optional<Finding> of(Finding loss, TransactionPart part) {
     boolean isCommit = loss.kind() == FindingKind.LOST_COMMIT_MARKER;
-    int replica = replicas.stream().map(ReplicaSummary::name).toList().indexOf(loss.replica());
-    if (replica < 0) {
-      return Optional.empty();
-    }
-    String here =
-        ledger
-            .decidingOn(replica, part)
-            .map(end -> outcome(end.kind() == ProducerEvent.Kind.COMMIT))
-            .orElse("open");
-    if (here.equals(outcome(isCommit))) {
+    int replica = indexOf(loss);
+    String here = wrongOutcome(loss, part).orElse(null);
+    if (here == null) {
       return Optional.empty();
     }
     return siblings

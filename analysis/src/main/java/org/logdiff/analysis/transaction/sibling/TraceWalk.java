@@ -1,9 +1,7 @@
 package org.logdiff.analysis.transaction.sibling;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
@@ -11,34 +9,24 @@ import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SegmentCursor;
-import org.logdiff.format.batch.SpanKind;
-import org.logdiff.format.disk.EvidenceView;
-import org.logdiff.format.disk.ReadOnlyFile;
-import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.privacy.Shown;
 
 /** Finds the traces of one producer in the segments of one replica. */
 final class TraceWalk {
-  private final EvidenceView view;
+
   private final TopicPartition partition;
   private final String broker;
-  private final long producerId;
+
   private final Consumer<Trace> sink;
   private final List<Trace.Data> open = new ArrayList<>();
-  private long nextOffset = -1;
+  private long gapsSeen;
   private boolean isAdjacent;
-  private boolean isWhole = true;
 
-  TraceWalk(
-      EvidenceView view,
-      TopicPartition partition,
-      String broker,
-      long producerId,
-      Consumer<Trace> sink) {
-    this.view = view;
+  TraceWalk(TopicPartition partition, String broker, Consumer<Trace> sink) {
+
     this.partition = partition;
     this.broker = broker;
-    this.producerId = producerId;
+
     this.sink = sink;
   }
 
@@ -46,39 +34,17 @@ final class TraceWalk {
     return !open.isEmpty();
   }
 
-  /** Whether all that it was given could be read. */
-  boolean isWhole() {
-    return isWhole;
-  }
-
-  void read(SegmentFiles segment, SegmentCursor cursor) throws IOException {
-    Optional<ReadOnlyFile> log = segment.log().open(view);
-    if (log.isEmpty()) {
-      isWhole = false;
-      return;
-    }
-    try (ReadOnlyFile file = log.get()) {
-      cursor.open(file, segment.baseOffset());
-      for (SpanKind kind = cursor.next(); kind != null; kind = cursor.next()) {
-        if (kind == SpanKind.BATCH) {
-          take(cursor);
-        } else {
-          isWhole &= kind == SpanKind.PREALLOCATED;
-        }
-      }
-    }
-  }
-
   void finish() {
     end(null);
   }
 
-  private void take(SegmentCursor batch) {
-    isAdjacent &= batch.baseOffset() == nextOffset;
-    nextOffset = batch.nextOffset();
-    if (batch.producerId() != producerId || !batch.isTransactional()) {
-      return;
-    }
+  /**
+   * @param batch a transactional one of the producer
+   * @param gaps how many gaps in the log's offsets were met so far
+   */
+  void take(SegmentCursor batch, long gaps) {
+    isAdjacent &= gaps == gapsSeen;
+    gapsSeen = gaps;
     ProducerEvent.Kind kind = ProducerEvents.kindOf(batch);
     if (kind == ProducerEvent.Kind.DATA) {
       add(batch);

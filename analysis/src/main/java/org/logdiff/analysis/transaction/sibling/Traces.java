@@ -1,9 +1,12 @@
 package org.logdiff.analysis.transaction.sibling;
 
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.Unreadable;
@@ -30,7 +34,7 @@ import org.logdiff.format.privacy.Shown;
 import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
- * Finds a producer in all partitions of some log dirs. The producer snapshots around a segment tell
+ * Finds producers in all partitions of some log dirs. The producer snapshots around a segment tell
  * whether it is worth reading. For one thread at a time.
  */
 final class Traces {
@@ -43,13 +47,19 @@ final class Traces {
   private List<Log> logs;
 
   /**
-   * @param snapshots by offset: the transactional producers by id
+   * By log and offset: the transactional producers by id. A cluster can have more than the heap
+   * holds.
    */
+  private final Map<Log, SoftReference<NavigableMap<Long, Map<Long, ProducerEntry>>>>
+      knownSnapshots = new IdentityHashMap<>();
+
   private record Log(
       TopicPartition partition,
       String broker,
       List<SegmentFiles> segments,
-      NavigableMap<Long, Map<Long, ProducerEntry>> snapshots) {}
+      PartitionDirectory directory) {}
+
+  record Search(long producerId, Window window, Consumer<Trace> sink) {}
 
   /**
    * The part of a producer's life that is looked for. The times count within {@code firstEpoch},
@@ -82,21 +92,16 @@ final class Traces {
 
   /**
    * @param named partitions that are read whatever their snapshots say
+   * @param hasEnough asked before each log
    */
-  void find(long producerId, Window window, Set<TopicPartition> named, Consumer<Trace> sink) {
+  void find(List<Search> searches, Set<TopicPartition> named, BooleanSupplier hasEnough) {
     SegmentCursor cursor = new SegmentCursor();
     for (Log log : logs()) {
-      TraceWalk walk = new TraceWalk(view, log.partition, log.broker, producerId, sink);
+      if (hasEnough.getAsBoolean()) {
+        return;
+      }
       try {
-        for (int i = 0; i < log.segments.size(); i++) {
-          if (walk.awaitsMarker()
-              || named.contains(log.partition)
-              || mayHold(view, log, i, producerId, window)) {
-            walk.read(log.segments.get(i), cursor);
-          }
-        }
-        walk.finish();
-        if (!walk.isWhole()) {
+        if (!find(searches, log, named.contains(log.partition), cursor)) {
           note(
               log.broker,
               Shown.partition(log.partition),
@@ -106,6 +111,36 @@ final class Traces {
         note(log.broker, Shown.partition(log.partition), Unreadable.why(e));
       }
     }
+  }
+
+  /** Returns whether all segments that matter could be read. */
+  private boolean find(List<Search> searches, Log log, boolean isNamed, SegmentCursor cursor)
+      throws IOException {
+    NavigableMap<Long, Map<Long, ProducerEntry>> snapshots =
+        knownSnapshots.containsKey(log) ? knownSnapshots.get(log).get() : null;
+    if (snapshots == null) {
+      snapshots = snapshots(log.directory);
+      knownSnapshots.put(log, new SoftReference<>(snapshots));
+    }
+    List<TraceWalk> walks =
+        searches.stream().map(each -> new TraceWalk(log.partition, log.broker, each.sink)).toList();
+    TraceReader reader = new TraceReader(view, cursor);
+    for (int segment = 0; segment < log.segments.size(); segment++) {
+      Map<Long, List<TraceWalk>> reading = new HashMap<>();
+      for (int i = 0; i < walks.size(); i++) {
+        Search search = searches.get(i);
+        if (walks.get(i).awaitsMarker()
+            || isNamed
+            || mayHold(log, snapshots, segment, search.producerId, search.window)) {
+          reading.computeIfAbsent(search.producerId, any -> new ArrayList<>()).add(walks.get(i));
+        }
+      }
+      if (!reading.isEmpty()) {
+        reader.read(log.segments.get(segment), reading);
+      }
+    }
+    walks.forEach(TraceWalk::finish);
+    return reader.isWhole();
   }
 
   static boolean mayHoldAny(PartitionDirectory directory) throws IOException {
@@ -131,16 +166,19 @@ final class Traces {
     return false;
   }
 
-  private static boolean mayHold(
-      EvidenceView view, Log log, int segment, long producerId, Window window) {
+  private boolean mayHold(
+      Log log,
+      NavigableMap<Long, Map<Long, ProducerEntry>> snapshots,
+      int segment,
+      long producerId,
+      Window window) {
     SegmentFiles files = log.segments.get(segment);
     long endOffset =
         segment + 1 < log.segments.size()
             ? log.segments.get(segment + 1).baseOffset()
             : Long.MAX_VALUE;
-    Optional<ProducerEntry> before =
-        entry(log.snapshots.floorEntry(files.baseOffset()), producerId);
-    Optional<ProducerEntry> after = entry(log.snapshots.ceilingEntry(endOffset), producerId);
+    Optional<ProducerEntry> before = entry(snapshots.floorEntry(files.baseOffset()), producerId);
+    Optional<ProducerEntry> after = entry(snapshots.ceilingEntry(endOffset), producerId);
     if (before.filter(entry -> window.endsBefore(entry.epoch(), entry.timestamp())).isPresent()
         || after
             .filter(entry -> window.beginsAfter(entry.epoch(), entry.timestamp()))
@@ -149,7 +187,7 @@ final class Traces {
     }
     return before.isPresent()
         || after.isPresent()
-        || entry(log.snapshots.lowerEntry(endOffset), producerId).isPresent()
+        || entry(snapshots.lowerEntry(endOffset), producerId).isPresent()
         || SlimCopies.of(view).originalBytes(files.log().path(), files.log().sizeBytes())
             <= Siblings.ALWAYS_READ_BYTES;
   }
@@ -185,9 +223,7 @@ final class Traces {
     try {
       Optional<PartitionDirectory> directory = logDir.partition(name);
       if (directory.isPresent()) {
-        logs.add(
-            new Log(
-                name.partition(), broker, directory.get().segments(), snapshots(directory.get())));
+        logs.add(new Log(name.partition(), broker, directory.get().segments(), directory.get()));
       }
     } catch (IOException e) {
       note(broker, Shown.partition(name.partition()), Unreadable.why(e));
