@@ -55,6 +55,10 @@ public record Detail(
     COORDINATOR_LOG_NOT_GIVEN,
     /** The replica's cleaner has removed the records of the transaction whose marker is lost. */
     TRANSACTION_IS_GONE,
+    /**
+     * Other such transactions fit the same keys, and nothing shows which of them deleted which key.
+     */
+    KEYS_FIT_OTHER_TRANSACTIONS,
     /** The marker of the open transaction was written. */
     MARKER_WAS_WRITTEN,
     /** The open transaction was committed, or probably was. */

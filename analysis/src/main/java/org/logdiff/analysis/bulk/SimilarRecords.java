@@ -38,7 +38,13 @@ public final class SimilarRecords<T extends Record> {
   private static final int SHORT_LIST_BYTES = 64;
   private static final List<Tag> TAGS = List.of(Tag.values());
 
-  private record Layout(Constructor<?> constructor, List<Method> accessors) {}
+  private record Layout(Constructor<?> constructor, List<Method> accessors) {
+    Layout {
+      // All are public. This only saves the check of the caller, which costs more than the call.
+      constructor.trySetAccessible();
+      accessors.forEach(Method::trySetAccessible);
+    }
+  }
 
   private static final ClassValue<Layout> LAYOUTS =
       new ClassValue<>() {

@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -16,6 +18,7 @@ import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.EndMissedByIndex;
 import org.logdiff.analysis.transaction.MissedEnd;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.VanishedTransaction;
@@ -24,7 +27,7 @@ import org.logdiff.analysis.transaction.VanishedTransaction;
  * The event "misled cleaner", by a missed COMMIT: the replica with the value had received the
  * tombstone, and removed it as aborted.
  */
-final class MissedCommits {
+public final class MissedCommits {
   private final PartitionContext context;
   private final PartitionTransactions transactions;
   private final List<VanishedTransaction> vanished;
@@ -52,6 +55,75 @@ final class MissedCommits {
             .limit(1)
             .map(cause -> new Story(difference.holder(), TRACED, cause))
             .toList();
+  }
+
+  /**
+   * The COMMITs above a value that its holder has lost, by its own transaction index and by a
+   * marker or the coordinator's log. Nothing is left of their data, so any of these transactions
+   * can have had the tombstone.
+   *
+   * @return by {@link #abortOffset}
+   */
+  public SortedMap<Long, Story.Cause> allProven(Difference difference) {
+    SortedMap<Long, Story.Cause> all = new TreeMap<>();
+    Stream.<Story.Cause>concat(
+            inIndex(difference).filter(EndMissedByIndex::isCommit).map(Story.CommitInIndex::new),
+            above(difference)
+                .filter(each -> each.isCommitLost() && isAbortedInIndex(each))
+                .map(Story.CommitInSnapshot::new))
+        .forEach(cause -> all.putIfAbsent(abortOffset(cause), cause));
+    return all;
+  }
+
+  /**
+   * Whether the files show a further transaction without data and without its marker, which can
+   * have had the tombstone.
+   */
+  public boolean hasRival(Difference difference, Story.Cause told) {
+    return Stream.<Stream<Story.Cause>>of(
+            inIndex(difference)
+                .filter(each -> each.isCommit() || each.kind().isEmpty())
+                .map(Story.CommitInIndex::new),
+            above(difference)
+                .filter(VanishedTransaction::isCommitLost)
+                .map(Story.CommitInSnapshot::new),
+            longerAborts.computeIfAbsent(difference.holder(), this::longerAborts).stream()
+                .filter(each -> difference.offset() < each.others().entry().firstOffset())
+                .map(Story.Cause.class::cast))
+        .flatMap(causes -> causes)
+        .anyMatch(cause -> abortOffset(cause) != abortOffset(told));
+  }
+
+  /**
+   * Of the ABORT that has taken the place of a lost COMMIT whose data is gone; -1 for any other
+   * cause.
+   */
+  public static long abortOffset(Story.Cause cause) {
+    if (cause instanceof Story.CommitInIndex index) {
+      return index.missed().abortOffset();
+    }
+    if (cause instanceof Story.CommitInSnapshot open && open.transaction().nextEnd() != null) {
+      return open.transaction().nextEnd().firstOffset();
+    }
+    return cause instanceof Story.CommitBetweenIndexes indexes
+        ? indexes.own().entry().lastOffset()
+        : -1;
+  }
+
+  private boolean isAbortedInIndex(VanishedTransaction open) {
+    return transactions.abortedOn(open.replica(), open.producerId()).stream()
+        .anyMatch(
+            entry ->
+                entry.firstOffset() <= open.lastOffset()
+                    && entry.lastOffset() == open.nextEnd().firstOffset());
+  }
+
+  private Stream<EndMissedByIndex> inIndex(Difference difference) {
+    return transactions.missedByIndex().stream()
+        .filter(
+            missed ->
+                missed.replica() == difference.holder()
+                    && difference.offset() < missed.endOffset());
   }
 
   /** That of a tombstone which others still have. */
@@ -102,12 +174,8 @@ final class MissedCommits {
   private Stream<Story.Cause> withoutData(Difference difference) {
     int holder = difference.holder();
     Map<Long, Story.Cause> byProducer = new LinkedHashMap<>();
-    transactions.missedByIndex().stream()
-        .filter(
-            missed ->
-                missed.replica() == holder
-                    && missed.kind().isEmpty()
-                    && difference.offset() < missed.endOffset())
+    inIndex(difference)
+        .filter(missed -> missed.kind().isEmpty())
         .forEach(
             missed -> byProducer.putIfAbsent(missed.producerId(), new Story.CommitInIndex(missed)));
     above(difference)

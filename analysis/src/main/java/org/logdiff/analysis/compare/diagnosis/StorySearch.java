@@ -130,6 +130,10 @@ public final class StorySearch {
         : stretches.weigh(byItself(details.evaluation().apply(key)), this::explain);
   }
 
+  public MissedCommits commits() {
+    return commits;
+  }
+
   /** Whether a key can have another cause than two keys of its group that lie around it. */
   public boolean needsEachKey() {
     return needsEachKey;

@@ -18,7 +18,6 @@ import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
-import org.logdiff.analysis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.KeptData;
 import org.logdiff.analysis.compare.evidence.Offsets;
@@ -144,15 +143,16 @@ public final class PartitionFindings {
     AbsencesOfLoss.Related markers = AbsencesOfLoss.Related.among(ofMarkers);
     FurtherFindings further =
         new FurtherFindings(
-            evidence, request, key -> ofKey(diagnosis.keys().of(key), markers, lines), isKept);
+            evidence, request, key -> ofKey(diagnosis, key, markers, lines), isKept);
     KeyLosses keys =
         new KeyLosses(
             evidence.details().orElseThrow().groups(), diagnosis.keys(), request, further);
-    ValueFindings values = new ValueFindings(evidence, request, notes);
+    ValueFindings values = new ValueFindings(evidence, request, diagnosis.keys().commits(), notes);
     List<Finding> ofKeys =
         LazyList.concat(
             List.of(
                 values.of(keys.explanations(), keys::keysOf),
+                values.ofFurtherCommits(),
                 values.of(diagnosis.doubts(), each -> 1)));
     return LazyList.map(
         dated(LazyList.concat(List.of(ofMarkers, ofKeys)), markers.and(ofKeys), lines),
@@ -161,11 +161,12 @@ public final class PartitionFindings {
 
   /** The findings that name one key, as {@link #draft} makes them for an example. */
   private List<Finding> ofKey(
-      List<Explanation> explanations, AbsencesOfLoss.Related markers, LoggedSteps lines)
+      Diagnosis diagnosis, int key, AbsencesOfLoss.Related markers, LoggedSteps lines)
       throws IOException {
     List<NotExamined> notedForExamples = new ArrayList<>();
     List<Finding> own =
-        new ValueFindings(evidence, request, notedForExamples).of(explanations, each -> 1);
+        new ValueFindings(evidence, request, diagnosis.keys().commits(), notedForExamples)
+            .of(diagnosis.keys().of(key), each -> 1);
     return settled(
         dated(own.stream().filter(each -> each.key() != null).toList(), markers.and(own), lines),
         notedForExamples);

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
+import org.logdiff.analysis.compare.diagnosis.MissedCommits;
 import org.logdiff.analysis.compare.diagnosis.Story;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -60,6 +62,14 @@ final class ValueFindings {
   private final PartitionTransactions transactions;
   private final List<NotExamined> notes;
   private final Readings readings;
+  private final MissedCommits commits;
+
+  /** By replica: the lowest value that a finding blames on a lost COMMIT whose data is gone. */
+  private final Map<Integer, Case> firstOfLostCommits = new TreeMap<>();
+
+  /** The replica and the {@link MissedCommits#abortOffset} of each such finding. */
+  private final Set<Map.Entry<Integer, Long>> toldCommits = new HashSet<>();
+
   private final ScanRequest request;
 
   /** The indexes of an explanation, and of one of its told stories. */
@@ -85,7 +95,12 @@ final class ValueFindings {
     }
   }
 
-  ValueFindings(PartitionEvidence evidence, ScanRequest request, List<NotExamined> notes) {
+  ValueFindings(
+      PartitionEvidence evidence,
+      ScanRequest request,
+      MissedCommits commits,
+      List<NotExamined> notes) {
+    this.commits = commits;
     context = evidence.context();
     transactions = evidence.transactions();
     this.request = request;
@@ -142,6 +157,39 @@ final class ValueFindings {
       findings.accept(
           new DisputedValues(context, transactions)
               .finding(dispute.get(0), readings.ofAll(dispute)));
+    }
+    return findings.toList();
+  }
+
+  /**
+   * A key is counted with the first lost COMMIT that explains it. These findings are about the
+   * further ones, which explain the same keys as well. Call this after {@link #of}.
+   */
+  List<Finding> ofFurtherCommits() throws IOException {
+    Spool<Finding> findings = request.listing().spool();
+    VanishedFindings maker = new VanishedFindings(context, transactions, 0, true);
+    for (Case told : firstOfLostCommits.values()) {
+      for (Map.Entry<Long, Story.Cause> other : commits.allProven(told.difference()).entrySet()) {
+        if (!toldCommits.contains(Map.entry(told.story.replica(), other.getKey()))) {
+          Story story = new Story(told.story.replica(), told.story.support(), other.getValue());
+          Explanation instead =
+              new Explanation(
+                  told.difference(),
+                  told.explanation.stories().stream()
+                      .map(
+                          each ->
+                              each == told.story
+                                  ? story
+                                  : MissedCommits.abortOffset(each.cause()) == other.getKey()
+                                      ? told.story
+                                      : each)
+                      .toList(),
+                  told.explanation.inSync());
+          findings.accept(
+              maker.finding(
+                  story.cause(), List.of(told.difference()), readings.of(instead, story)));
+        }
+      }
     }
     return findings.toList();
   }
@@ -220,7 +268,10 @@ final class ValueFindings {
     if (cause instanceof Story.Loss) {
       return new LostValueFindings(context, transactions).finding(first).with(all);
     }
-    return new VanishedFindings(context, transactions, Case.keysOf(cases))
+    firstOfLostCommits.putIfAbsent(first.story.replica(), first);
+    toldCommits.add(Map.entry(first.story.replica(), MissedCommits.abortOffset(cause)));
+    return new VanishedFindings(
+            context, transactions, Case.keysOf(cases), commits.hasRival(first.difference(), cause))
         .finding(cause, cases.stream().map(Case::difference).toList(), all);
   }
 

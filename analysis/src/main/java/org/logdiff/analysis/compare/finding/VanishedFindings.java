@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Story;
@@ -38,11 +39,19 @@ public final class VanishedFindings {
   private final PartitionContext context;
   private final PartitionTransactions transactions;
   private final int keyCount;
+  private final boolean hasRivals;
 
   /**
-   * @param keyCount how many keys the lost COMMIT has brought back; a finding is given some of them
+   * @param keyCount how many keys the lost COMMIT has brought back; a finding is given some of
+   *     them. 0 if they are counted with another lost COMMIT
+   * @param hasRivals whether other lost COMMITs explain those keys as well
    */
-  VanishedFindings(PartitionContext context, PartitionTransactions transactions, int keyCount) {
+  VanishedFindings(
+      PartitionContext context,
+      PartitionTransactions transactions,
+      int keyCount,
+      boolean hasRivals) {
+    this.hasRivals = hasRivals;
     this.keyCount = keyCount;
     this.context = context;
     this.transactions = transactions;
@@ -100,7 +109,7 @@ public final class VanishedFindings {
         .confidence(Confidence.INFERRED)
         .among(places.only().isPresent() ? places.only().getAsLong() : null, places.ranges())
         .records(own.firstOffset())
-        .detail(LostTransactions.withoutRecords(LossDetail.among(places), keys, keyCount))
+        .detail(detail(LossDetail.among(places), keys))
         .reasoning(
             List.of(
                 new Step(
@@ -123,7 +132,8 @@ public final class VanishedFindings {
                     "so there was a marker in between that "
                         + replica.name()
                         + " missed. Older values survive there and are gone elsewhere: it was a COMMIT, and"
-                        + " their tombstones were removed as aborted",
+                        + " their tombstones were removed as aborted"
+                        + rivals(),
                     "law V, section 6")))
         .assumptions(
             List.of(witness + " did not copy the log while the aborted data was half cleaned away"))
@@ -201,10 +211,10 @@ public final class VanishedFindings {
                 Confidence.INFERRED,
                 "values below it are alive on "
                     + replica.name()
-                    + " and gone elsewhere ("
-                    + keyCount
-                    + (keyCount == 1 ? " key" : " keys")
-                    + "): their tombstones went with it, or were missed beside the COMMIT",
+                    + " and gone elsewhere"
+                    + counted()
+                    + ": their tombstones went with it, or were missed beside the COMMIT"
+                    + rivals(),
                 "law V, section 6"));
     Exhibits exhibits = new Exhibits();
     for (Replica other : context.replicas()) {
@@ -219,7 +229,7 @@ public final class VanishedFindings {
             missed.firstOffset() + " (marker at offset " + missed.endOffset() + ")")
         .confidence(Confidence.DERIVED)
         .at(missed.endOffset())
-        .detail(LostTransactions.withoutRecords(LossDetail.NONE, keys, keyCount))
+        .detail(detail(LossDetail.NONE, keys))
         .reasoning(steps)
         .assumptions(KeyFindings.CLEANER_ASSUMPTIONS)
         .effects(effects)
@@ -277,10 +287,10 @@ public final class VanishedFindings {
             Confidence.INFERRED,
             "values below it are alive on "
                 + replica.name()
-                + " and gone elsewhere ("
-                + keyCount
-                + (keyCount == 1 ? " key" : " keys")
-                + "): its own cleaner removed the transaction, and the tombstones in it, as aborted",
+                + " and gone elsewhere"
+                + counted()
+                + ": its own cleaner removed the transaction, and the tombstones in it, as aborted"
+                + rivals(),
             "law V, section 6"));
     if (candidates.isCut()) {
       steps.add(
@@ -314,7 +324,22 @@ public final class VanishedFindings {
         .exhibits(exhibits.toList())
         .records(List.of(data))
         .assumedPlace(isFirstGapSingle)
-        .detail(LostTransactions.withoutRecords(LossDetail.among(candidates), keys, keyCount))
+        .detail(detail(LossDetail.among(candidates), keys))
         .timeline(Timeline.ofDecision(decision));
+  }
+
+  private Detail detail(LossDetail loss, List<Difference> keys) {
+    return LostTransactions.withoutRecords(loss, keyCount == 0 ? List.of() : keys, keyCount)
+        .with(Detail.Fact.KEYS_FIT_OTHER_TRANSACTIONS, hasRivals);
+  }
+
+  private String counted() {
+    return keyCount == 0 ? "" : " (" + keyCount + (keyCount == 1 ? " key)" : " keys)");
+  }
+
+  private String rivals() {
+    return hasRivals
+        ? ". Other transactions may have lost their COMMIT in the same way, and nothing shows which of them deleted which key"
+        : "";
   }
 }

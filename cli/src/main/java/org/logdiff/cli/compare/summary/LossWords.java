@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.report.Exhibit;
@@ -200,7 +201,10 @@ public final class LossWords {
         records.map(words -> words + ", key").orElse("Key")
             + (names.size() == 1 ? " " : "s ")
             + Words.and(names)
-            + ".");
+            + (isOne()
+                    && loss.first().finding().detail().has(Detail.Fact.KEYS_FIT_OTHER_TRANSACTIONS)
+                ? "; other transactions with a lost COMMIT may be the cause."
+                : "."));
   }
 
   private List<String> examples() {
