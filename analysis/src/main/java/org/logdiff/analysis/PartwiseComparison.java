@@ -78,7 +78,18 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
 
   @Override
   public ComparisonReport compare(List<Path> fetched, Set<TopicPartition> part) {
-    return reportOf(examine(fetched, Scope.part(part), part, any -> false));
+    return reportOf(examine(request, fetched, Scope.part(part), part, any -> false));
+  }
+
+  @Override
+  public ComparisonReport compareFirstRead(List<Path> fetched, Set<TopicPartition> part) {
+    return reportOf(
+        examine(
+            request.withLosses(request.losses().forFirstRead()),
+            fetched,
+            Scope.part(part),
+            part,
+            any -> false));
   }
 
   @Override
@@ -86,6 +97,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
     boolean hasNewWitness = hasCoordinatorLog(replaced);
     return reportOf(
         examine(
+            request,
             fetched,
             Scope.part(last.partitions()),
             last.partitions(),
@@ -107,11 +119,15 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
    * @param isKept chooses the results of the last attempt that still hold
    */
   private ClusterComparison examine(
-      List<Path> fetched, Scope scope, Set<TopicPartition> part, Predicate<Unfinished> isKept) {
+      ComparisonRequest asked,
+      List<Path> fetched,
+      Scope scope,
+      Set<TopicPartition> part,
+      Predicate<Unfinished> isKept) {
     List<List<Path>> all = new ArrayList<>(request.directories());
     fetched.forEach(directory -> all.add(List.of(directory)));
     ClusterComparison cluster =
-        new ClusterComparison(view, request.withDirectories(all), memory, scope);
+        new ClusterComparison(view, asked.withDirectories(all), memory, scope);
     if (last != null && !hasCoordinatorLog(last.partitions()) && !hasCoordinatorLog(part)) {
       cluster.witnesses().shareCoordinatorLogOf(last.cluster().witnesses());
     }
@@ -180,7 +196,7 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
   @Override
   public Result<R> finish(List<Path> fetched, Set<TopicPartition> ofParts) {
     Scope rest = Scope.rest(ofParts, hasResults || acceptedPartitions < ofParts.size());
-    ClusterComparison cluster = examine(fetched, rest, Set.of(), any -> false);
+    ClusterComparison cluster = examine(request, fetched, rest, Set.of(), any -> false);
     List<NotExamined> leftAside = new ArrayList<>(cluster.notes());
     leftAside.addAll(notes);
     for (TopicPartition outdated : accept()) {

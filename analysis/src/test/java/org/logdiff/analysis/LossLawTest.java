@@ -24,7 +24,10 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.assess.Aliases;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.bulk.MemoryScratch;
@@ -34,6 +37,7 @@ import org.logdiff.analysis.model.Write;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
@@ -48,9 +52,9 @@ import org.logdiff.samples.generate.GenerateReplicas;
  */
 class LossLawTest {
   private static final LossOptions BY_KEY =
-      new LossOptions(MemoryScratch::new, true, List.of(), Integer.MAX_VALUE);
+      new LossOptions(MemoryScratch::new, true, List.of(), Integer.MAX_VALUE, false);
   private static final LossOptions BY_LOSS =
-      new LossOptions(MemoryScratch::new, true, List.of(), 0);
+      new LossOptions(MemoryScratch::new, true, List.of(), 0, false);
   private static final List<LossOptions> WAYS =
       List.of(BY_KEY, BY_LOSS, BY_LOSS.storingFindings(false));
   private static final List<Knowledge> KNOWLEDGE =
@@ -75,7 +79,10 @@ class LossLawTest {
                               .compare(KNOWLEDGE.get((int) (seed % KNOWLEDGE.size())), WAYS);
                       withFurtherKeys.addAndGet(
                           reports.get(2).partitions().stream()
-                                  .anyMatch(each -> each.findingsNotListed() > 0)
+                                  .anyMatch(
+                                      each ->
+                                          FurtherKeys.count(each.findings())
+                                              > each.findings().size())
                               ? 1
                               : 0);
                       assertSameAnswer(reports, "seed " + seed);
@@ -83,6 +90,31 @@ class LossLawTest {
     Assertions.assertAll(lives);
     assertTrue(
         withFurtherKeys.get() >= lives.size() / 10, withFurtherKeys + " lives had a large loss");
+  }
+
+  @Test
+  void inLivesWithManyProducers() {
+    long first = Long.getLong("logdiff.seed", 0);
+    int count = Integer.getInteger("logdiff.histories", Effort.of(12, 120));
+    AtomicInteger withFurtherMarkers = new AtomicInteger();
+    Assertions.assertAll(
+        LongStream.iterate(first, seed -> seed + 1)
+            .filter(ManyProducers::losesMarker)
+            .limit(count)
+            .mapToObj(
+                seed ->
+                    (Executable)
+                        () -> {
+                          List<ComparisonReport> results =
+                              ManyProducers.in(seed)
+                                  .compare(KNOWLEDGE.get((int) (seed % KNOWLEDGE.size())), WAYS);
+                          List<Finding> examples = results.get(2).partitions().get(0).findings();
+                          withFurtherMarkers.addAndGet(
+                              examples.stream().anyMatch(EachMarker::isExample) ? 1 : 0);
+                          assertSameAnswer(results, "seed " + seed);
+                        }));
+    assertTrue(
+        withFurtherMarkers.get() >= count / 3, withFurtherMarkers + " lives had many lost markers");
   }
 
   @TestFactory
@@ -128,7 +160,7 @@ class LossLawTest {
         ComparisonRequest.builder().threads(1).memoryBytes(16 << 20);
     brokers.forEach(request::broker);
     return WAYS.stream()
-        .map(way -> Comparison.run(request.build().withLosses(way), Progress.NONE))
+        .map(way -> Comparison.result(request.build().withLosses(way), Progress.NONE).report())
         .toList();
   }
 
@@ -197,7 +229,9 @@ class LossLawTest {
                         + " "
                         + group.count()
                         + " "
-                        + group.fingerprint())
+                        + group.fingerprint()
+                        + " "
+                        + Aliases.lasting(group))
             .sorted()
             .toList(),
         report.notExamined().stream()
@@ -216,7 +250,7 @@ class LossLawTest {
 
   /** A finding about a marker quotes some of its keys, and those may be other ones. */
   private static List<Object> findings(PartitionReport report) {
-    return report.findings().stream()
+    return ListedFindings.allOf(report.findings()).stream()
         .<Object>map(
             each ->
                 each.key() != null
@@ -227,7 +261,9 @@ class LossLawTest {
                         each.summary(),
                         each.offset(),
                         each.candidateOffsets(),
-                        each.timeline()))
+                        each.timeline(),
+                        each.remedy(),
+                        each.detail().facts()))
         .toList();
   }
 }

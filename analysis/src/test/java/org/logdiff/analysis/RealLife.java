@@ -202,7 +202,7 @@ final class RealLife {
       ComparisonRequest request =
           ComparedHistory.request(logDirs(directory.path()), statement(knowledge), config);
       return ways.stream()
-          .map(way -> Comparison.run(request.withLosses(way), Progress.NONE))
+          .map(way -> Comparison.result(request.withLosses(way), Progress.NONE).report())
           .toList();
     }
   }

@@ -56,7 +56,7 @@ public final class Confirmation {
         fetch,
         Comparison.result(
                 view,
-                fetch.addedTo(request).withLosses(request.losses().storingFindings(false)),
+                fetch.addedTo(request).withLosses(request.losses().forFirstRead()),
                 fetch.progress())
             .report(),
         partitions ->
@@ -127,6 +127,6 @@ public final class Confirmation {
         .withStatement(request.statement())
         .withItemized(request.itemized())
         .withBrokerNames(request.brokerNames())
-        .withLosses(request.losses().storingFindings(false));
+        .withLosses(request.losses().forFirstRead());
   }
 }

@@ -1,17 +1,20 @@
 package org.logdiff.live;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.logdiff.analysis.compare.job.ComparisonInParts;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.TopicPartition;
 
 /** Fetches a part of a cluster, compares it, confirms its findings, and goes on to the next. */
@@ -57,19 +60,29 @@ public final class StreamedComparison<R> {
 
   private ComparisonReport confirmed(Set<TopicPartition> part) throws IOException {
     Confirmation.Comparer again =
-        replaced -> withSiblings(comparison.compareAgain(fetch.directories(), replaced), part);
-    Confirmation.Outcome outcome =
-        Confirmation.run(
-            fetch, withSiblings(comparison.compare(fetch.directories(), part), part), again);
-    return outcome.discarded().isEmpty()
+        replaced ->
+            withSiblings(
+                comparison.compareAgain(fetch.directories(), replaced),
+                fetched -> comparison.compare(fetched, part));
+    Function<List<Path>, ComparisonReport> ofFirstRead =
+        fetched -> comparison.compareFirstRead(fetched, part);
+    ComparisonReport first = withSiblings(ofFirstRead.apply(fetch.directories()), ofFirstRead);
+    Confirmation.Outcome outcome = Confirmation.run(fetch, first, again);
+    // A partition of which only files were given is not read again.
+    boolean isUnfinished =
+        outcome.lastReport() == first
+            && first.partitions().stream()
+                .flatMap(each -> each.findings().stream())
+                .anyMatch(each -> each.severity() != Severity.INFO);
+    return outcome.discarded().isEmpty() && !isUnfinished
         ? outcome.lastReport()
         : again.compare(outcome.discarded());
   }
 
-  private ComparisonReport withSiblings(ComparisonReport report, Set<TopicPartition> part)
-      throws IOException {
+  private ComparisonReport withSiblings(
+      ComparisonReport report, Function<List<Path>, ComparisonReport> anew) throws IOException {
     return comparison.hasAskedSiblings() && stream.fetchSiblings()
-        ? comparison.compare(fetch.directories(), part)
+        ? anew.apply(fetch.directories())
         : report;
   }
 }

@@ -16,12 +16,18 @@ import java.util.stream.Stream;
  *     finding is never the example of one that is not chosen, nor the reverse
  * @param fewKeys up to so many suspicious keys, each key of a partition is an example. The same
  *     holds for lost markers
+ * @param isFirstRead whether a partition with a fault will be read and compared again. Only its
+ *     findings are needed then
  */
 public record LossOptions(
-    Supplier<Scratch> scratch, boolean storesFindings, List<Choice> choices, int fewKeys) {
+    Supplier<Scratch> scratch,
+    boolean storesFindings,
+    List<Choice> choices,
+    int fewKeys,
+    boolean isFirstRead) {
   /** The library's: each listed key has its finding, in direct memory. */
   public static final LossOptions DEFAULT =
-      new LossOptions(MemoryScratch::new, true, List.of(), 32);
+      new LossOptions(MemoryScratch::new, true, List.of(), 32, false);
 
   /**
    * @param redaction returns the fingerprint that a redacted report shows
@@ -39,11 +45,15 @@ public record LossOptions(
   }
 
   public LossOptions in(Supplier<Scratch> space) {
-    return new LossOptions(space, storesFindings, choices, fewKeys);
+    return new LossOptions(space, storesFindings, choices, fewKeys, isFirstRead);
   }
 
   public LossOptions storingFindings(boolean stores) {
-    return new LossOptions(scratch, stores, choices, fewKeys);
+    return new LossOptions(scratch, stores, choices, fewKeys, isFirstRead);
+  }
+
+  public LossOptions forFirstRead() {
+    return new LossOptions(scratch, false, choices, fewKeys, true);
   }
 
   /** With one more {@link Choice}. */
@@ -57,6 +67,7 @@ public record LossOptions(
         scratch,
         storesFindings,
         Stream.concat(choices.stream(), Stream.of(new Choice(fingerprints, redaction))).toList(),
-        fewKeys);
+        fewKeys,
+        isFirstRead);
   }
 }

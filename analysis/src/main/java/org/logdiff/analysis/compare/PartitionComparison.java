@@ -71,6 +71,11 @@ public final class PartitionComparison implements AutoCloseable {
         && !isAnyHeldBack()) {
       return draft; // a healthy partition is not read again
     }
+    if (request.listing().options().isFirstRead()
+        && draft.findings().stream().anyMatch(Trust::isShakenBy)) {
+      return draft;
+    }
+    scan.releaseKeys();
     draft.setFindings(
         new LostTransactions(evidence.context(), scan.coordinator())
             .addedTo(draft.findings(), request, walk));
@@ -119,6 +124,9 @@ public final class PartitionComparison implements AutoCloseable {
                 new Premises(
                     StatementCheck.stated(statement), List.of(), question(attempt.draft())));
       }
+    }
+    if (request.listing().options().isFirstRead()) {
+      return draft;
     }
     List<OutcomeDecisions.Decision> settledAtLast = settled;
     draft.setAnswers(

@@ -3,8 +3,10 @@ package org.logdiff.analysis.compare.cluster;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.compare.evidence.Leadership;
@@ -27,6 +29,7 @@ final class MetadataWord implements ClusterWord {
   private final Optional<PartitionHistory> partition;
   private final TopicConfiguration configuration;
   private final Leadership leadership;
+  private final Map<Integer, List<Absence>> absencesByNode = new ConcurrentHashMap<>();
   private DeleteRetention retention;
 
   MetadataWord(
@@ -86,6 +89,10 @@ final class MetadataWord implements ClusterWord {
 
   @Override
   public List<Absence> absences(int nodeId) {
+    return absencesByNode.computeIfAbsent(nodeId, this::findAbsences);
+  }
+
+  private List<Absence> findAbsences(int nodeId) {
     List<Absence> absences = new ArrayList<>();
     partition.ifPresent(
         history ->
@@ -126,7 +133,7 @@ final class MetadataWord implements ClusterWord {
                               exhibits,
                               isNew(absence) || hasOtherDisk(absence)));
                     }));
-    return absences;
+    return List.copyOf(absences);
   }
 
   @Override

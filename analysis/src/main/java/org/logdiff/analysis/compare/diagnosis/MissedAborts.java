@@ -147,9 +147,9 @@ final class MissedAborts {
 
   private boolean isAsLikely(Difference difference, Predicate<TransactionPart> isAborted) {
     return !difference.key().witnesses(difference.offset(), reading).isEmpty()
+        && surplus(difference, outages.above(difference.offset())) <= 0
         && difference.losers().stream()
-            .anyMatch(loser -> on(difference, loser, isAborted).isPresent())
-        && surplus(difference, outages.above(difference.offset())) <= 0;
+            .anyMatch(loser -> on(difference, loser, isAborted).isPresent());
   }
 
   /** The same under a reading in which a transaction without a proven outcome was aborted. */

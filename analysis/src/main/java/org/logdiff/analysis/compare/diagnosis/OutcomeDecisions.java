@@ -185,7 +185,9 @@ public final class OutcomeDecisions {
 
   public Optional<Decision> of(TransactionPart part) {
     return uncontested.contains(part)
-        ? Optional.of(new Decision(part, true, false, part.decision().isPresent(), false, 0, 0))
+        ? Optional.of(
+            new Decision(
+                part, true, false, part.decision().isPresent() && keyFaults > 0, false, 0, 0))
         : Optional.ofNullable(decisions.get(part));
   }
 

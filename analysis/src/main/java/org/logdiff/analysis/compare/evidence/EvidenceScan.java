@@ -154,6 +154,11 @@ public final class EvidenceScan implements AutoCloseable {
     if (deletedSegments != null) {
       deletedSegments.close();
     }
+    releaseKeys();
+  }
+
+  /** Gives back the memory of the suspicious keys. No diagnosis can follow. */
+  public void releaseKeys() {
     if (suspects != null) {
       suspects.close();
     }

@@ -80,10 +80,11 @@ public final class KeyGroups implements AutoCloseable {
     try (LongTable byHash = new LongTable(memory, 3)) {
       for (int key = 0; key < histories.suspects().size(); key++) {
         Object evidence = areFew() ? key : evidenceOf(key);
-        if (firstKeys.size() < GROUPS_ON_HEAP) {
-          firstKeys.putIfAbsent(evidence, key);
-        }
         Integer firstKey = firstKeys.get(evidence);
+        if (firstKey == null && firstKeys.size() < GROUPS_ON_HEAP) {
+          firstKey = key;
+          firstKeys.put(evidence, key);
+        }
         if (firstKey == null) {
           // Evidence consists of records, lists and numbers, whose text has all their contents.
           KeyHash hash = KeyHash.of(Bytes.ofUtf8(evidence.toString()));
@@ -189,8 +190,7 @@ public final class KeyGroups implements AutoCloseable {
 
   /** The offset of a key's last record, even if only a deleted segment has that record. */
   public long highestOffset(int key) {
-    List<KeyRecord> records = histories.recordsOf(key);
-    return Math.max(deleted.tombstoneOffset(key), records.get(records.size() - 1).offset());
+    return Math.max(deleted.tombstoneOffset(key), histories.lastOffsetOf(key));
   }
 
   /** The producers of the keys' records; empty if the keys {@link #areFew}. */

@@ -1,10 +1,13 @@
 package org.logdiff.analysis.compare.evidence;
 
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -463,7 +466,8 @@ public final class Outages {
      * @param others otherwise it would be these that have missed something
      */
     public boolean rulesOut(List<Integer> suspects, List<Integer> others) {
-      return Outages.rulesOut(suspects, this::presence, others, above(offset)::presence);
+      return Outages.rulesOut(
+          suspects, this::presence, others, other -> above(offset).presence(other));
     }
 
     /**
@@ -667,18 +671,25 @@ public final class Outages {
       IntFunction<Presence> ofSuspect,
       List<Integer> others,
       IntFunction<Presence> ofOther) {
-    List<Presence> all = suspects.stream().map(ofSuspect::apply).toList();
+    Set<Presence> all = EnumSet.noneOf(Presence.class);
+    suspects.forEach(suspect -> all.add(ofSuspect.apply(suspect)));
     return all.contains(Presence.IN_SYNC)
-        || (all.size() > 1
-            && (all.contains(Presence.RUNNING) || all.stream().allMatch(Presence.NO_TRACE::equals))
+        || (suspects.size() > 1
+            && (all.contains(Presence.RUNNING) || all.equals(EnumSet.of(Presence.NO_TRACE)))
             && others.stream().map(ofOther::apply).anyMatch(Presence.AWAY::equals));
   }
 
   /** Of those that the metadata has as replicas now, or of all if the text logs are used. */
   private List<Integer> nodes(List<Integer> replicas) {
-    return replicas.stream()
-        .flatMap(r -> context.replicas().get(r).nodeId().stream())
-        .filter(node -> logged != null || context.cluster().assignedNodes().contains(node))
-        .toList();
+    List<Integer> nodes = new ArrayList<>(replicas.size());
+    for (int r : replicas) {
+      context
+          .replicas()
+          .get(r)
+          .nodeId()
+          .filter(node -> logged != null || context.cluster().assignedNodes().contains(node))
+          .ifPresent(nodes::add);
+    }
+    return nodes;
   }
 }

@@ -103,11 +103,10 @@ public record PartitionContext(
 
   /** Whether the metadata reaches from a leader epoch to the latest that the logs know. */
   public boolean knowsElectionsAfter(int leaderEpoch) {
-    int latest =
-        replicas.stream()
-            .mapToInt(replica -> replica.leaderEpochs().latest().orElse(0))
-            .max()
-            .orElse(0);
+    int latest = 0;
+    for (Replica replica : replicas) {
+      latest = Math.max(latest, replica.leaderEpochs().latest().orElse(0));
+    }
     return cluster.leadership().isWhole()
         && cluster.leadership().knowsElections(leaderEpoch, latest);
   }
@@ -129,11 +128,13 @@ public record PartitionContext(
    * epochs, so the highest counts.
    */
   public int epochAt(long offset) {
-    return IntStream.range(0, replicas.size())
-        .filter(r -> ranges.get(r).covers(offset))
-        .map(r -> replicas.get(r).leaderEpochs().epochAt(offset).orElse(-1))
-        .max()
-        .orElse(-1);
+    int epoch = -1;
+    for (int r = 0; r < replicas.size(); r++) {
+      if (ranges.get(r).covers(offset)) {
+        epoch = Math.max(epoch, replicas.get(r).leaderEpochs().epochAt(offset).orElse(-1));
+      }
+    }
+    return epoch;
   }
 
   /**

@@ -38,6 +38,7 @@ public final class UncontestedCommits {
   /** By the holders of candidates that other replicas lack: where the first of them had ended. */
   private final Map<Integer, Long> firstEnds = new HashMap<>();
 
+  private int furtherWeighed;
   private boolean hasAny;
 
   UncontestedCommits(List<Replica> replicas, PartitionTransactions transactions) {
@@ -57,7 +58,8 @@ public final class UncontestedCommits {
   }
 
   /**
-   * @param fewestWeighed so many transactions are weighed in any case
+   * @param fewestWeighed so many of the later transactions are weighed too. They show that the
+   *     ABORTs of the first ones, however many, do not explain all keys
    */
   void findAmong(KeyHistories histories, long fewestWeighed, KeyProgress progress) {
     for (int key = 0; key < histories.suspects().size(); key++) {
@@ -72,9 +74,10 @@ public final class UncontestedCommits {
               .filter(candidates::to)
               .ifPresent(
                   part -> {
-                    if (mayBeAbortedByKeys(part, record, history)
-                        || weighed.size() < fewestWeighed) {
+                    if (mayBeAbortedByKeys(part, record, history)) {
                       weighed.add(part.firstOffset());
+                    } else if (furtherWeighed < fewestWeighed) {
+                      furtherWeighed += weighed.add(part.firstOffset()) ? 1 : 0;
                     } else {
                       hasAny = true;
                     }

@@ -125,18 +125,21 @@ public final class UnseenRecords {
       if (ofProducer.get(0).before() <= offset + 1 || found.size() == most) {
         break;
       }
-      List<MissedEnd> withRoom =
-          MissedEnd.above(ofProducer, offset + 1).stream()
-              .filter(missed -> hasRoom(missed, offset))
-              .limit(ENDS_TRIED + 1L)
-              .toList();
-      withRoom.stream()
-          .filter(isPossible)
-          .findFirst()
-          .or(() -> withRoom.stream().skip(ENDS_TRIED).findFirst())
+      firstWithRoom(ofProducer, offset, isPossible)
           .ifPresent(missed -> found.putIfAbsent(missed.producerId(), missed.withRecordGone()));
     }
     return List.copyOf(found.values());
+  }
+
+  private Optional<MissedEnd> firstWithRoom(
+      List<MissedEnd> ofProducer, long offset, Predicate<MissedEnd> isPossible) {
+    int tried = 0;
+    for (MissedEnd missed : MissedEnd.above(ofProducer, offset + 1)) {
+      if (hasRoom(missed, offset) && (tried++ == ENDS_TRIED || isPossible.test(missed))) {
+        return Optional.of(missed);
+      }
+    }
+    return Optional.empty();
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.diagnosis.Difference;
@@ -166,13 +167,10 @@ final class KeyLosses {
 
   private void divideByChoice(List<FurtherFindings.Form> forms, IntStream keys) throws IOException {
     Map<Long, LongTable> byChoice = new LinkedHashMap<>();
+    Function<Long, LongTable> newLoss = any -> new LongTable(request.memory(), 1);
     try {
       keys.forEach(
-          key ->
-              byChoice
-                  .computeIfAbsent(
-                      further.setApart(forms, key), any -> new LongTable(request.memory(), 1))
-                  .addRow(key));
+          key -> byChoice.computeIfAbsent(further.setApart(forms, key), newLoss).addRow(key));
       for (LongTable loss : byChoice.values()) {
         chooseExamples(forms, loss);
       }

@@ -23,6 +23,12 @@ public interface ComparisonInParts<R> {
   ComparisonReport compare(List<Path> fetched, Set<TopicPartition> part);
 
   /**
+   * As {@link #compare}, but quicker, and with little more than the findings. If there is an error
+   * or a warning, {@link #compareAgain} must follow.
+   */
+  ComparisonReport compareFirstRead(List<Path> fetched, Set<TopicPartition> part);
+
+  /**
    * Compares the last part again after some of its partitions were fetched anew. The other
    * partitions keep their results, unless a finding can cite the replaced files.
    */

@@ -160,6 +160,10 @@ public final class KeyHistories implements AutoCloseable {
     return Arrays.asList(all);
   }
 
+  public long lastOffsetOf(int key) {
+    return records.get(byKey.getInt(key, LATEST_ROW), OFFSET);
+  }
+
   public Bytes bytesOf(int key) {
     return keyBytes.get(key);
   }

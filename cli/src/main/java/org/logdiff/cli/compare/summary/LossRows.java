@@ -46,8 +46,10 @@ public record LossRows(List<Table> tables, Optional<String> rest, boolean hidesK
     }
     List<Loss> shown = losses.stream().limit(MOST_ROWS).toList();
     Map<List<?>, Table> tables = new LinkedHashMap<>();
+    boolean hidesKeys = false;
     for (Loss loss : shown) {
       LossWords words = new LossWords(loss, keys);
+      hidesKeys |= words.hidesKeys();
       Optional<String> title =
           Optional.of("In " + loss.partition() + ":").filter(any -> namesPartitions);
       tables
@@ -65,9 +67,7 @@ public record LossRows(List<Table> tables, Optional<String> rest, boolean hidesK
                     + Phrases.count(
                         others, "more tombstone or marker.", "more tombstones or markers."))
             .filter(any -> others > 0),
-        shown.stream()
-            .flatMap(loss -> loss.keys().examples().stream())
-            .anyMatch(key -> keys.hides(key.bytes())));
+        hidesKeys);
   }
 
   private static List<Loss> byKind(List<PlacedFinding> findings) {

@@ -24,9 +24,16 @@ public final class LossWords {
   private final Loss loss;
   private final KeyLine keys;
 
+  /** Each of these is read from all markers of the loss. */
+  private final LossDetail.Keys lostKeys;
+
+  private final Optional<String> transactionalId;
+
   public LossWords(Loss loss, KeyLine keys) {
     this.loss = loss;
     this.keys = keys;
+    lostKeys = loss.keys();
+    transactionalId = loss.transactionalId();
   }
 
   List<String> headings() {
@@ -64,7 +71,7 @@ public final class LossWords {
   /** The only deleted key, or the only transactional id. */
   private Optional<String> name() {
     return loss.kind().isMarker()
-        ? loss.transactionalId().map(keys::quoted)
+        ? transactionalId.map(keys::quoted)
         : examples().stream().findFirst().filter(any -> isOne());
   }
 
@@ -107,8 +114,7 @@ public final class LossWords {
     if (!loss.kind().isMarker()) {
       return name.map("key "::concat)
           .orElse(
-              atLeast(loss.keys().isCountExact())
-                  + Phrases.count(loss.keys().count(), "key", "keys"));
+              atLeast(lostKeys.isCountExact()) + Phrases.count(lostKeys.count(), "key", "keys"));
     }
     List<Long> producers = loss.producerIds();
     return name.map((isOne() ? "transaction " : "transactions ")::concat)
@@ -174,7 +180,7 @@ public final class LossWords {
         loss.records()
             .filter(any -> loss.kind().isMarker())
             .map(at -> (at.count() == 1 ? "Record " : "Records ") + range(at));
-    LossDetail.Keys all = loss.keys();
+    LossDetail.Keys all = lostKeys;
     // The count of the others takes the room of one example.
     List<String> names =
         new ArrayList<>(
@@ -213,7 +219,7 @@ public final class LossWords {
             .limit(LossDetail.Keys.MOST_EXAMPLES)
             .flatMap(each -> each.finding().exhibits().stream())
             .toList();
-    return loss.keys().examples().stream()
+    return lostKeys.examples().stream()
         .map(key -> keys.inShort(loss.partition(), key, exhibits))
         .toList();
   }
@@ -224,5 +230,10 @@ public final class LossWords {
 
   private static String range(OffsetRange range) {
     return range.count() == 1 ? Long.toString(range.first()) : range.first() + "-" + range.last();
+  }
+
+  /** Whether {@code --show-keys} would show more. */
+  boolean hidesKeys() {
+    return lostKeys.examples().stream().anyMatch(key -> keys.hides(key.bytes()));
   }
 }
