@@ -117,6 +117,15 @@ class LossLawTest {
         withFurtherMarkers.get() >= count / 3, withFurtherMarkers + " lives had many lost markers");
   }
 
+  /** More transactions were open at once than {@code UncontestedCommits} weighs in any case. */
+  @ParameterizedTest
+  @ValueSource(longs = {41, 2727})
+  void withManyOpenTransactionsOfTheOlderProtocol(long seed) {
+    assertSameAnswer(
+        ManyProducers.in(seed).compare(KNOWLEDGE.get((int) (seed % KNOWLEDGE.size())), WAYS),
+        "seed " + seed);
+  }
+
   @TestFactory
   @Tag(Effort.SLOW)
   Stream<DynamicTest> inAllCaptures() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,21 @@ class RealLivesTest {
     inexact.keySet().removeIf(kind -> kind.startsWith(ClaimCheck.Flaw.SECOND_OF_TWO.name()));
 
     assertEquals(Map.of(), inexact);
+  }
+
+  @Test
+  void noAnswerAboutTheMarkersOfManyProducersDoesHarm() {
+    Tally tally = new Tally();
+    LongStream.iterate(0, seed -> seed + 1)
+        .filter(ManyProducers::losesMarker)
+        .limit(40)
+        .forEach(
+            seed ->
+                tally.add(
+                    seed,
+                    ManyProducers.in(seed),
+                    seed % 2 == 0 ? Knowledge.METADATA : Knowledge.NO_METADATA));
+    assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
   }
 
   /** Doubt does no harm, so it needs a bound of its own. Who lowers a count lowers its ceiling. */

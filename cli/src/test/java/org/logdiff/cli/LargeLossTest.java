@@ -157,7 +157,7 @@ class LargeLossTest {
     return new ObjectMapper().readTree(document().toFile());
   }
 
-  private static String run(int status, Object... arguments) {
+  static String run(int status, Object... arguments) {
     TestConsole test = TestConsole.screen();
     assertEquals(
         status,

@@ -5,41 +5,99 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.generate.GenerateReplicas;
 
-/** The heap that a loss needs does not grow with its keys, nor with their transactions. */
+/** The heap that a loss needs does not grow with its keys, and the answer does not depend on it. */
 class SmallHeapIT {
   @TempDir Path cluster;
   @TempDir Path results;
 
   @Test
   void aChangelogOfTheOlderProtocolHasTheSameAnswerInAnyHeap() throws Exception {
-    GenerateReplicas.generate(
-        GenerateReplicas.options(
-            Stream.concat(
-                    Stream.of(cluster.toString()),
-                    Stream.of(
-                        "--shape outage --records 400000 --partitions 1 --records-per-batch 1 --value-bytes 8 --old-protocol"
-                            .split(" ")))
-                .toArray(String[]::new)));
-    String small = answerIn("48m");
-    assertTrue(small.contains("Broker 2 is wrong"), small);
-    assertFalse(small.contains("at least"), small);
-    assertEquals(answerIn("1g"), small);
+    generate(
+        "--shape outage --records 400000 --partitions 1 --records-per-batch 1 --value-bytes 8 --old-protocol");
+    assertSameInAnyHeap("Broker 2 is wrong", "-t", "store-changelog");
   }
 
-  private String answerIn(String heap) throws IOException, InterruptedException {
+  @Test
+  void thousandsOfLostMarkersHaveTheSameAnswerInAnyHeap() throws Exception {
+    generate(
+        "--shape lost-aborts --records 20000 --producers 4000 --records-per-batch 5 --value-bytes 8");
+    assertSameInAnyHeap("and 19998 more.");
+  }
+
+  @Test
+  void theOffsetsOfManyDeletedGroupsHaveTheSameAnswerInAnyHeap() throws Exception {
+    int groups = 40_000;
+    for (int node = 1; node <= 3; node++) {
+      Path partition =
+          Files.createDirectories(cluster.resolve("kafka" + node + "/__consumer_offsets-0"));
+      try (FileChannel log =
+          FileChannel.open(
+              partition.resolve("00000000000000000000.log"),
+              StandardOpenOption.CREATE,
+              StandardOpenOption.WRITE)) {
+        for (int group = 0; node == 2 && group < groups; group++) {
+          offsetCommit(group).writeFullyTo(log);
+        }
+        offsetCommit(2 * groups).writeFullyTo(log);
+      }
+    }
+    assertSameInAnyHeap(
+        "and 39992 more: --all", "--away", "2", "--no-unclean-election", "--verbose", "-k");
+  }
+
+  /** OffsetCommitKey of version 1, and OffsetCommitValue of version 3. */
+  private static MemoryRecords offsetCommit(int offset) {
+    byte[] group = ("group-" + offset).getBytes(StandardCharsets.UTF_8);
+    ByteBuffer key =
+        ByteBuffer.allocate(group.length + 11)
+            .putShort((short) 1)
+            .putShort((short) group.length)
+            .put(group)
+            .putShort((short) 1)
+            .put((byte) 't');
+    ByteBuffer value = ByteBuffer.allocate(24).putShort((short) 3).putLong(77);
+    return MemoryRecords.withRecords(
+        offset, Compression.NONE, 0, new SimpleRecord(offset, key.array(), value.array()));
+  }
+
+  private void generate(String options) throws IOException {
+    GenerateReplicas.generate(
+        GenerateReplicas.options(
+            Stream.concat(Stream.of(cluster.toString()), Stream.of(options.split(" ")))
+                .toArray(String[]::new)));
+  }
+
+  private void assertSameInAnyHeap(String words, String... options)
+      throws IOException, InterruptedException {
+    String small = answerIn("48m", "2", options);
+    assertTrue(small.contains(words), small);
+    assertFalse(small.matches("(?s).*at least \\d.*"), small);
+    assertEquals(answerIn("1g", "1", options), small);
+  }
+
+  private String answerIn(String heap, String threads, String... options)
+      throws IOException, InterruptedException {
     Path answer = results.resolve(heap);
     ProcessBuilder command =
-        new ProcessBuilder(
-                "bin/logdiff", cluster.toString(), "-t", "store-changelog", "--threads", "2")
+        new ProcessBuilder("bin/logdiff", cluster.toString(), "--threads", threads)
             .redirectErrorStream(true)
             .redirectOutput(answer.toFile());
+    command.command().addAll(List.of(options));
     command.environment().put("LOGDIFF_OPTS", "-Xmx" + heap);
     assertEquals(1, command.start().waitFor(), Files.readString(answer));
     return Files.readString(answer);

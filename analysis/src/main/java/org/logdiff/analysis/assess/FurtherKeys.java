@@ -102,7 +102,10 @@ public final class FurtherKeys {
     return LazyList.concat(parts);
   }
 
-  /** The fingerprints that mute the known findings of a partition; a whole loss needs only one. */
+  /**
+   * The fingerprints that mute the known findings of a partition; a whole loss of keys needs only
+   * one.
+   */
   public static List<String> muting(List<Finding> known, List<Finding> others) {
     Set<String> causes = others.stream().map(FindingGroup::cause).collect(Collectors.toSet());
     return LazyList.concat(
@@ -110,6 +113,7 @@ public final class FurtherKeys {
             .map(
                 group ->
                     group.count() == group.findings().size()
+                            || group.first().key() == null
                             || causes.contains(FindingGroup.cause(group.first()))
                         ? fingerprints(group.findings())
                         : List.of(group.fingerprint()))
@@ -133,6 +137,15 @@ public final class FurtherKeys {
         .forEach(member -> shared.add(member.fingerprint.get()));
     shared.retainAll(findings.stream().map(Finding::fingerprint).collect(Collectors.toSet()));
     return shared;
+  }
+
+  /** Changes a finding and all that it stands for, in a way that keeps their fingerprints. */
+  public static Finding changeAll(Finding example, UnaryOperator<Finding> change) {
+    Finding changed = change.apply(example);
+    return of(example).isEmpty()
+        ? changed
+        : changed.withDetail(
+            changed.detail().with(example.detail().further().map(same -> same, change)));
   }
 
   /** The same findings after a change that their example has had, such as redaction. */

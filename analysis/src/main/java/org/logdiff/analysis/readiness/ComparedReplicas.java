@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Consequence;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.start.PartitionStart;
@@ -211,7 +212,7 @@ record ComparedReplicas(
                 || partitions.stream().anyMatch(each -> each.partition().equals(partition)));
     return new StartReport.ReplicaError(
         partition,
-        finding.withSummary(Shown.partition(partition) + ": " + finding.summary()),
+        withName(partition, finding),
         metadata.replicas(name).size() != 1
             && !isOnAllReplicas
             && preferredLeader(name).filter(node -> node.equals(nodeId)).isPresent());
@@ -234,8 +235,7 @@ record ComparedReplicas(
           selected.add(
               new StartReport.ReplicaError(
                   partition.partition(),
-                  finding.withSummary(
-                      Shown.partition(partition.partition()) + ": " + finding.summary()),
+                  withName(partition.partition(), finding),
                   preferred.isPresent()
                       && finding.replica() != null
                       && concerns(partition, finding, preferred)));
@@ -243,5 +243,10 @@ record ComparedReplicas(
       }
     }
     return selected;
+  }
+
+  private static Finding withName(String partition, Finding example) {
+    String prefix = Shown.partition(partition) + ": ";
+    return FurtherKeys.changeAll(example, each -> each.withSummary(prefix + each.summary()));
   }
 }

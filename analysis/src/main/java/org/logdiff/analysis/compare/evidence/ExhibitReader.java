@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Exhibit;
@@ -75,13 +76,13 @@ public final class ExhibitReader {
     return findings.stream().map(finding -> named(finding, logDirs)).toList();
   }
 
-  private static Finding named(Finding finding, Map<Path, String> logDirs) {
-    return finding
-        .with(finding.timeline(), LazyList.map(finding.exhibits(), each -> named(each, logDirs)))
-        .withDetail(
-            finding
-                .detail()
-                .with(finding.detail().further().map(same -> same, each -> named(each, logDirs))));
+  private static Finding named(Finding example, Map<Path, String> logDirs) {
+    return FurtherKeys.changeAll(
+        example,
+        finding ->
+            finding.with(
+                finding.timeline(),
+                LazyList.map(finding.exhibits(), each -> named(each, logDirs))));
   }
 
   /** Witnesses know only the log dir that they have read. */

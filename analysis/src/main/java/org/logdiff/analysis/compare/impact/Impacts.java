@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.bulk.Scratch;
@@ -57,7 +58,10 @@ public final class Impacts {
     draft.setImpacts(impacts.size() <= MOST_ON_HEAP ? List.copyOf(impacts) : impacts);
     keys.ifPresent(
         decoder ->
-            draft.setFindings(draft.findings().stream().map(f -> decoded(f, decoder)).toList()));
+            draft.setFindings(
+                draft.findings().stream()
+                    .map(example -> FurtherKeys.changeAll(example, each -> decoded(each, decoder)))
+                    .toList()));
   }
 
   private static List<Loss> losses(
@@ -113,12 +117,7 @@ public final class Impacts {
         .orElse(key);
   }
 
-  private static Finding decoded(Finding example, KeyDecoder keys) {
-    Finding finding =
-        example.withDetail(
-            example
-                .detail()
-                .with(example.detail().further().map(same -> same, each -> decoded(each, keys))));
+  private static Finding decoded(Finding finding, KeyDecoder keys) {
     return Optional.ofNullable(finding.key())
         .flatMap(key -> keys.decode(key.bytes()))
         .map(key -> finding.withKey(new KeyEvidence(finding.key().bytes(), key.inWords())))

@@ -10,6 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +23,7 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.NotedHistory;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.CitedFindings;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.model.History;
@@ -146,6 +151,59 @@ class PartitionReadersTest {
     assertEquals(
         List.of(expected),
         result(readers).background().readers().stream().map(GroupStanding::standing).toList());
+  }
+
+  /** The group passes some transactions under the correct leader, and some under the wrong one. */
+  @Test
+  void aGroupStandsToTheExamplesOfManyMarkersAsToEachMarker() {
+    UnaryOperator<String> byEach =
+        steps ->
+            IntStream.range(0, 50)
+                .mapToObj(each -> "p" + each + ": " + steps.replace("#", "" + each) + " | ")
+                .collect(Collectors.joining());
+    History history =
+        History.history(
+            byEach.apply("begin k#")
+                + "away 2 | "
+                + byEach.apply("abort")
+                + "x | clean 1 3 | back 2 | "
+                + byEach.apply("begin j commit")
+                + "wait 9000000 | leader 2 | wait 9000000 | y");
+    List<PartitionEvent> events = new ArrayList<>();
+    PartitionReport listed = compared(history, events);
+    List<PartitionReport> both = new ArrayList<>(List.of(listed));
+    ComparedHistory.report(
+        history.replay(),
+        logDirs -> {
+          NotedHistory.noted(history).apply(logDirs);
+          ComparisonRequest.Builder request = ComparisonRequest.builder();
+          logDirs.forEach(request::broker);
+          both.addAll(
+              Comparison.result(request.build(), Progress.NONE).report().partitions().stream()
+                  .filter(each -> each.topic().equals("foo"))
+                  .toList());
+        });
+    long secondLeadsMs =
+        events.stream().filter(each -> each.leader() == 2).findFirst().orElseThrow().timestampMs();
+    List<List<String>> standings = new ArrayList<>();
+    for (PartitionReport report : both) {
+      Commits readers = new Commits(report, events);
+      readers.accept(position(0, -1, secondLeadsMs - 2_000_000));
+      readers.accept(position(15, -1, secondLeadsMs - 1_000_000));
+      readers.accept(position(15, -1, secondLeadsMs + 1_000_000));
+      readers.accept(position(35, -1, secondLeadsMs + 2_000_000));
+      standings.add(
+          result(readers).background().readers().stream()
+              .map(
+                  each ->
+                      each.standing()
+                          + each.statement()
+                          + new TreeSet<>(CitedFindings.listed(each.fingerprints())))
+              .toList());
+    }
+    assertTrue(both.get(1).findings().size() < listed.findings().size());
+    assertEquals(3, standings.get(0).size(), standings::toString);
+    assertEquals(standings.get(0), standings.get(1));
   }
 
   /**
