@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
@@ -54,6 +55,12 @@ public final class OutcomeDecisions {
 
   /** More open questions about the same keys than this are not tried in all combinations. */
   static final int TRIED_TOGETHER = 6;
+
+  /**
+   * Transactions that share keys can meet in as many ways as there are keys. After so many sets of
+   * them, only a set with a new transaction is tried.
+   */
+  private static final int MOST_SETS = 1000;
 
   /**
    * What was decided of one part.
@@ -248,11 +255,17 @@ public final class OutcomeDecisions {
       return;
     }
     parts.forEach(part -> draft.set(part, ownIsCommit(part)));
-    keys.stream()
-        .map(this::weighedParts)
-        .filter(some -> some.size() >= 2 && some.size() <= TRIED_TOGETHER)
-        .distinct()
-        .forEach(this::tryTogether);
+    Set<List<TransactionPart>> sets = new HashSet<>();
+    Set<TransactionPart> inSets = new HashSet<>();
+    for (KeyEvaluation key : keys) {
+      List<TransactionPart> meeting = weighedParts(key);
+      if (meeting.size() >= 2
+          && meeting.size() <= TRIED_TOGETHER
+          && (inSets.addAll(meeting) || sets.size() < MOST_SETS)
+          && sets.add(meeting)) {
+        tryTogether(meeting);
+      }
+    }
     boolean hasChanged = true;
     for (int round = 0; round < ROUNDS && hasChanged; round++) {
       hasChanged = false;
@@ -303,6 +316,10 @@ public final class OutcomeDecisions {
     return transactions.isGoneSomewhere(part) || isCertainlyLost(part);
   }
 
+  private List<KeyEvaluation> keysToAsk(List<TransactionPart> parts) {
+    return parts.stream().flatMap(part -> keysToAsk(part).stream()).distinct().toList();
+  }
+
   private List<KeyEvaluation> keysToAsk(TransactionPart part) {
     return isDisputable(part) ? keysOfParts.touchedBy(part) : keysOfParts.writtenIn(part);
   }
@@ -320,24 +337,65 @@ public final class OutcomeDecisions {
       return;
     }
     int fewestContradicted = 0;
+    long[] ofKeys = keyFaultsOfEachOutcome(parts);
     for (int bits = 0; bits < 1 << parts.size(); bits++) {
-      OutcomeReading tried = reading;
       int contradicted = 0;
+      long faults = ofKeys[bits];
       for (int i = 0; i < parts.size(); i++) {
         boolean isCommit = (bits & 1 << i) != 0;
-        tried = tried.with(parts.get(i), isCommit);
+
         contradicted += transactions.contradicting(parts.get(i), isCommit);
+        faults += lostMarkers(parts.get(i), isCommit);
       }
-      long faults = faults(tried, parts);
+
       if (faults < fewest || (faults == fewest && contradicted < fewestContradicted)) {
         fewest = faults;
         fewestContradicted = contradicted;
-        best = tried;
+        best = readingOf(parts, bits);
       }
     }
     for (TransactionPart part : parts) {
       draft.set(part, best.isCommitted(part));
     }
+  }
+
+  /**
+   * @param bits bit i is set if part i was committed
+   */
+  private OutcomeReading readingOf(List<TransactionPart> parts, int bits) {
+    OutcomeReading tried = reading;
+    for (int i = 0; i < parts.size(); i++) {
+      tried = tried.with(parts.get(i), (bits & 1 << i) != 0);
+    }
+    return tried;
+  }
+
+  /**
+   * By the bits of {@link #readingOf}. A key is judged only for the outcomes that can matter to it.
+   */
+  private long[] keyFaultsOfEachOutcome(List<TransactionPart> parts) {
+    long[] faults = new long[1 << parts.size()];
+    long[] ofKey = new long[faults.length];
+    List<OutcomeReading> readings =
+        IntStream.range(0, faults.length).mapToObj(bits -> readingOf(parts, bits)).toList();
+    int hiding = maskOf(parts, keysOfParts::mayHideRecord);
+    for (KeyEvaluation key : keysToAsk(parts)) {
+      int mattering = hiding | maskOf(parts, key.unprovenParts()::contains);
+      for (int bits = 0; bits < faults.length; bits++) {
+        if ((bits & ~mattering) == 0) {
+          ofKey[bits] = weights.faults(key, readings.get(bits), key.judge(readings.get(bits)));
+        }
+        faults[bits] += ofKey[bits & mattering];
+      }
+    }
+    return faults;
+  }
+
+  private static int maskOf(List<TransactionPart> parts, Predicate<TransactionPart> isSet) {
+    return IntStream.range(0, parts.size())
+        .filter(i -> isSet.test(parts.get(i)))
+        .map(i -> 1 << i)
+        .sum();
   }
 
   /** Faults among the keys of some parts, and the ends that these would have lost. */
@@ -346,9 +404,7 @@ public final class OutcomeDecisions {
     for (TransactionPart part : parts) {
       faults += lostMarkers(part, tried.isCommitted(part));
     }
-    return faults
-        + weights.faults(
-            parts.stream().flatMap(part -> keysToAsk(part).stream()).distinct().toList(), tried);
+    return faults + weights.faults(keysToAsk(parts), tried);
   }
 
   /**

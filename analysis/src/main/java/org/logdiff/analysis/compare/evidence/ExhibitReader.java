@@ -36,6 +36,10 @@ public final class ExhibitReader {
 
   private final EvidenceView view;
   private final boolean withBytes;
+
+  /** Its buffer is far larger than most batches. */
+  private SegmentCursor cursor;
+
   private final List<String> failures;
   private final Map<Path, String> logDirs;
 
@@ -108,7 +112,8 @@ public final class ExhibitReader {
         if (recent.size() == (withBytes ? RECENT_PLACES_WITH_BYTES : RECENT_PLACES)) {
           recent.remove(recent.keySet().iterator().next());
         }
-        recent.put(place, content(view, exhibit, withBytes));
+        cursor = cursor == null ? new SegmentCursor() : cursor;
+        recent.put(place, content(view, exhibit, withBytes, cursor));
       }
       return exhibit.with(recent.get(place));
     } catch (IOException e) {
@@ -124,13 +129,20 @@ public final class ExhibitReader {
    */
   public static ExhibitContent content(EvidenceView view, Exhibit exhibit, boolean withBytes)
       throws IOException {
+    return content(view, exhibit, withBytes, new SegmentCursor());
+  }
+
+  private static ExhibitContent content(
+      EvidenceView view, Exhibit exhibit, boolean withBytes, SegmentCursor cursor)
+      throws IOException {
     try (ReadOnlyFile file = view.open(exhibit.file())) {
-      return content(file, exhibit.position(), exhibit.length(), withBytes);
+      return content(file, exhibit.position(), exhibit.length(), withBytes, cursor);
     }
   }
 
   private static ExhibitContent content(
-      ReadOnlyFile file, long position, long length, boolean withBytes) throws IOException {
+      ReadOnlyFile file, long position, long length, boolean withBytes, SegmentCursor cursor)
+      throws IOException {
     String digest = new FileDigest().of(file, position, length);
     Optional<Bytes> bytes = Optional.empty();
     if (withBytes && length <= MOST_BYTES) {
@@ -138,12 +150,12 @@ public final class ExhibitReader {
       file.readFully(read, 0, read.length, position);
       bytes = Optional.of(Bytes.copyOf(read));
     }
-    return new ExhibitContent(digest, header(file, position, length), bytes);
+    return new ExhibitContent(digest, header(file, position, length, cursor), bytes);
   }
 
   /** Of a batch that fills the place and whose checksum holds; older messages have no such one. */
-  private static Optional<RecordBatchHeader> header(ReadOnlyFile file, long position, long length)
-      throws IOException {
+  private static Optional<RecordBatchHeader> header(
+      ReadOnlyFile file, long position, long length, SegmentCursor cursor) throws IOException {
     if (length < RecordBatchHeader.SIZE_BYTES) {
       return Optional.empty();
     }
@@ -153,7 +165,7 @@ public final class ExhibitReader {
     if (header.magic() != RecordBatchHeader.MAGIC) {
       return Optional.empty();
     }
-    SegmentCursor cursor = new SegmentCursor();
+
     cursor.open(file, 0, position, position + length, 0);
     boolean isBatch = cursor.next() == SpanKind.BATCH && cursor.length() == length;
     return isBatch ? Optional.of(header) : Optional.empty();

@@ -117,6 +117,11 @@ public final class KeysOfParts {
             .toList();
   }
 
+  /** Whether a part's outcome can matter to keys of which it has no record left. */
+  public boolean mayHideRecord(TransactionPart part) {
+    return IntStream.range(0, Integer.SIZE).anyMatch(replica -> mayHideRecord(part, replica));
+  }
+
   private boolean mayHideRecord(TransactionPart part, int replica) {
     return taken.isOpenQuestion(replica, part) && taken.hidesRecord(part, replica, -1);
   }

@@ -5,7 +5,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
@@ -61,15 +60,18 @@ public final class OutcomeReading {
     return !changed.getOrDefault(part, shared.committed.getOrDefault(part, true));
   }
 
-  /** The parts of which it says ABORT, and of which a replica has data. */
-  Stream<TransactionPart> abortedOn(int replica) {
-    return Stream.concat(
-        shared.abortedByHolders.entrySet().stream()
+  /** Tests the parts of which it says ABORT, and of which a replica has data. */
+  boolean isAnyAbortedOn(int replica, Predicate<TransactionPart> test) {
+    return changed.keySet().stream()
+            .anyMatch(
+                part ->
+                    !isCommitted(part) && (part.holders() & 1 << replica) != 0 && test.test(part))
+        || shared.abortedByHolders.entrySet().stream()
             .filter(entry -> (entry.getKey() & 1 << replica) != 0)
-            .flatMap(entry -> entry.getValue().stream())
-            .filter(part -> !changed.containsKey(part)),
-        changed.keySet().stream()
-            .filter(part -> !isCommitted(part) && (part.holders() & 1 << replica) != 0));
+            .anyMatch(
+                entry ->
+                    entry.getValue().stream()
+                        .anyMatch(part -> !changed.containsKey(part) && test.test(part)));
   }
 
   public OutcomeReading with(TransactionPart part, boolean isCommitted) {

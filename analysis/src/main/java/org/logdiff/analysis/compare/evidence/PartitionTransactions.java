@@ -241,10 +241,12 @@ public final class PartitionTransactions implements Outcomes {
    * data, tombstones may have gone as aborted.
    */
   public Optional<EndMissedByIndex> commitMissedByIndex(int replica, long offset) {
-    return missedByIndex.stream()
-        .filter(missed -> missed.replica() == replica && missed.isCommit())
-        .filter(missed -> offset < missed.endOffset())
-        .findFirst();
+    return missedByIndex.isEmpty()
+        ? Optional.empty()
+        : missedByIndex.stream()
+            .filter(missed -> missed.replica() == replica && missed.isCommit())
+            .filter(missed -> offset < missed.endOffset())
+            .findFirst();
   }
 
   /** A producer's entries in a replica's transaction indexes. */

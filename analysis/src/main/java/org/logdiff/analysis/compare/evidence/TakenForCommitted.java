@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.logdiff.analysis.compare.scan.ProducerSequences;
 import org.logdiff.analysis.compare.scan.RecordGaps;
 import org.logdiff.analysis.replica.key.ReplicaRange;
@@ -82,11 +81,13 @@ final class TakenForCommitted {
   /** Whether one of some parts {@link #isOn} a replica and {@link #hidesRecord} above an offset. */
   boolean isAnyHiding(
       int replica, long offset, OutcomeReading reading, Predicate<TransactionPart> among) {
-    return offset < highestHidden[replica]
-        && Stream.concat(
-                provenAborted.getOrDefault(replica, List.of()).stream(),
-                reading.abortedOn(replica).filter(part -> isOpenQuestion(replica, part)))
-            .anyMatch(part -> hidesRecord(part, replica, offset) && among.test(part));
+    if (offset >= highestHidden[replica]) {
+      return false;
+    }
+    Predicate<TransactionPart> isHiding =
+        part -> among.test(part) && hidesRecord(part, replica, offset);
+    return provenAborted.getOrDefault(replica, List.of()).stream().anyMatch(isHiding)
+        || reading.isAnyAbortedOn(replica, isHiding);
   }
 
   /** Whether a replica has data of a part and takes it for committed, which is not proven. */

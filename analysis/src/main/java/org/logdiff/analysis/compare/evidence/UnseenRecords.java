@@ -38,9 +38,15 @@ public final class UnseenRecords {
   /** By kind and replica. */
   private final Map<List<Object>, Map<Long, List<MissedEnd>>> byProducer = new HashMap<>();
 
+  /** Of those, the producers that can have had a record which is gone everywhere. */
+  private final Map<List<Object>, List<List<MissedEnd>>> withRoom = new HashMap<>();
+
+  private final long highestEndOffset;
+
   UnseenRecords(
       TransactionLedger ledger, List<ReplicaRange> ranges, RecordGaps gaps, TransactionUse use) {
     this.use = use;
+    highestEndOffset = ranges.stream().mapToLong(ReplicaRange::end).max().orElse(0);
     this.ledger = ledger;
     this.ranges = ranges;
     this.gaps = gaps;
@@ -53,8 +59,8 @@ public final class UnseenRecords {
 
   /** Whether a tombstone above an offset can have been anywhere. */
   public boolean hidesTombstone(long offset) {
-    long highest = ranges.stream().mapToLong(ReplicaRange::end).max().orElse(0);
-    return !gaps.within(offset + 1, highest - 1, 1).isEmpty();
+
+    return !gaps.within(offset + 1, highestEndOffset - 1, 1).isEmpty();
   }
 
   /** How many offsets above one, within a replica's log, hold no record on any; exact up to two. */
@@ -83,9 +89,9 @@ public final class UnseenRecords {
    */
   public boolean hasLostWithin(int replica, long offset) {
     long end = ranges.get(replica).end();
-    long highest = ranges.stream().mapToLong(ReplicaRange::end).max().orElse(end);
+
     return !gaps.within(offset + 1, end - 1, 1).isEmpty()
-        && gaps.within(end, highest - 1, 1).isEmpty();
+        && gaps.within(end, highestEndOffset - 1, 1).isEmpty();
   }
 
   /**
@@ -121,7 +127,16 @@ public final class UnseenRecords {
             .ifPresent(missed -> found.put(missed.producerId(), missed));
       }
     }
-    for (List<MissedEnd> ofProducer : all.values()) {
+    List<List<MissedEnd>> producers =
+        !hidesTombstone(offset)
+            ? List.of()
+            : withRoom.computeIfAbsent(
+                List.of(kind, replica),
+                any ->
+                    all.values().stream()
+                        .filter(ends -> ends.stream().anyMatch(missed -> hasRoom(missed, -1)))
+                        .toList());
+    for (List<MissedEnd> ofProducer : producers) {
       if (ofProducer.get(0).before() <= offset + 1 || found.size() == most) {
         break;
       }
