@@ -33,7 +33,8 @@ public record Diagnosis(
     CutOffTails tails =
         new CutOffTails(evidence.context(), details.gaps(), details.outages(), repeated);
 
-    OutcomeDecisions outcomes = new OutcomeDecisions(evidence, tails.explained(details.keys()));
+    OutcomeDecisions outcomes =
+        new OutcomeDecisions(evidence, tails.explained(details.keys()), progress);
     LostEnds lostEnds =
         new LostEnds(evidence.context(), evidence.transactions(), outcomes, details.keys());
     // An offset held a marker or a tombstone, never both: each narrows the other's places.

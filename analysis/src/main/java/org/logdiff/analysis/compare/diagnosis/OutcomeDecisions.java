@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.KeysOfParts;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.OutcomeReading;
@@ -133,7 +134,7 @@ public final class OutcomeDecisions {
   /**
    * @param cutOff offsets of values whose loss a tail that was cut off explains
    */
-  OutcomeDecisions(PartitionEvidence evidence, Set<Long> cutOff) {
+  OutcomeDecisions(PartitionEvidence evidence, Set<Long> cutOff, KeyProgress progress) {
     uncontested = evidence.details().orElseThrow().uncontested();
     draft = new OutcomeReading.Draft(uncontested::contains);
     reading = draft.reading();
@@ -144,7 +145,7 @@ public final class OutcomeDecisions {
     keys = evidence.details().orElseThrow().keys();
     unseen = evidence.details().orElseThrow().unseen();
     outages = evidence.details().orElseThrow().outages();
-    decide();
+    decide(progress);
     List<TransactionPart> byKeysAlone =
         decisions.keySet().stream()
             .filter(
@@ -249,7 +250,7 @@ public final class OutcomeDecisions {
     return transactions.lossesOf(part).stream().anyMatch(PartitionTransactions::isCertain);
   }
 
-  private void decide() {
+  private void decide(KeyProgress progress) {
     List<TransactionPart> parts = openParts();
     if (parts.isEmpty()) {
       return;
@@ -269,10 +270,13 @@ public final class OutcomeDecisions {
     boolean hasChanged = true;
     for (int round = 0; round < ROUNDS && hasChanged; round++) {
       hasChanged = false;
+      KeyProgress ofRound =
+          progress.ofStep("deciding the outcomes, round " + (round + 1), parts.size());
       keyFaults = weights.faults(keys, reading);
       for (TransactionPart part : parts) {
         boolean wasCommit = reading.isCommitted(part);
         decide(part);
+        ofRound.advance(1);
         hasChanged |= wasCommit != reading.isCommitted(part);
       }
     }

@@ -7,6 +7,7 @@ import org.logdiff.analysis.replica.Replica;
 public final class KeyProgress {
   private static final int KEYS_PER_REPORT = 256;
 
+  private final ScanRequest request;
   private final LongConsumer bytes;
   private final long totalBytes;
   private final long totalKeys;
@@ -16,7 +17,13 @@ public final class KeyProgress {
   public KeyProgress(ScanRequest request, String step, long totalKeys) {
     bytes = request.progress().apply(step);
     totalBytes = request.replicas().stream().mapToLong(Replica::sizeBytes).sum();
+    this.request = request;
     this.totalKeys = totalKeys;
+  }
+
+  /** For another step of the same comparison. */
+  public KeyProgress ofStep(String step, long total) {
+    return new KeyProgress(request, step, total);
   }
 
   public void advance(int furtherKeys) {

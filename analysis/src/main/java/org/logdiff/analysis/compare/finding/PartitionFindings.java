@@ -98,7 +98,7 @@ public final class PartitionFindings {
               new MarkersLackedByAll(open, replicas.size()).mark(ofMarkers),
               isKept));
     }
-    all.add(ofMissingSegments());
+
     List<Finding> findings =
         new MarkerLosses(context, request, settled(LazyList.concat(all), notes))
             .examples(List.of());
@@ -121,8 +121,10 @@ public final class PartitionFindings {
     return draft;
   }
 
-  private List<Finding> ofMissingSegments() throws IOException {
-    List<Finding> findings = new ArrayList<>();
+  /**
+   * @param findings those of damage can be about missing segments too
+   */
+  private void addMissingSegments(List<Finding> findings) throws IOException {
     for (int r = 0; r < replicas.size(); r++) {
       for (Entry missing : evidence.missing().get(r)) {
         findings.add(
@@ -133,7 +135,6 @@ public final class PartitionFindings {
     if (context.areAllGiven()) {
       MissingSegmentFinding.join(context.partition(), context.topicId(), findings, replicas.size());
     }
-    return findings;
   }
 
   /** The findings about markers, and those about the examples of each loss of keys. */
@@ -265,6 +266,7 @@ public final class PartitionFindings {
     new OpenOnAll(context, transactions, open, survey.events, request.outlooks())
         .finding()
         .ifPresent(findings::add);
+    addMissingSegments(findings);
     return LazyList.concat(
         List.of(
             findings,

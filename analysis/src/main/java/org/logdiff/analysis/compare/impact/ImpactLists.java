@@ -99,7 +99,7 @@ final class ImpactLists {
     List<String> listed = in.getList(in::getText);
     NamedText statement =
         new NamedText(
-            in.getText(),
+            readTemplate(in),
             in.getList(
                 () -> new NamedText.Name(NamedText.Role.valueOf(in.getText()), in.getText())));
     return new Ranked(
@@ -118,5 +118,9 @@ final class ImpactLists {
   private static Long readOffset(Block in) {
     long offset = in.getLong();
     return offset == NO_OFFSET ? null : offset;
+  }
+
+  private static String readTemplate(Block in) {
+    return in.getText();
   }
 }
