@@ -641,6 +641,11 @@ public final class Stage implements AutoCloseable {
     return new Viewer(bootstrapServers(), control).view(partition, leader, "read_committed");
   }
 
+  /** As {@link #readCommitted}, but the consumer goes on beyond the last stable offset. */
+  public ReplicaView readUncommitted(TopicPartition partition, int leader) throws Exception {
+    return new Viewer(bootstrapServers(), control).view(partition, leader, "read_uncommitted");
+  }
+
   public void closeWriters() {
     writers.values().forEach(Writer::close);
     writers.clear();

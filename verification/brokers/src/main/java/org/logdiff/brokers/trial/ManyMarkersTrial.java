@@ -30,6 +30,7 @@ import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.ReplicaLog;
 import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.Waiting;
+import org.logdiff.brokers.stage.ReplicaView;
 import org.logdiff.brokers.stage.Stage;
 import org.logdiff.brokers.stage.Truth;
 
@@ -105,10 +106,9 @@ public final class ManyMarkersTrial {
     logdiff(
         "--bootstrap-server \"$BOOTSTRAP_SERVER\" --state state.json --away 2 --no-unclean-election -k --keys fetched.txt");
     for (String list : List.of("files.txt", "fetched.txt")) {
-      expect(
-          true,
-          wrong.equals(new HashSet<>(Files.readAllLines(work.resolve(list)))),
-          list + " has exactly those keys");
+      Set<String> listed = new HashSet<>(Files.readAllLines(work.resolve(list)));
+      listed.removeIf(line -> line.startsWith(STUCK + "\t" + Stage.FILLER_KEY));
+      expect(true, wrong.equals(listed), list + " has exactly those keys");
     }
 
     Running script = tools.start("bash plan.sh --execute");
@@ -279,18 +279,24 @@ public final class ManyMarkersTrial {
    * As the lines of {@code --keys}: those whose latest value a consumer does not get from a broker.
    */
   private Set<String> wrongKeys(int broker) throws Exception {
-    Map<String, String> served = new HashMap<>();
+    Set<String> wrong = new HashSet<>();
     for (TopicPartition partition : ALL) {
       stage.lead(partition, broker);
-      stage
-          .readCommitted(partition, broker)
-          .finalState()
-          .forEach((key, value) -> served.put(partition + "\t" + key, value));
+      wrong.addAll(wrongKeys(stage.readCommitted(partition, broker)));
     }
-    return new HashSet<>(
-        Stream.concat(committed.keySet().stream(), served.keySet().stream())
-            .filter(key -> !Objects.equals(committed.get(key), served.get(key)))
-            .toList());
+    // The list also has the keys that differ behind the open transactions.
+    wrong.addAll(wrongKeys(stage.readUncommitted(STUCK, broker)));
+    return wrong;
+  }
+
+  private List<String> wrongKeys(ReplicaView view) {
+    String prefix = view.partition() + "\t";
+    Map<String, String> served = new HashMap<>();
+    view.finalState().forEach((key, value) -> served.put(prefix + key, value));
+    return Stream.concat(committed.keySet().stream(), served.keySet().stream())
+        .filter(
+            key -> key.startsWith(prefix) && !Objects.equals(committed.get(key), served.get(key)))
+        .toList();
   }
 
   private void logdiff(String arguments) throws Exception {
