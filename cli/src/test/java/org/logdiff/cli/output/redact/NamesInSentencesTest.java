@@ -86,8 +86,7 @@ class NamesInSentencesTest {
               "BrokerNames\\..*", // gives node ids, or asks Shown
               "Note.(what|why)", // a report takes them from shownNotes
               "Name.value", // KeyDisclosure hashes the names that were read from keys
-              "ImpactLists.readTemplate", // reads back a template that was checked where it was
-                                          // made
+              "ImpactLists.readTemplate", // was checked before it was stored
               "TextLogFiles.numbered",
               "\\w*Setting.resource", // only the node id of a broker is printed
               "BrokerLogs.(settingsOf|passesOf)|LogDirCheckup.topicIds.ids|RunAnswers.result.wrong", // keys of maps, which are taken for their values
