@@ -59,7 +59,6 @@ public final class UnseenRecords {
 
   /** Whether a tombstone above an offset can have been anywhere. */
   public boolean hidesTombstone(long offset) {
-
     return !gaps.within(offset + 1, highestEndOffset - 1, 1).isEmpty();
   }
 

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KeyListDigest;
@@ -118,7 +119,13 @@ record LossJson(
     List<Finding> findings = group.findings();
     Finding first = group.first();
     Loss loss = new Loss(PlacedFinding.of(report.partition(), findings, assessment));
-    Optional<LossDetail.Keys> keys = keysOf(group);
+    // If its keys are counted with another lost COMMIT, their number is unknown, and not 0.
+    Optional<LossDetail.Keys> keys =
+        keysOf(group)
+            .filter(
+                all ->
+                    all.count() > 0
+                        || !first.detail().has(Detail.Fact.KEYS_FIT_OTHER_TRANSACTIONS));
     String lasting = Aliases.lasting(group);
     return new LossJson(
         report.partition(),
