@@ -1,5 +1,5 @@
 # Set the values in this file, and run: kubectl apply -k deploy --namespace NAMESPACE
-# docs/reference/deployment.md explains the resources.
+# docs/reference/kubernetes.md explains the resources.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

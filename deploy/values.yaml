@@ -1,4 +1,4 @@
-# One release watches one Kafka cluster. docs/reference/deployment.md has examples.
+# One release watches one Kafka cluster. docs/reference/kubernetes.md has examples.
 
 # The Kafka cluster's name in alerts and on the dashboard (the label "run"). Default: the release's name.
 clusterName: ""

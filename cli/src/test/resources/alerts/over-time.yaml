@@ -49,7 +49,7 @@ tests:
                 description: >-
                   Consumers can read wrong records, or get stuck. Do not reassign these partitions, because a new replica can copy the fault.
                   The status page and the report have the repair.
-                runbook_url: docs/reference/alerts.md#kafkareplicaiswrong
+                runbook_url: docs/reference/monitoring.md#kafkareplicaiswrong
               status_page_url: https://logdiff.example.com/
       - alertname: KafkaReplicaIsWrong
         eval_time: 72m
@@ -63,7 +63,7 @@ tests:
               summary: "Kafka cluster orders: broker 3 is out of the ISR, and can miss tombstones of topic users (the first of 4 topics) in 2h 0m 0s."
               <<: &dueText
                 description: Start the broker, or pause compaction with the command from the status page or from logdiff risk --metadata-only.
-                runbook_url: docs/reference/alerts.md#kafkabrokerisabouttomisstombstones
+                runbook_url: docs/reference/monitoring.md#kafkabrokerisabouttomisstombstones
               status_page_url: https://logdiff.example.com/
       - alertname: KafkaBrokerIsAboutToMissTombstones
         eval_time: 30m
@@ -80,7 +80,7 @@ tests:
             exp_annotations:
               summary: "Kafka cluster orders: broker 2 has a stuck transaction in ledger, pay."
               description: The transaction has ended on another replica, and may have been committed. Do not abort it. Compare the replicas.
-              runbook_url: docs/reference/alerts.md#kafkareplicahasstucktransaction
+              runbook_url: docs/reference/monitoring.md#kafkareplicahasstucktransaction
               status_page_url: https://logdiff.example.com/
 
   - name: a finding that was repaired before watch died does not come back

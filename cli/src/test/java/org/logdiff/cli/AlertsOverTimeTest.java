@@ -14,7 +14,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /** What the on-call engineer gets from deploy/alerts.yaml, and when. */
 class AlertsOverTimeTest {
-  private static final String RUNBOOK = "docs/reference/alerts.md";
+  private static final String RUNBOOK = "docs/reference/monitoring.md";
 
   @Test
   void alertsLastUntilTheirCauseIsKnownToHaveEnded() throws Exception {
@@ -31,6 +31,9 @@ class AlertsOverTimeTest {
     JsonNode rules = new ObjectMapper().<JsonNode>valueToTree(document).at("/groups/0/rules");
     List<String> sections =
         Files.readAllLines(Path.of(RUNBOOK)).stream()
+            .dropWhile(line -> !line.equals("## Alerts"))
+            .skip(1)
+            .takeWhile(line -> !line.startsWith("## "))
             .filter(line -> line.startsWith("### "))
             .map(line -> line.substring("### ".length()))
             .toList();

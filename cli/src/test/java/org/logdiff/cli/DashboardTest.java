@@ -36,7 +36,7 @@ class DashboardTest {
 
   @Test
   void eachMetricIsInTheManual() throws IOException {
-    String manual = Files.readString(Path.of("docs/reference/metrics.md"));
+    String manual = Files.readString(Path.of("docs/reference/monitoring.md"));
     assertEquals(
         List.of(),
         Pattern.compile("logdiff_\\w+")

@@ -16,7 +16,7 @@ import org.logdiff.live.state.StoredVerdict.StoredFindings;
 
 /**
  * Decides which stored findings of a partition a new read of its replicas ends. The rows are those
- * of "When a finding ends" in docs/reference/state.md.
+ * of "When a finding ends" in docs/reference/monitoring.md.
  *
  * @param found by the new comparison
  * @param recurrences by fingerprint, for the stored findings that were looked for

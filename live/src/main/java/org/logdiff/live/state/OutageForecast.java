@@ -70,7 +70,7 @@ public record OutageForecast(
 
   /**
    * How far an outage has come, the most urgent first. The rows are those of
-   * docs/reference/state.md.
+   * docs/reference/monitoring.md.
    */
   public enum Stage {
     /** Row a: the time is up, so the replica may already have missed something. */

@@ -1,5 +1,5 @@
 /**
  * What runs on one cluster remember for each other, and what follows from it:
- * docs/reference/state.md.
+ * docs/reference/monitoring.md.
  */
 package org.logdiff.live.state;

@@ -172,7 +172,7 @@ public final class AlarmTrial {
             .formatted(largeBytes, traffic.group(1), fetchedBytes));
   }
 
-  /** As the details of the state file have it (docs/reference/state.md). */
+  /** As the details of the state file have it (docs/reference/monitoring.md). */
   private long fetchedOf(String topic) throws IOException {
     Matcher details =
         Pattern.compile("\\[\"" + topic + "\",0,\"compacted\",\\d+,\\d+,(\\d+)")

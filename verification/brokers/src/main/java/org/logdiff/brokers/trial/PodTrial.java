@@ -47,7 +47,7 @@ public final class PodTrial {
   private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
   private static final List<TopicPartition> BOTH = List.of(PROFILES, LEDGER);
   private static final String CHAPTER = "docs/08-watching.md";
-  private static final String DEPLOYMENT = "docs/reference/deployment.md";
+  private static final String DEPLOYMENT = "docs/reference/kubernetes.md";
   private static final String WARNING = "KafkaBrokerIsAboutToMissTombstones";
   private static final String QUESTION = "Type yes to go on";
   private static final int KEYS = 200;
