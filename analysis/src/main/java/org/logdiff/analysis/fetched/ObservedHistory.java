@@ -9,7 +9,8 @@ import java.util.stream.IntStream;
 import org.logdiff.format.TopicPartition;
 
 /**
- * What logdiff's earlier runs saw of one partition of a running cluster (docs/reference/monitoring.md).
+ * What logdiff's earlier runs saw of one partition of a running cluster
+ * (docs/reference/monitoring.md).
  *
  * @param topicId null before Kafka 2.8
  * @param periods in order of time

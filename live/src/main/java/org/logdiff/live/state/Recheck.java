@@ -8,7 +8,8 @@ import org.logdiff.analysis.fetched.ObservedPeriod;
 
 /**
  * What has happened to a partition since all its replicas were last read, so that its verdict no
- * longer counts. The most urgent reason comes first. The rows are those of docs/reference/monitoring.md.
+ * longer counts. The most urgent reason comes first. The rows are those of
+ * docs/reference/monitoring.md.
  */
 public enum Recheck {
   /** Row a: a replica is back in the ISR after an absence in which it can have missed something. */
