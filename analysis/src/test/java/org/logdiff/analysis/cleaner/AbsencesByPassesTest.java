@@ -36,9 +36,9 @@ import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
 /**
- * The laws against the replay (docs/internals/decisions/0025): where nothing is lost, whatever one
- * replica lacks goes from every other one too, once its own cleaner has made its passes over it;
- * and what is lost shows in a record that no pass takes away.
+ * The laws against the replay (decision 25): where nothing is lost, whatever one replica lacks goes
+ * from every other one too, once its own cleaner has made its passes over it; and what is lost
+ * shows in a record that no pass takes away.
  */
 class AbsencesByPassesTest {
   private static final TopicPartition PARTITION = new TopicPartition("foo", 0);

@@ -22,7 +22,7 @@ import org.logdiff.format.privacy.Shown;
 /**
  * Completes the questions of a run with what follows from the answers that no partition
  * contradicts. None of these answers is recommended: a partition is undecided because the files fit
- * more than one (docs/internals/decisions/0150-no-suggested-answer.md).
+ * more than one (decision 150).
  */
 public final class RunAnswers {
   private static final String AWAY = "--away";
