@@ -24,7 +24,7 @@ class ForecastStepsTest {
   private static final String KUBECTL =
       """
       case $3 in
-        get) printf '%s\\n' 'offsets   __consumer_offsets' 'a.b   <none>' 'a-b   <none>' 'a.b2   <none>' 'orders   other' ;;
+        get) printf '%s\\n' 'offsets   __consumer_offsets' 'a.b   <none>' 'a-b   <none>' 'a.b2   <none>' 'orders   other' 'old   <none>   false' ;;
         annotate) echo "kafkatopic/$6" ;;
         wait) echo "$2" "${@:6}" ;;
       esac
@@ -42,6 +42,11 @@ class ForecastStepsTest {
   @Test
   void aTopicWithoutAResourceNeedsNothing() throws Exception {
     assertEquals("", pause("__transaction_state-0"));
+  }
+
+  @Test
+  void anUnmanagedResourceIsNotWaitedFor() throws Exception {
+    assertEquals("kafka kafkatopic/a.b\n", pause("old-0", "a.b-0"));
   }
 
   private String pause(String... partitions) throws Exception {

@@ -90,7 +90,7 @@ record PauseWords(Subject subject) {
   Advice pauseReconciliation() {
     return new AdviceBuilder("Pause Strimzi's reconciliation of " + subject.topics())
         .say(
-            "The evidence shows Strimzi. Its Topic Operator reverts settings that are changed outside a KafkaTopic, and expects the number of replicas that the KafkaTopic has. This command annotates the KafkaTopic of each topic that has one, and waits until the operator has seen that.",
+            "The evidence shows Strimzi. Its Topic Operator reverts settings that are changed outside a KafkaTopic, and expects the number of replicas that the KafkaTopic has. This command annotates the KafkaTopic of each topic that the operator manages, and waits until the operator has seen that.",
             annotate(ANNOTATION + "=true")
                 .and(
                     "-o name",
@@ -112,13 +112,15 @@ record PauseWords(Subject subject) {
   /**
    * A topic's name, such as __consumer_offsets, need not be a valid name of a resource. A
    * KafkaTopic manages the topic of its {@code spec.topicName}, or else the topic of its own name.
+   * With strimzi.io/managed=false it manages none, and never gets the condition
+   * ReconciliationPaused.
    */
   private Command annotate(String annotation) {
     return Command.of(
             KUBECTL,
             "get kafkatopics --no-headers",
-            "-o custom-columns=:.metadata.name,:.spec.topicName",
-            "| awk '{ print \"=\" ($2 == \"<none>\" ? $1 : $2) \"=\" $1 }'",
+            "-o 'custom-columns=:.metadata.name,:.spec.topicName,:.metadata.annotations.strimzi\\.io/managed'",
+            "| awk '$3 != \"false\" { print \"=\" ($2 == \"<none>\" ? $1 : $2) \"=\" $1 }'",
             "| grep -F")
         .and(
             subject.topicNames().stream()

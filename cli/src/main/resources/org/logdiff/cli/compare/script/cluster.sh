@@ -11,6 +11,9 @@ left_out=0
 
 say() { printf '%s\n' "$*"; }
 
+# This ends only the shell that calls it. So it must not run inside $(...) or a pipeline, and a
+# background job is started with in_background. Where "if", "!" or "||" tests a function, bash ignores
+# "set -e" in all of that function, which must then check each command itself.
 stop() {
   if "$acts"; then say "Stopped: $*" >&2; else say "As the cluster is now, it would stop here: $*" >&2; fi
   exit 1
@@ -39,9 +42,25 @@ confirm() {
 # has LIST ID: whether a list of broker ids such as 1,2,3 has this one.
 has() { [[ ",$1," == *",$2,"* ]]; }
 
-# Some distributions leave out the .sh.
-tool() {
-  command -v "$1.sh" || command -v "$1" ||
+# in_background COMMAND...: runs up to four commands at a time. join_background must follow.
+background=()
+in_background() {
+  "$@" &
+  background+=($!)
+  ((${#background[@]} < 4)) || join_background
+}
+
+# A "wait" without a process id succeeds even if a job has failed.
+join_background() {
+  local job has_failed=false
+  for job in ${background[@]+"${background[@]}"}; do wait "$job" || has_failed=true; done
+  background=()
+  ! "$has_failed" || stop 'a check in the background has failed, so its result is unknown.'
+}
+
+# Sets "program" to the path of one of Kafka's tools. Some distributions leave out the .sh.
+find_tool() {
+  program=$(command -v "$1.sh" || command -v "$1") ||
     stop "$1.sh is not on the PATH. Add the bin directory of Kafka to it."
 }
 
@@ -50,9 +69,9 @@ option() { if ((tools_version >= 402)); then say "$2"; else say "$1"; fi; }
 
 # Sets the array "call" to a tool, the cluster's address and the client's properties.
 prepare_call() {
-  local path config=--command-config
-  path=$(tool "$1")
-  call=("$path")
+  local program config=--command-config
+  find_tool "$1"
+  call=("$program")
   case $1 in
     kafka-cluster)
       call+=(cluster-id)
@@ -93,19 +112,19 @@ stop_after() {
 
 # Before 3.2 the console producer ignores null.marker (KIP-810), and writes the marker as a value.
 check_version() {
-  local path major minor pattern=$'(^|\n)([0-9]+)\\.([0-9]+)\\.[0-9]+(-ccs|-ce)?'
-  path=$(tool kafka-console-producer)
-  if ! "$path" --version </dev/null >"$work/out" 2>"$work/err" ||
+  local program major minor pattern=$'(^|\n)([0-9]+)\\.([0-9]+)\\.[0-9]+(-ccs|-ce)?'
+  find_tool kafka-console-producer
+  if ! "$program" --version </dev/null >"$work/out" 2>"$work/err" ||
     ! [[ $(<"$work/out") =~ $pattern ]]; then
     show_failure "$work/out" "$work/err"
-    stop "$path --version does not tell a version. Kafka's tools 3.2 or later are needed."
+    stop "$program --version does not tell a version. Kafka's tools 3.2 or later are needed."
   fi
   major=${BASH_REMATCH[2]} minor=${BASH_REMATCH[3]}
   # Confluent Platform 7.2 is Kafka 3.2, and 8.0 is 4.0.
   [ -z "${BASH_REMATCH[4]}" ] || major=$((major - 4))
   tools_version=$((major * 100 + minor))
   ((tools_version >= 302)) ||
-    stop "$path is older than Kafka 3.2. Put newer tools on the PATH; they work with older brokers."
+    stop "$program is older than Kafka 3.2. Put newer tools on the PATH; they work with older brokers."
 }
 
 check_cluster() {

@@ -65,11 +65,12 @@ select_keys() {
 }
 
 produce() {
-  local fact
-  for fact in $(needed_facts); do
+  local fact facts
+  facts=$(needed_facts) || stop 'the list of checks cannot be read, so no tombstone was written.'
+  for fact in $facts; do
     grep -qx "$fact" "$work/facts" || stop "the check $fact was skipped, so no tombstone was written."
   done
-  LC_ALL=C awk -F '\t' -v topic="$1" '$1 "" == topic && $2 != "-"' "$work/keys" >"$work/lines"
+  LC_ALL=C awk -F '\t' -v topic="$1" '$1 "" == topic && $2 != "-"' "$work/keys" >"$work/lines" || return
   if ! run_writer <"$work/lines"; then
     show_failure "$work/out" "$work/err"
     ! is_denied || say "This client lacks the ACL Write on topic $1." >&2
@@ -78,9 +79,9 @@ produce() {
 }
 
 run_writer() {
-  local path
-  path=$(tool kafka-run-class) || exit 1
-  "$path" "$work/WriteTombstones.java" "$BOOTSTRAP_SERVER" "${COMMAND_CONFIG:-/dev/null}" \
+  local program
+  find_tool kafka-run-class
+  "$program" "$work/WriteTombstones.java" "$BOOTSTRAP_SERVER" "${COMMAND_CONFIG:-/dev/null}" \
     >"$work/out" 2>"$work/err"
 }
 

@@ -223,13 +223,13 @@ step() {
     set -e
     left_out=0
     "$@"
-    ((left_out == 0)) || exit 4
+    say "$left_out" >"$work/left-out"
   )
   status=$?
   set -e
-  if ((status == 0)); then
+  if ((status == 0)) && [ "$(<"$work/left-out")" = 0 ]; then
     is_repeated "$1" || [[ $1 == remark || $1 == for_owners ]] || mark_done "$step"
-  elif ((status == 4)) || ! "$acts"; then
+  elif ((status == 0)) || ! "$acts"; then
     left_out=1
   else
     exit 1

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash disable=SC2154,SC2034,SC2016
 # ---- Moving leaders and rebuilding replicas. Each step reads the present state first, and takes the
 # lists of replicas from the cluster.
 
@@ -306,8 +306,8 @@ rebuild_by_reassignment() {
   throttle_broker "$broker"
   if [ -n "$throttle" ]; then check_unchanged "$work/rows"; fi
   rm -f "$state/dropped"
-  awk -v step="$PLAN_ID $step" 'FILENAME == ARGV[1] { id[$1] = $2; next }
-    { print $1, $2, id[$1], $3, $4, $5, step }' "$work/topics" "$work/record" | keep rebuild
+  keep rebuild awk -v step="$PLAN_ID $step" 'FILENAME == ARGV[1] { id[$1] = $2; next }
+    { print $1, $2, id[$1], $3, $4, $5, step }' "$work/topics" "$work/record"
   if [ -s "$work/fewer" ]; then
     reassign "$work/fewer"
     await "broker $broker is no replica" is_assigned "$work/fewer"

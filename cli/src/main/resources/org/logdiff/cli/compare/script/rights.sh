@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2154,SC2034
 # ---- Checking the ACLs before anything is changed. No tool lists a client's own rights. So each
 # right is tried with a request that only reads, or that a broker rejects as invalid after it has
 # authorized it (KafkaApis and ControllerApis, Kafka 3.9.1).
@@ -42,10 +42,11 @@ show_needed_rights() {
 # kafka-topics.sh does not say for which topic it was denied.
 stop_without_describe_configs() {
   local topic
-  cat "$work/expected" "$work/also" | while read -r topic _; do
+  cat "$work/expected" "$work/also" >"$work/described"
+  while read -r topic _; do
     try_kafka kafka-configs --describe --entity-type topics --entity-name "$topic" ||
       ! is_denied || say "$topic"
-  done >"$work/denied"
+  done <"$work/described" >"$work/denied"
   show_needed_rights
   stop "this client lacks the ACL DescribeConfigs on topic $(topic_names "$work/denied")."
 }
@@ -77,20 +78,35 @@ try_right() {
   esac
 }
 
+# Looks for the tools that try or use the needed rights, so that none is missed after the first change.
+check_tools() {
+  local operation topic names name program
+  while read -r operation topic; do
+    case $operation,$topic in
+      Describe,-) names='reassign-partitions log-dirs' ;;
+      Alter,-) names='reassign-partitions leader-election' ;;
+      Read,*) names=transactions ;;
+      Write,*) names='console-consumer get-offsets' ;;
+      *) names=configs ;;
+    esac
+    for name in $names; do find_tool "kafka-$name"; done
+  done <"$work/needed"
+}
+
 # Tries four rights at a time, and stops with a list of all that are missing.
 check_rights() {
   local operation topic any settings count=0
   needed_rights >"$work/needed"
   [ -s "$work/needed" ] || return 0
+  check_tools
   read -r any _ <"$work/expected"
   : >"$work/missing"
   while read -r operation topic; do
     settings=$(configs_of "$topic")
     count=$((count + 1))
-    try_apart "$work/right-$count" "$operation" "$topic" "$settings" "$any" >>"$work/missing" &
-    ((count % 4)) || wait
-  done <"$work/needed"
-  wait
+    in_background try_apart "$work/right-$count" "$operation" "$topic" "$settings" "$any"
+  done <"$work/needed" >>"$work/missing"
+  join_background
   [ -s "$work/missing" ] || return 0
   say 'This client lacks these ACLs:' >&2
   sort "$work/missing" | show_rights

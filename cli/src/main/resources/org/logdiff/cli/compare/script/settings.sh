@@ -144,7 +144,7 @@ set_throttle() {
   [ "$1" = brokers ] || value="[${earlier:+$earlier,}$4]"
   say "$1 $2 $3 $earlier" | remember throttle 3
   try_kafka kafka-configs --alter --entity-type "$1" --entity-name "$2" --add-config "$3=$value" && return
-  if is_denied || tool_said 'All sensitive broker config'; then keep throttle <"$work/throttle"; fi
+  if is_denied || tool_said 'All sensitive broker config'; then keep throttle cat "$work/throttle"; fi
   stop_after kafka-configs --alter --entity-type "$1" --entity-name "$2"
 }
 
@@ -182,7 +182,7 @@ remove_throttle() {
         stop_after kafka-configs --alter --entity-type "$type" --entity-name "$name"
     fi
   done <"$state/throttle"
-  keep throttle </dev/null
+  keep throttle true
 }
 
 # A broker validates its own settings before the ACLs are checked, so an invalid request shows
@@ -201,31 +201,43 @@ PAUSE_ANNOTATION=strimzi.io/pause-reconciliation
 kube() {
   kubectl --namespace "$@" </dev/null >"$work/out" 2>"$work/err" || {
     show_failure "$work/out" "$work/err"
-    stop "kubectl $2 failed. It needs the rights get, list, watch and patch on kafkatopics in the namespace $1."
+    ! tool_said 'forbidden' ||
+      stop "kubectl $2 was denied access. It needs the rights get, list, watch and patch on kafkatopics in the namespace $1."
+    ! tool_said 'timed out waiting for the condition' ||
+      stop "Strimzi's Topic Operator has not confirmed the pause of ${*: -1}. Check that the operator is running, and that the resource's label strimzi.io/cluster names this cluster. Then run this again."
+    stop "kubectl $2 failed."
   }
 }
 
 # annotate_resources FILE: pauses the KafkaTopic of each topic in the file. One with another topic id
 # belongs to another Kafka cluster. One that somebody else has paused is left alone.
+# The operator changes nothing for a resource with strimzi.io/managed=false, or for the younger of two
+# resources of one topic, whose status has the reason ResourceConflict. Neither gets the condition
+# ReconciliationPaused (BatchingTopicController.updateStatusForSuccess, since Strimzi's pull request
+# 10481 of August 2024, and validateSingleManagingResource).
 annotate_resources() {
-  local topic name earlier
+  local topic name role earlier
   kube "$TOPIC_NAMESPACE" get kafkatopics.kafka.strimzi.io --output \
-    'jsonpath={range .items[*]}{.metadata.name}|{.spec.topicName}|{.status.topicId}|{.metadata.annotations.strimzi\.io/pause-reconciliation}{"\n"}{end}'
+    'jsonpath={range .items[*]}{.metadata.name}|{.spec.topicName}|{.status.topicId}|{.metadata.annotations.strimzi\.io/pause-reconciliation}|{.metadata.annotations.strimzi\.io/managed}|{.status.conditions[*].reason}{"\n"}{end}'
   among "$1" "$work/topics" | awk 'FILENAME == "-" { id[$1] = $2; next }
     { split($0, field, "|"); topic = field[2] == "" ? field[1] : field[2] }
     topic in id && (field[3] == "" || field[3] == id[topic]) {
-      print topic, field[1], field[4]
+      role = field[5] == "false" ? "unmanaged" : field[6] == "ResourceConflict" ? "conflicting" : "managing"
+      print topic, field[1], role, field[4]
       found[topic]
     }
     END { for (topic in id) if (!(topic in found)) print topic, "-" }' - "$work/out" >"$work/resources"
-  while read -r topic name earlier; do
+  while read -r topic name role earlier; do
     if [ "$name" = - ]; then
       say "  $topic: no KafkaTopic in the namespace $TOPIC_NAMESPACE manages this topic"
+    elif [ "$role" = unmanaged ]; then
+      say "  $topic: KafkaTopic $name has strimzi.io/managed=false, so the operator reverts nothing for it"
     elif [ "$earlier" != true ]; then
       say "  $topic: KafkaTopic $name gets $PAUSE_ANNOTATION=true"
       say "$topic $TOPIC_NAMESPACE $name $earlier" | remember resources 3
       kube "$TOPIC_NAMESPACE" annotate --overwrite "kafkatopics.kafka.strimzi.io/$name" "$PAUSE_ANNOTATION=true"
-      kube "$TOPIC_NAMESPACE" wait --for=condition=ReconciliationPaused --timeout=5m "kafkatopics.kafka.strimzi.io/$name"
+      [ "$role" = conflicting ] ||
+        kube "$TOPIC_NAMESPACE" wait --for=condition=ReconciliationPaused --timeout=5m "kafkatopics.kafka.strimzi.io/$name"
     fi
   done <"$work/resources"
 }

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash disable=SC2154,SC2034,SC2016
 # ---- The state directory. All scripts for one cluster share it, so that the last round of a repair
 # can undo what the first has changed:
 #   done       PLAN_ID STEP, for each step that is done
@@ -16,22 +16,22 @@ STATE_FILES=('done' topics repairing order paused resources throttle)
 is_done() { grep -qxF "$PLAN_ID $1" "$state/done"; }
 mark_done() { ! "$acts" || say "$PLAN_ID $1" >>"$state/done"; }
 
-# keep NAME: replaces a file of $state with standard input, wholly or not at all.
+# keep NAME COMMAND...: replaces a file of $state with the command's output, wholly or not at all.
 keep() {
-  cat >"$state/$1.new"
+  "${@:2}" >"$state/$1.new"
   mv "$state/$1.new" "$state/$1"
 }
 
 # remember NAME COLUMNS: adds the rows on standard input to a file of $state. A row whose first
 # COLUMNS fields are there already is dropped, so the file keeps the state before the first round.
 remember() {
-  awk -v columns="$2" '{ key = ""; for (i = 1; i <= columns; i++) key = key " " $i } !seen[key]++' \
-    "$state/$1" - | keep "$1"
+  keep "$1" awk -v columns="$2" \
+    '{ key = ""; for (i = 1; i <= columns; i++) key = key " " $i } !seen[key]++' "$state/$1" -
 }
 
 # forget NAME TOPICS: takes the rows of these topics out of a file of $state.
 forget() {
-  awk 'FILENAME == ARGV[1] { ours[$1]; next } !($1 in ours)' "$2" "$state/$1" | keep "$1"
+  keep "$1" awk 'FILENAME == ARGV[1] { ours[$1]; next } !($1 in ours)' "$2" "$state/$1"
 }
 
 # Notes the partitions of this plan, before its first change.
@@ -112,7 +112,7 @@ open_state() {
   if [ -s "$state/topics" ] && [ "$(cat "$state/cluster")" != "$cluster" ]; then
     stop "$kept holds unfinished work on another cluster. Set STATE_DIR to another directory."
   fi
-  say "$cluster" | keep cluster
+  keep cluster say "$cluster"
   [ ! -s "$state/rebuild" ] || awk '{ print $1, $3 }' "$state/rebuild" >>"$work/expected"
   cp "$state/topics" "$work/also"
 }

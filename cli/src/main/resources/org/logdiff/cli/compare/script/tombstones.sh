@@ -171,20 +171,18 @@ read_range() {
 # Reads each range TOPIC PARTITION FROM END of a file. One consumer can seek in one partition only,
 # so four run at a time.
 read_ranges() {
-  local topic partition from end running=0
-  tool kafka-console-consumer >/dev/null
+  local topic partition from end
   while read -r topic partition from end; do
     : >"$work/$topic-$partition.records"
     : >"$work/$topic-$partition.err"
     if ((end > from)); then
       say -1 >"$work/$topic-$partition.next"
-      read_range "$topic" "$partition" "$from" "$end" &
-      ((++running % 4)) || wait
+      in_background read_range "$topic" "$partition" "$from" "$end"
     else
       say "$end" >"$work/$topic-$partition.next"
     fi
   done <"$1"
-  wait
+  join_background
 }
 
 # No consumer shows transaction markers. The last offsets are taken for markers only if the
@@ -229,12 +227,13 @@ check_not_written_since() {
   done <"$work/before"
 }
 
+# A line that a full disk has cut short would be written as a value.
 produce() {
   local property
   prepare_call kafka-console-producer
   property=$(option --property --reader-property)
   LC_ALL=C awk -F '\t' -v topic="$1" -v null="$null" '$1 "" == topic { print $5 "\t" null }' \
-    "$work/keys" >"$work/lines"
+    "$work/keys" >"$work/lines" || return
   # With --sync it ends at the first record that fails. Each record would then wait a second for
   # others, which is this tool's default of linger.ms (ConsoleProducer, Kafka 3.9.1).
   if ! "${call[@]}" --topic "$1" --sync --request-required-acks all \

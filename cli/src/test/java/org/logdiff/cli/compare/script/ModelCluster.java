@@ -69,6 +69,9 @@ final class ModelCluster {
   String version = "4.4.0";
   String annotation = "";
 
+  /** The KafkaTopic's annotation strimzi.io/managed and the reason of its condition. */
+  String resourceStatus = "|";
+
   /** A topic's only partition. A record that is null stands for a transaction marker. */
   static final class Topic {
     final Map<String, String> settings =
@@ -318,10 +321,17 @@ final class ModelCluster {
   private Answer kubectl(List<String> words) {
     String last = words.get(words.size() - 1);
     if (words.contains("get")) {
-      return Answer.of("foo||id-of-another|\nresource|foo|id-of-foo|" + annotation + "\n");
+      return Answer.of(
+          "foo||id-of-another|||\nresource|foo|id-of-foo|"
+              + annotation
+              + "|"
+              + resourceStatus
+              + "\n");
     }
     if (words.contains("wait")) {
-      return Answer.of("");
+      return resourceStatus.equals("|")
+          ? Answer.of("")
+          : Answer.failed("error: timed out waiting for the condition on kafkatopics/resource");
     }
     annotation = last.endsWith("-") ? "" : last.substring(last.indexOf('=') + 1);
     return change("annotate " + words.get(words.size() - 2).replaceAll(".*/", ""));

@@ -342,6 +342,33 @@ class PlanScriptTest {
     assertEquals("", cluster.annotation);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "false|, 0, has strimzi.io/managed=false",
+    "|ResourceConflict, 0, is reconciled again",
+    "|KafkaError, 1, has not confirmed the pause of kafkatopics.kafka.strimzi.io/resource"
+  })
+  void itWaitsOnlyForAKafkaTopicThatTheOperatorReconciles(String resource, int status, String said)
+      throws Exception {
+    writeScriptUnderStrimzi();
+    tools.environment.put("TOPIC_NAMESPACE", "kafka");
+    cluster.resourceStatus = resource;
+    execute().ends(status, said).never("needs the rights");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"cluster", "topics", "configs", "transactions", "log-dirs", "leader-election"})
+  void aMissingToolStopsItOnceAndBeforeAnyChange(String tool) throws Exception {
+    Files.delete(tools.file("bin/kafka-" + tool + ".sh"));
+    assertEquals(
+        List.of(
+            "Stopped: kafka-%s.sh is not on the PATH. Add the bin directory of Kafka to it."
+                .formatted(tool)),
+        execute().ends(1).said().lines().toList());
+    assertEquals(List.of(), cluster.changes);
+  }
+
   /** One cluster refuses each reassignment, the other only one that drops a replica. */
   @ParameterizedTest
   @ValueSource(ints = {0, 3})

@@ -181,6 +181,22 @@ class RemedyScriptTest {
     run().ends(2 - producers, producers == 1 ? "could not be read" : "read back");
   }
 
+  /** The awk that looks for new values reads to the end, but cannot write what it has found. */
+  @Test
+  void nothingIsWrittenAfterACheckHasFailedInTheBackground() throws Exception {
+    prepare(keys("user-17"));
+    foo.write(Bytes.ofUtf8("user-17").toArray(), "new");
+    tools.environment.put(
+        "BASH_ENV",
+        Files.writeString(
+                tools.file("full-disk"),
+                "awk() { [[ $* == */foo-0.pipe ]] || { command awk \"$@\"; return; };"
+                    + " command awk \"$@\" >/dev/null; return 2; }")
+            .toString());
+    run().ends(1, "a check in the background has failed");
+    assertEquals(List.of(), deleted());
+  }
+
   @Test
   void aWriteThatCameBetweenIsReportedAndSaved() throws Exception {
     prepare(keys("user-17"));
