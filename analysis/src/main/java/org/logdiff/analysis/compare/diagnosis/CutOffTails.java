@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
@@ -13,7 +12,6 @@ import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
-import org.logdiff.analysis.compare.evidence.Presence;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.compare.scan.RecordGaps;
 import org.logdiff.analysis.replica.LeaderEpochs;
@@ -55,12 +53,14 @@ public final class CutOffTails {
   private final RecordGaps gaps;
   private final Outages outages;
   private final RepeatedKeys repeated;
+  private final TruncationTraces truncations;
 
   CutOffTails(PartitionContext context, RecordGaps gaps, Outages outages, RepeatedKeys repeated) {
     this.repeated = repeated;
     this.outages = outages;
     this.context = context;
     this.gaps = gaps;
+    truncations = new TruncationTraces(context, outages);
   }
 
   /**
@@ -89,7 +89,7 @@ public final class CutOffTails {
     long cut = context.startOfEpoch(context.epochAt(offset) + 1);
     return context.cluster().isOnZooKeeper()
         && cut != Long.MAX_VALUE
-        && showTruncation(difference.losers(), offset)
+        && truncations.showOn(difference.losers(), offset)
         && !difference.holders().allMatch(outages.above(offset)::isShownAway)
         && mayHaveCleanedBeyond(difference.losers(), offset, cut);
   }
@@ -200,13 +200,8 @@ public final class CutOffTails {
     boolean isAsLikely =
         (epoch >= 0 && context.isUncleanElectionSetTo(true))
             || losers.size() < blamedByMissedTombstone(value)
-            || holders(value)
-                .anyMatch(
-                    r ->
-                        outages.lastStopOffset(r).equals(OptionalLong.of(cut))
-                            && context.replicas().get(r).leaderEpochs().nextStartAbove(cut - 1)
-                                == cut)
-            || showTruncation(losers, offset);
+            || holders(value).anyMatch(r -> truncations.seemsElectedAt(r, cut, offset))
+            || truncations.showOn(losers, offset);
     return isAsLikely && hasGap(offset, Long.MAX_VALUE) ? Sign.AS_LIKELY : Sign.POSSIBLE;
   }
 
@@ -219,15 +214,6 @@ public final class CutOffTails {
         holders(value)
             .allMatch(r -> context.isBehind(r) || outages.above(value.offset()).isShownAway(r));
     return holders(value).filter(r -> !areAllAway || !context.isBehind(r)).count();
-  }
-
-  /** One of them does, and each that does not can have restarted or copied that log since. */
-  private boolean showTruncation(List<Integer> losers, long offset) {
-    List<Integer> without =
-        losers.stream().filter(r -> !seemsTruncated(context.replicas().get(r), offset)).toList();
-    return without.size() < losers.size()
-        && without.stream()
-            .allMatch(r -> outages.above(offset).presence(r).compareTo(Presence.UNKNOWN) >= 0);
   }
 
   /**
@@ -274,20 +260,6 @@ public final class CutOffTails {
     long lastStop = outages.lastStopOffset(r).orElse(Long.MAX_VALUE);
     return entry.startOffset() == context.startOfEpoch(entry.epoch())
         && (entry.startOffset() == lastStop || (entry.startOffset() < lastStop && !hasLoserRun));
-  }
-
-  /**
-   * A truncation leaves a producer snapshot where the later epoch begins, as a restart does, and
-   * sets the cleaner's checkpoint back. Source: {@code UnifiedLog.truncateTo}, {@code
-   * LogManager.truncateTo}, Kafka 4.4.0.
-   */
-  private static boolean seemsTruncated(Replica replica, long aboveOffset) {
-    return replica.cleanedTo().orElse(Long.MAX_VALUE) <= aboveOffset
-        || replica.snapshots().stream()
-            .map(Replica.SnapshotAt::offset)
-            .filter(
-                at -> at > aboveOffset && at < replica.logEndOffset() && !replica.isSegmentBase(at))
-            .anyMatch(at -> replica.leaderEpochs().nextStartAbove(at - 1) == at);
   }
 
   private boolean mayHaveCleanedBeyond(List<Integer> losers, long offset, long cutOffset)

@@ -18,6 +18,7 @@ import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.compare.evidence.Presence;
+import org.logdiff.analysis.compare.evidence.RollingRestart;
 import org.logdiff.analysis.compare.evidence.TransactionUse;
 import org.logdiff.analysis.compare.evidence.UnseenRecords;
 import org.logdiff.analysis.compare.scan.KeyRecord;
@@ -36,7 +37,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * nothing shows is told first; a tie is disputed-value. Compaction can erase every trace of a
  * transaction. So a missed ABORT is considered wherever the partition, its snapshots or the
  * coordinator's log show transactions in it. If the coordinator's log shows only others, it is
- * considered where it takes fewer such outages.
+ * considered where it takes fewer such outages. A {@link RollingRestart} is no sign of an outage.
  */
 final class MissedAborts {
 
@@ -49,6 +50,7 @@ final class MissedAborts {
   private final OutcomeReading reading;
   private final Function<KeyEvaluation, List<TransactionPart>> undecided;
   private final Outages outages;
+  private final RollingRestart restart;
   private final TransactionUse use;
 
   /**
@@ -63,6 +65,7 @@ final class MissedAborts {
     this.reading = reading;
     this.undecided = undecided;
     outages = evidence.details().orElseThrow().outages();
+    restart = new RollingRestart(evidence.context());
     use = evidence.details().orElseThrow().transactionUse();
   }
 
@@ -107,8 +110,10 @@ final class MissedAborts {
             .isPresent()) {
       Outages.Miss miss = outages.above(difference.offset());
       boolean isLessLikely =
-          miss.needsRaisedRetention(difference.losers(), difference.holders().boxed().toList())
-              && difference.holders().allMatch(miss::isShownAway);
+          (miss.needsRaisedRetention(difference.losers(), difference.holders().boxed().toList())
+                  && difference.holders().allMatch(miss::isShownAway))
+              || (difference.losers().size() > difference.holders().count()
+                  && restart.explainsAbsencesOf(difference.losers(), difference.offset()));
       return difference.losers().stream()
           .map(
               loser ->

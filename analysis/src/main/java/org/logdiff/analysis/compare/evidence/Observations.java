@@ -143,7 +143,8 @@ public final class Observations {
 
   /** Whether a node was seen outside the ISR for long enough, and late enough for an offset. */
   boolean wasSeenAway(int node, long offset, int epoch) {
-    return !seenAbsences(node, Math.max(0, firstPeriod(offset, epoch))).isEmpty();
+    return history != null
+        && !seenAbsences(node, Math.max(0, firstPeriod(offset, epoch))).isEmpty();
   }
 
   private List<ObservedAbsence> seenAbsences(int node, int first) {

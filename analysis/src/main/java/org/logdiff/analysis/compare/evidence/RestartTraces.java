@@ -37,22 +37,28 @@ final class RestartTraces {
     replica = context.replicas().get(r);
     isBehind = context.isBehind(r) && !context.ranges().get(r).wasReadEarlier();
     this.gaps = gaps;
-    stops =
-        replica.snapshots().stream()
-            .filter(
-                snapshot ->
-                    replica.covers(snapshot.offset()) && !replica.isSegmentBase(snapshot.offset()))
-            .toList();
-    lateEpochOffset =
-        context.replicas().stream()
-            .flatMap(other -> other.leaderEpochs().entries().stream())
-            .filter(entry -> replica.covers(entry.startOffset()) && isLateFor(entry))
-            .mapToLong(LeaderEpochs.Entry::startOffset)
-            .max()
-            .orElse(-1);
+    stops = stopsOf(replica);
+    lateEpochOffset = lateEpochOffset(context, replica);
   }
 
-  private boolean isLateFor(LeaderEpochs.Entry entry) {
+  /** The snapshots that no segment roll explains, the earliest first. */
+  static List<Replica.SnapshotAt> stopsOf(Replica replica) {
+    return replica.snapshots().stream()
+        .filter(each -> replica.covers(each.offset()) && !replica.isSegmentBase(each.offset()))
+        .toList();
+  }
+
+  /** See {@link #lateEpochOffset}. */
+  static long lateEpochOffset(PartitionContext context, Replica replica) {
+    return context.replicas().stream()
+        .flatMap(other -> other.leaderEpochs().entries().stream())
+        .filter(entry -> replica.covers(entry.startOffset()) && isLateFor(replica, entry))
+        .mapToLong(LeaderEpochs.Entry::startOffset)
+        .max()
+        .orElse(-1);
+  }
+
+  private static boolean isLateFor(Replica replica, LeaderEpochs.Entry entry) {
     return replica.inventory().has(EvidenceKind.LEADER_EPOCHS)
         && replica.leaderEpochs().epochAt(entry.startOffset()).orElse(-1) < entry.epoch();
   }
