@@ -16,10 +16,19 @@
         <include>docs/**</include>
         <include>deploy/**</include>
         <include>samples/README.md</include>
-        <include>samples/captured/lost-tombstone/**</include>
+        <!-- One for each kind of loss, and those of the manual's examples (ShippedSamplesTest). -->
+        <include>samples/captured/behind/**</include>
+        <include>samples/captured/healthy-after-outage/**</include>
         <include>samples/captured/lost-abort-marker-librdkafka/**</include>
+        <include>samples/captured/lost-abort-marker-tv2-killed/**</include>
         <include>samples/captured/lost-commit-marker-gravestone-tv2-killed/**</include>
+        <include>samples/captured/lost-commit-marker-tv2-killed/**</include>
+        <include>samples/captured/lost-group-offsets/**</include>
+        <include>samples/captured/lost-tombstone/**</include>
+        <include>samples/captured/stuck-lso-aborted-tv2-killed/**</include>
         <include>samples/captured/stuck-lso-tv2-killed/**</include>
+        <include>samples/captured/unclean-election/**</include>
+        <include>samples/usage/**</include>
       </includes>
       <excludes>
         <!-- The archive has the assembled schemas instead, from target/documents. -->

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -109,14 +110,17 @@ class LauncherIT {
     assertEquals(
         List.of(distribution.resolve("bin/logdiff"), distribution.resolve("bin/logdiff.cmd")),
         list(distribution.resolve("bin")));
-    try (Stream<Path> samples = Files.list(distribution.resolve("samples/captured"))) {
-      assertEquals(
-          List.of(
-              "lost-abort-marker-librdkafka",
-              "lost-commit-marker-gravestone-tv2-killed",
-              "lost-tombstone",
-              "stuck-lso-tv2-killed"),
-          samples.map(each -> each.getFileName().toString()).sorted().toList());
+    Set<String> samples = ShippedSamplesTest.samplesOfTheManual();
+    for (String loss :
+        List.of(
+            "lost-abort-marker-librdkafka",
+            "lost-commit-marker-gravestone-tv2-killed",
+            "lost-tombstone",
+            "stuck-lso-tv2-killed")) {
+      samples.add("samples/captured/" + loss);
+    }
+    for (String sample : samples) {
+      assertTrue(Files.isDirectory(distribution.resolve(sample)), sample);
     }
   }
 
