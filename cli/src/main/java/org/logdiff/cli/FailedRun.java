@@ -128,6 +128,7 @@ final class FailedRun {
     write("--markdown", out -> MarkdownSummary.write(summary, out));
     write("--junit", out -> JUnitReport.write(summary, console.brokerNames(), out));
     console.log().monitored(STATUS);
+    console.listUnwritten();
   }
 
   /** A failure must not end the alerts on the findings of earlier runs. */
@@ -178,14 +179,11 @@ final class FailedRun {
     String objection =
         InputOptions.objection(command.commandSpec(), option, file)
             .orElseGet(() -> output.objection(EvidenceGuard.of(evidence())));
-    try {
-      if (objection == null) {
-        output.write(rendering::to);
-      }
-    } catch (IOException e) {
-      objection = "cannot write " + file + ": " + OutputFile.reason(e);
-    }
-    if (objection != null && !console.log().complaints().contains(objection)) {
+    if (objection == null && option.equals("--metrics")) {
+      FormOptions.writeMetricsTo(file, console, rendering);
+    } else if (objection == null) {
+      FormOptions.writeTo(file, console, rendering);
+    } else if (!console.log().complaints().contains(objection)) {
       console.complain(objection);
     }
   }

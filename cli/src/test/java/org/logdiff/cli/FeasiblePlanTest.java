@@ -116,6 +116,27 @@ class FeasiblePlanTest {
   }
 
   @Test
+  void theCommandForDamageOnSeveralReplicasFillsTheHolesFromTheOthers() throws IOException {
+    for (int node = 1; node <= 2; node++) {
+      Path segment = log(node, "foo-0", END, offset -> 0);
+      byte[] bytes = Files.readAllBytes(segment);
+      bytes[4 * node * (bytes.length / END) - 2] ^= 1;
+      Files.write(segment, bytes);
+      checkpoint(node, "replication", END);
+    }
+    List<String> commands =
+        JsonRun.of(broker(1), broker(2)).at("/plan/steps").findValues("commands").stream()
+            .flatMap(each -> each.valueStream())
+            .map(each -> each.asText())
+            .filter(each -> each.startsWith("logdiff salvage"))
+            .toList();
+    assertEquals(
+        List.of(true),
+        commands.stream().map(each -> each.endsWith(" --beside OTHER_DIR...")).distinct().toList(),
+        commands.toString());
+  }
+
+  @Test
   void aStartIsTheRepairOnlyIfItTruncatesTheDifference() throws IOException {
     int first = 1 + random.nextInt(END - 3);
     checkpoint(1, "replication", END);

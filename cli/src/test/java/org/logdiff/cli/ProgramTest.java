@@ -232,7 +232,9 @@ class ProgramTest {
     assertEquals(
         verdict == Verdict.INCONSISTENT ? 1 : 2,
         run(file, (request, progress) -> report, "/x", "/y", "--json", "/dev/full"));
-    assertEquals("logdiff: cannot write /dev/full: No space left on device\n", file.err());
+    assertEquals(
+        "logdiff: cannot write /dev/full: No space left on device\nlogdiff: NOT WRITTEN: /dev/full\n",
+        file.err());
     assertFalse(file.out().isEmpty());
   }
 

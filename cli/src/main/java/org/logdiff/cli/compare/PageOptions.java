@@ -5,6 +5,7 @@ import java.util.Set;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.compare.script.ScriptFile;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.key.history.AffectedKeys;
 import org.logdiff.cli.key.history.DisputedKeys;
@@ -96,10 +97,12 @@ public final class PageOptions {
   public boolean write(
       Console console,
       FormOptions.Rendering page,
-      FormOptions.Rendering remedy,
-      FormOptions.Rendering plan) {
+      ScriptFile.Rendering remedy,
+      ScriptFile.Rendering plan) {
     boolean isPageWritten = FormOptions.writeTo(report, console, page);
-    boolean isRemedyWritten = FormOptions.writeTo(remedyScript, true, console, remedy);
-    return FormOptions.writeTo(planScript, true, console, plan) && isRemedyWritten && isPageWritten;
+    boolean isRemedyWritten = ScriptFile.write("--remedy-script", remedyScript, console, remedy);
+    return ScriptFile.write("--plan-script", planScript, console, plan)
+        && isRemedyWritten
+        && isPageWritten;
   }
 }

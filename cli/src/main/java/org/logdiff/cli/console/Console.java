@@ -12,6 +12,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -40,6 +44,11 @@ public final class Console {
   private final boolean inIsTerminal;
   private final Interruption interruption;
   private final RunLog log = new RunLog();
+
+  /** The outputs that have failed, each as the last line names it. */
+  private final Map<String, String> unwritten = Collections.synchronizedMap(new LinkedHashMap<>());
+
+  private volatile boolean isUnwrittenListed;
 
   /**
    * @param unicode whether what reads the streams understands UTF-8; else only ASCII is written
@@ -285,6 +294,30 @@ public final class Console {
     write("logdiff: " + printable.text(message) + "\n");
   }
 
+  /**
+   * Says that a file could not be written. The last line of the run names it again.
+   *
+   * @param earlier what has become of the file that had this name; empty if none had
+   */
+  public void notWritten(String file, String reason, String earlier) {
+    String note = earlier.isEmpty() ? "" : " (" + earlier + ")";
+    if (unwritten.putIfAbsent(file, file + note) == null) {
+      complain("cannot write " + file + ": " + reason + note);
+    }
+  }
+
+  /** Names each output that has failed, unless the last line does so already. */
+  public void listUnwritten() {
+    if (!unwritten.isEmpty() && !isUnwrittenListed) {
+      List<String> outputs = new ArrayList<>(unwritten.values());
+      if (results.failure() != null) {
+        outputs.add("standard output");
+      }
+      write("logdiff: NOT WRITTEN: " + printable.text(String.join(", ", outputs)) + "\n");
+      isUnwrittenListed = true;
+    }
+  }
+
   /** Says on one line what may help after a complaint. */
   public void advise(String message) {
     write(printable.text(message) + "\n");
@@ -317,10 +350,12 @@ public final class Console {
     if (failure != null) {
       complain("cannot write to standard output: " + failure.getMessage());
     }
+    listUnwritten();
     return failure == null;
   }
 
   private void write(String text) {
+    isUnwrittenListed = false;
     out.flush(); // what was said before stays before, should both go to one place
     try {
       err.write(text);

@@ -134,6 +134,29 @@ public final class OutputFile {
     }
   }
 
+  /** Whether a file has the name, other than one that the shell has opened for this run. */
+  public boolean isStored() {
+    try {
+      return Descriptors.of(Path.of(given)).isEmpty() && Files.isRegularFile(target());
+    } catch (InvalidPathException | IOException e) {
+      return false; // nothing can be read under that name either
+    }
+  }
+
+  /**
+   * Renames the file to NAME.old, or NAME.old2 and so on, which works on a full disk. It is not
+   * deleted, because the evidence from which it was made may be gone.
+   */
+  public Path setAside() throws IOException {
+    Path target = target();
+    for (int number = 1; ; number++) {
+      Path aside = Path.of(target + ".old" + (number == 1 ? "" : number));
+      if (!Files.exists(aside, LinkOption.NOFOLLOW_LINKS)) {
+        return Files.move(target, aside);
+      }
+    }
+  }
+
   private static void fill(OutputStream stream, Content content) throws IOException {
     try (Utf8Writer out = new Utf8Writer(stream)) {
       content.to(out);

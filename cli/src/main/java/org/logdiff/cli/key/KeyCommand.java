@@ -18,6 +18,7 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.compare.script.MisdirectedScript;
+import org.logdiff.cli.compare.script.ScriptFile;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.file.OutputFile;
@@ -31,7 +32,6 @@ import org.logdiff.cli.key.history.KeySearch;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
-import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.FormOptions.Rendering;
 import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.PartitionOptions;
@@ -365,9 +365,9 @@ public final class KeyCommand extends ConsoleCommand {
                     json),
             asText);
     written &=
-        FormOptions.writeTo(
+        ScriptFile.write(
+            "--remedy-script",
             remedyScript,
-            true,
             console,
             script ->
                 new MisdirectedScript(tool(), MisdirectionWords::of)

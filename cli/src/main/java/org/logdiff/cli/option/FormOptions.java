@@ -196,7 +196,7 @@ public class FormOptions {
       return true;
     } catch (IOException | UncheckedIOException e) {
       IOException cause = e instanceof IOException io ? io : ((UncheckedIOException) e).getCause();
-      console.complain("cannot write " + json + ": " + OutputFile.reason(cause));
+      reportFailure(json, console, cause, true);
       return false;
     }
   }
@@ -220,6 +220,19 @@ public class FormOptions {
    */
   public static boolean writeTo(
       String file, boolean isPrivate, Console console, Rendering rendering) {
+    return writeTo(file, isPrivate, true, console, rendering);
+  }
+
+  /**
+   * As {@link #writeTo}, but a failure leaves the earlier metrics in place. They carry the time of
+   * their run, and without them the alerts on its findings would end.
+   */
+  public static boolean writeMetricsTo(String file, Console console, Rendering rendering) {
+    return writeTo(file, false, false, console, rendering);
+  }
+
+  private static boolean writeTo(
+      String file, boolean isPrivate, boolean setsAside, Console console, Rendering rendering) {
     try {
       if (STANDARD_OUTPUT.equals(file)) {
         toConsole(console, rendering);
@@ -228,9 +241,30 @@ public class FormOptions {
       }
       return true;
     } catch (IOException e) {
-      console.complain("cannot write " + file + ": " + OutputFile.reason(e));
+      reportFailure(file, console, e, setsAside);
       return false;
     }
+  }
+
+  /**
+   * A run that finds errors has status 1 even if a file fails, so nothing but the screen tells the
+   * user. The file of an earlier run must not pass for this run's.
+   */
+  private static void reportFailure(
+      String file, Console console, IOException failure, boolean setsAside) {
+    OutputFile output = OutputFile.at(file);
+    String earlier = "";
+    if (output.isStored()) {
+      earlier = "the file there is of an EARLIER run";
+      try {
+        if (setsAside) {
+          earlier = "the file of an earlier run is now " + output.setAside().getFileName();
+        }
+      } catch (IOException e) {
+        earlier += ", and cannot be renamed";
+      }
+    }
+    console.notWritten(file, OutputFile.reason(failure), earlier);
   }
 
   private static void toConsole(Console console, Rendering rendering) {

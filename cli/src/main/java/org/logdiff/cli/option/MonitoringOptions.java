@@ -104,7 +104,7 @@ public final class MonitoringOptions {
       FormOptions.Rendering asJUnit) {
     boolean isWritten =
         !List.of(
-                FormOptions.writeTo(metrics, console, asMetrics),
+                FormOptions.writeMetricsTo(metrics, console, asMetrics),
                 FormOptions.writeTo(markdown, console, asMarkdown),
                 FormOptions.writeTo(junit, console, asJUnit))
             .contains(false);

@@ -9,9 +9,13 @@ import static org.logdiff.analysis.plan.Provision.INSPECT_FOREIGN_LOG;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.plan.Provision;
+import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
 
 /** The words for what is done to the files of a stopped broker. */
@@ -153,28 +157,16 @@ record FileWords(Subject subject) {
                   subject.has(Provision.SALVAGE_FOR_FOLLOWERS),
                   "The other given replicas of "
                       + subject.partitions(Provision.SALVAGE_FOR_FOLLOWERS)
-                      + " cannot be elected cleanly until they have followed this one, and a follower cannot fetch damaged data. Give the log dirs of all other brokers after --beside.")
+                      + " cannot be elected cleanly until they have followed this one, and a follower cannot fetch damaged data.")
               .sayIf(
-                  subject.targets().stream()
-                      .anyMatch(target -> target.assessment().lacking().size() > 1),
-                  "Several replicas are damaged, so give the other brokers' log dirs after --beside. Skip a partition that an earlier salvage has already replaced on this broker.")
+                  subject.targets().stream().anyMatch(FileWords::isDamagedElsewhere),
+                  "Several replicas are damaged. Skip a partition that an earlier salvage has already replaced on this broker.")
               .say(
-                  "Write a new directory with every intact batch. The command says what is lost, and how to put it in place. Other replicas after --beside fill holes.",
-                  subject.directories().stream()
-                      .map(
-                          name ->
-                              Command.of(
-                                      "logdiff salvage " + BrokerFiles.LOG_DIR,
-                                      "-p " + Shell.word(name),
-                                      "--out "
-                                          + BrokerFiles.newFolder("salvaged")
-                                          + "/"
-                                          + Shell.word(name))
-                                  .and(
-                                      subject.action().leavesBrokerStopped()
-                                          ? List.of("--keep-stopped")
-                                          : List.of()))
-                      .toList())
+                  "Write a new directory with every intact batch. The command says what is lost, and how to put it in place. Other replicas after --beside fill holes"
+                      + (needingOthers().isEmpty()
+                          ? "."
+                          : ": replace OTHER_DIR... with the log dirs of all other brokers, or with whole copies of them."),
+                  salvageCommands())
               .build();
       case MOVE_PRODUCER_SNAPSHOT ->
           move(
@@ -204,6 +196,39 @@ record FileWords(Subject subject) {
               .risk(
                   "The broker then recovers all logs of the log dir, which takes time and truncates a log at damage. It also leaves every ELR.");
     };
+  }
+
+  private static boolean isDamagedElsewhere(Target target) {
+    return target.assessment().lacking().size() > 1;
+  }
+
+  /** The partitions whose salvaged log must have the batches of the other replicas too. */
+  private Set<String> needingOthers() {
+    return Stream.concat(
+            subject.targets(Provision.SALVAGE_FOR_FOLLOWERS).stream(),
+            subject.targets().stream().filter(FileWords::isDamagedElsewhere))
+        .map(Target::partition)
+        .collect(Collectors.toSet());
+  }
+
+  private List<Command> salvageCommands() {
+    Set<String> needingOthers = needingOthers();
+    return subject.directories().stream()
+        .map(
+            name ->
+                Command.of(
+                        "logdiff salvage " + BrokerFiles.LOG_DIR,
+                        "-p " + Shell.word(name),
+                        "--out " + BrokerFiles.newFolder("salvaged") + "/" + Shell.word(name))
+                    .and(
+                        subject.action().leavesBrokerStopped()
+                            ? List.of("--keep-stopped")
+                            : List.of())
+                    .and(
+                        needingOthers.contains(name)
+                            ? List.of("--beside OTHER_DIR...")
+                            : List.of()))
+        .toList();
   }
 
   private Advice restoreMissingFiles() {

@@ -90,6 +90,10 @@ final class LeftOutKeys {
     return omissions;
   }
 
+  void countIn(ScriptedKeys counts) {
+    byReason.forEach((why, keys) -> counts.leaveOut(keys.size(), why));
+  }
+
   /** A line for each key. */
   List<String> lines() {
     return LazyList.map(

@@ -37,6 +37,7 @@ public final class MisdirectedScript {
   private final List<String> rows = new ArrayList<>();
   private final Set<String> otherSerializations = new LinkedHashSet<>();
   private final Map<String, Long> leftOut = new LinkedHashMap<>();
+  private final ScriptedKeys counts = new ScriptedKeys();
 
   /**
    * @param reasons why a value is left out, as a clause
@@ -46,7 +47,7 @@ public final class MisdirectedScript {
     this.reasons = reasons;
   }
 
-  public void render(List<KeyAnswer> answers, Appendable out) throws IOException {
+  public ScriptedKeys render(List<KeyAnswer> answers, Appendable out) throws IOException {
     answers.forEach(this::add);
     List<String> omissions = new ArrayList<>();
     leftOut.forEach(
@@ -65,7 +66,7 @@ public final class MisdirectedScript {
     }
     if (rows.isEmpty()) {
       RemedyScript.withoutKeys(omissions, script);
-      return;
+      return counts;
     }
     script.beginCode();
     script.stateFile(Optional.empty());
@@ -98,6 +99,7 @@ public final class MisdirectedScript {
     script.omissions(omissions);
     script.end(
         "cluster.sh", "rights.sh", "logdiff.sh", "tombstones.sh", "misdirected.sh", "remedy.sh");
+    return counts;
   }
 
   private void add(KeyAnswer answer) {
@@ -109,8 +111,10 @@ public final class MisdirectedScript {
               : Optional.of("no topic of Kafka can have that name");
       if (doubt.isPresent()) {
         leftOut.merge(topic + ", because " + doubt.get() + ".", 1L, Long::sum);
+        counts.leaveOut(1, doubt.get());
         continue;
       }
+      counts.list(1);
       topics.put(topic, answer.topic());
       rows.add(
           row(

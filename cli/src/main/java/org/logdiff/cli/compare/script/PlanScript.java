@@ -70,7 +70,7 @@ public final class PlanScript {
   }
 
   /** Writes it. Even without steps, it undoes what the scripts of earlier rounds have changed. */
-  public void render(Plan plan, Appendable out) throws IOException {
+  public ScriptedKeys render(Plan plan, Appendable out) throws IOException {
     ScriptText script = new ScriptText(out);
     script.comment(
         "Carries out the plan that %s %s made at %s."
@@ -118,6 +118,7 @@ public final class PlanScript {
         "settings.sh",
         "replicas.sh",
         "plan.sh");
+    return steps.keys;
   }
 
   /** Writes the function with the steps, and collects what they need. */
@@ -128,6 +129,7 @@ public final class PlanScript {
     private final Set<Assessment> repaired = new LinkedHashSet<>();
     private final Rights rights = new Rights();
     private final List<String> omissions = new ArrayList<>();
+    private final ScriptedKeys keys = new ScriptedKeys();
     private int number;
 
     Steps(Plan plan, ScriptText script) {
@@ -213,6 +215,7 @@ public final class PlanScript {
       if (call.tombstones() != null) {
         call.tombstones().comment(script);
         omissions.addAll(call.tombstones().omissions());
+        keys.add(call.tombstones().counts());
       }
       script.rows(
           "step " + ++number + " " + script.word(title) + " " + call.function(), call.rows());

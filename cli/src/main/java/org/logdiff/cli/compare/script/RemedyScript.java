@@ -39,10 +39,11 @@ public final class RemedyScript {
   }
 
   /** Writes it. */
-  public void render(Result<ComparisonReport> result, Appendable out) throws IOException {
+  public ScriptedKeys render(Result<ComparisonReport> result, Appendable out) throws IOException {
     ComparisonReport report = result.report();
     List<Assessment> partitions = new ArrayList<>();
     Tombstones tombstones = new Tombstones();
+    ScriptedKeys counts = new ScriptedKeys();
     List<String> omissions = new ArrayList<>();
     List<List<String>> keysLeftOut = new ArrayList<>();
     for (PartitionReport compared : report.partitions()) {
@@ -57,8 +58,10 @@ public final class RemedyScript {
           new LeftOutKeys(partition, compared.background().differingKeys(), deleted);
       omissions.addAll(leftOut.omissions());
       keysLeftOut.add(leftOut.lines());
+      leftOut.countIn(counts);
     }
     omissions.addAll(tombstones.omissions());
+    counts.add(tombstones.counts());
 
     ScriptText script = new ScriptText(out);
     script.comment(
@@ -84,7 +87,7 @@ public final class RemedyScript {
     if (tombstones.rows().isEmpty()) {
       tombstones.comment(script);
       withoutKeys(omissions, script);
-      return;
+      return counts;
     }
     script.beginCode();
     script.stateFile(stateFile);
@@ -96,6 +99,7 @@ public final class RemedyScript {
     script.table("keys", tombstones.rows());
     script.omissions(omissions);
     script.end("cluster.sh", "rights.sh", "logdiff.sh", "tombstones.sh", "remedy.sh");
+    return counts;
   }
 
   static void withoutKeys(List<String> omissions, ScriptText script) throws IOException {

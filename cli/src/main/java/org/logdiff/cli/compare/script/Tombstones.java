@@ -25,6 +25,7 @@ final class Tombstones {
   private final List<List<String>> rows = new ArrayList<>();
   private final List<List<String>> binary = new ArrayList<>();
   private final List<String> omissions = new ArrayList<>();
+  private final ScriptedKeys counts = new ScriptedKeys();
 
   /**
    * @param findings whose keys the assessment allows to be deleted
@@ -38,10 +39,12 @@ final class Tombstones {
     if (hasHashedKeys(partition)) {
       omissions.add(
           name + ". The keys of these slim copies are hashes: collect again without --redact.");
+      counts.leaveOut(keys.size(), "the slim copies have only hashes of the keys");
       return;
     }
     if (!ScriptText.isOfTopic(partition)) {
       omissions.add(name + ", since no topic of Kafka can have that name.");
+      counts.leaveOut(keys.size(), "no topic of Kafka can have the name of their directory");
       return;
     }
     // From here on, some replica may have records that were not compared with all.
@@ -58,9 +61,12 @@ final class Tombstones {
     }
     if (!areText.isEmpty()) {
       partitions.add(partition);
+      counts.list(areText.cardinality());
       rows.add(LazyList.map(LazyList.select(keys, areText), key -> row(partition, since, key)));
     }
     if (!areBinary.isEmpty()) {
+      counts.leaveOut(
+          areBinary.cardinality(), "Kafka's console producer cannot write keys that are not text");
       binary.add(
           LazyList.map(
               LazyList.select(keys, areBinary),
@@ -126,6 +132,10 @@ final class Tombstones {
 
   List<String> omissions() {
     return omissions;
+  }
+
+  ScriptedKeys counts() {
+    return counts;
   }
 
   void comment(ScriptText script) throws IOException {

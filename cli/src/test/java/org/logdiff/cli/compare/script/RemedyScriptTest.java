@@ -28,6 +28,7 @@ import org.logdiff.analysis.deletion.Partitioner;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.Reports;
+import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.compare.script.ModelCluster.Answer;
 import org.logdiff.format.Bytes;
 import org.logdiff.samples.Effort;
@@ -41,6 +42,7 @@ class RemedyScriptTest {
   @TempDir Path directory;
   private final ModelCluster cluster = new ModelCluster();
   private final ModelCluster.Topic foo = cluster.topic("foo");
+  private final TestConsole screen = new TestConsole();
   private StandIns tools;
 
   @BeforeEach
@@ -88,6 +90,17 @@ class RemedyScriptTest {
       }
     }
     return List.copyOf(keys);
+  }
+
+  @Test
+  void theScreenSaysHowManyKeysAreLeftOut() throws Exception {
+    prepare(keys("user-17"));
+    assertEquals("", screen.err());
+    prepare(keys("user-17", "\1", "\2"));
+    assertEquals(
+        "logdiff: --remedy-script: the script leaves out 2 of 3 keys, because Kafka's console"
+            + " producer cannot write keys that are not text. See its comments.\n",
+        screen.err());
   }
 
   @Test
@@ -288,11 +301,15 @@ class RemedyScriptTest {
         keys.stream()
             .map(key -> Reports.finding(FindingKind.LOST_TOMBSTONE, key).with(List.of()))
             .toList();
-    StringWriter script = new StringWriter();
-    new RemedyScript(Compared.TOOL, Compared.RUN)
-        .render(
-            Comparison.resultOf(Reports.of(Compared.of(topic, COMPARED, notListed, findings))),
-            script);
-    Files.writeString(tools.file("script"), script.toString());
+    ScriptFile.write(
+        "--remedy-script",
+        tools.file("script").toString(),
+        screen.console,
+        script ->
+            new RemedyScript(Compared.TOOL, Compared.RUN)
+                .render(
+                    Comparison.resultOf(
+                        Reports.of(Compared.of(topic, COMPARED, notListed, findings))),
+                    script));
   }
 }

@@ -352,11 +352,13 @@ final class PlanFollower {
     }
     boolean wantsOthers = command.startsWith("logdiff salvage");
     runOnce(
-        command.replace(
-                " --not-on OTHER_DIR...",
-                command.contains(" --not-on ")
-                    ? operator.beside(broker).replace("--beside", "--not-on")
-                    : "")
+        command
+                .replace(" --beside OTHER_DIR...", "")
+                .replace(
+                    " --not-on OTHER_DIR...",
+                    command.contains(" --not-on ")
+                        ? operator.beside(broker).replace("--beside", "--not-on")
+                        : "")
             + (wantsOthers ? operator.beside(broker) : ""),
         variables);
   }
