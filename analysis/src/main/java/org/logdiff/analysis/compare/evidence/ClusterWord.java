@@ -178,6 +178,11 @@ public interface ClusterWord {
       return untilMs != null;
     }
 
+    /** Of one that is over. */
+    long lengthMs() {
+      return untilMs - fromMs;
+    }
+
     /** Whether it is known to have come back within a time. */
     public boolean isShorterThan(long ms) {
       return isOver() && !isLeftBefore && !isBackLater && untilMs - fromMs < ms;

@@ -25,11 +25,11 @@ public final class DeleteRetention {
    * The shortest value of some time.
    *
    * @param ms the most likely one, which may only rank causes; 0 if nothing is known
-   * @param harmlessMs a shorter outage has cost nothing
-   * @param probablyHarmlessMs the same, unless the value was raised before it was seen. This may
-   *     only rank causes
+   * @param provenMs a shorter absence has cost nothing
+   * @param restartMs a shorter absence is taken for a restart. It has cost nothing unless the value
+   *     was raised before it was seen, so this may only rank causes
    */
-  record Shortest(long ms, boolean isCertain, long harmlessMs, long probablyHarmlessMs) {}
+  record Shortest(long ms, boolean isCertain, long provenMs, long restartMs) {}
 
   /**
    * A value that may have been in force between two times, both included.
@@ -52,7 +52,7 @@ public final class DeleteRetention {
       return NeededFact.OUTAGE_WAS_HARMLESS.accepts(source);
     }
 
-    long probablyHarmlessMs(long byHorizonsMs) {
+    long restartMs(long byHorizonsMs) {
       return isCertain()
           ? valueMs
           : Math.min(
@@ -95,7 +95,7 @@ public final class DeleteRetention {
         inForce.stream().mapToLong(Period::valueMs).min().orElse(0),
         !inForce.isEmpty() && inForce.stream().allMatch(Period::isCertain),
         inForce.stream().mapToLong(each -> each.isCertain() ? each.valueMs : 0).min().orElse(0),
-        inForce.stream().mapToLong(each -> each.probablyHarmlessMs(byHorizonsMs)).min().orElse(0));
+        inForce.stream().mapToLong(each -> each.restartMs(byHorizonsMs)).min().orElse(0));
   }
 
   Shortest during(ClusterWord.Absence absence) {
@@ -106,7 +106,7 @@ public final class DeleteRetention {
 
   /** Whether the metadata shows that an absence ended before anything could be removed in it. */
   public boolean rulesOut(ClusterWord.Absence absence) {
-    return absence.isShorterThan(during(absence).harmlessMs());
+    return absence.isShorterThan(during(absence).provenMs());
   }
 
   /**

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
@@ -15,6 +16,7 @@ import org.logdiff.analysis.witness.PartitionEvent;
 final class IsrHistory {
 
   private final List<PartitionEvent> events;
+  private final Classifier classifier;
   private final List<Integer> nodes;
   private final Map<Absences, PossibleLosers> answers = new HashMap<>();
 
@@ -24,21 +26,19 @@ final class IsrHistory {
    * @param firstEvent they end with this one of the events, or a later one
    * @param lastEvent they begin with this one, or an earlier one
    */
-  record Absences(int firstEvent, int lastEvent, Length length) {}
+  record Absences(int firstEvent, int lastEvent, Set<AbsenceKind> kinds) {}
 
-  /**
-   * Tells whether something can have been lost in an absence. Answers are remembered for each
-   * instance.
-   */
-  interface Length {
+  /** Says what is known of an absence. */
+  interface Classifier {
     /**
      * @param left the index of the event with which the node left the ISR
      * @param back that of the event with which it was back, or the number of events
      */
-    boolean isEnough(int node, int left, int back);
+    AbsenceKind kindOf(int node, int left, int back);
   }
 
-  IsrHistory(List<PartitionEvent> events) {
+  IsrHistory(List<PartitionEvent> events, Classifier classifier) {
+    this.classifier = classifier;
     this.events = events;
     nodes = events.stream().flatMap(event -> event.replicas().stream()).distinct().toList();
   }
@@ -67,7 +67,7 @@ final class IsrHistory {
     }
     outSince.forEach(
         (node, left) -> {
-          if (left <= absences.lastEvent && absences.length.isEnough(node, left, events.size())) {
+          if (counts(absences, node, left, events.size())) {
             losers.mayLose(node);
           }
         });
@@ -76,7 +76,7 @@ final class IsrHistory {
 
   private boolean counts(Absences absences, int node, int left, int back) {
     return back >= absences.firstEvent
-        && (events.get(left).kind() == PartitionEvent.Kind.SNAPSHOT
-            || (left <= absences.lastEvent && absences.length.isEnough(node, left, back)));
+        && (left <= absences.lastEvent || events.get(left).kind() == PartitionEvent.Kind.SNAPSHOT)
+        && absences.kinds.contains(classifier.kindOf(node, left, back));
   }
 }

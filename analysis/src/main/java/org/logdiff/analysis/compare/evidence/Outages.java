@@ -1,6 +1,5 @@
 package org.logdiff.analysis.compare.evidence;
 
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -8,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.compare.logged.IsrBounds;
@@ -18,12 +16,8 @@ import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.compare.scan.RecordGaps;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.config.OperatorStatement;
-import org.logdiff.analysis.replica.key.ReplicaRange;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
-import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.RecentAnswers;
 import org.logdiff.analysis.transaction.TransactionLedger;
-import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * Who can have missed a tombstone or a marker: by the metadata and the brokers' text logs, by what
@@ -32,36 +26,14 @@ import org.logdiff.analysis.witness.PartitionEvent;
  */
 public final class Outages {
 
-  /** By so much the clocks of brokers and controllers may differ; less if markers go sooner. */
-  private static final long MOST_SKEW_MS = 45_000;
-
   private final PartitionContext context;
-  private final List<PartitionEvent> events;
-  private final RecordGaps gaps;
-  private final List<ProducerEvent> batches;
-
-  /** By an offset, the last marker below it that is not whole on all replicas; -1 for none. */
-  private final Map<Long, Long> lastIncompleteMarker = new ConcurrentHashMap<>();
+  private final MissingOffsets missing;
+  private final IsrEvidence isr;
 
   /** Null unless the brokers' text logs reach further back than the metadata log. */
   private final IsrBounds logged;
 
-  /** The indexes of the events, by their times. */
-  private final Map<Long, Integer> firstEventAt = new HashMap<>();
-
-  private final Map<Long, Integer> lastEventAt = new HashMap<>();
-
-  private final IsrHistory provenIsr;
-
-  /** As bad as the gaps in the text logs allow; without such logs, the proven one. */
-  private final IsrHistory possibleIsr;
-
-  private final OptionalLong clockErrorMs;
-  private final List<OffsetRanges> lacking;
-
-  /** By the clock of the events, and by that of the operator's statement. */
-  private final CleanableSince cleanable;
-
+  /** By the clock of the operator's statement. */
   private final CleanableSince cleanableAsStated;
 
   /** By replica; see {@link PartitionContext#statedOutages}. */
@@ -73,61 +45,11 @@ public final class Outages {
 
   private final DeleteRetention lowestRetention;
   private final List<RestartTraces> traces;
-  private final Map<Integer, LastRestart> lastRestartByNode = new HashMap<>();
-  private final DeleteRetention retention;
-  private final long skewMs;
-  private final long longestMs;
-
-  /**
-   * False if something is lost although nobody was away for delete.retention.ms as far as that is
-   * known. Then a properties file has set less.
-   */
-  private final boolean isRetentionPlausible;
-
-  private final IsrHistory.Length possiblyLong = this::isPossiblyLong;
-  private final IsrHistory.Length probablyLong = this::isProbablyLong;
-
-  private final IsrHistory.Length longOrUnknown = this::isLongOrUnknown;
-  private final IsrHistory.Length ofUnknownRetention = this::isOfUnknownRetention;
-  private final IsrHistory.Length moreThanRestart = this::isMoreThanRestart;
-  private final IsrHistory.Length beforeLastLine = this::isLongBeforeLastLine;
 
   Outages(PartitionContext context, TransactionLedger ledger, RecordGaps gaps, Survey survey) {
-    this.gaps = gaps;
-    batches = survey.events;
-    lacking = List.of(survey.lacking);
     this.context = context;
-    List<PartitionEvent> noted = context.cluster().leadership().events();
+    missing = new MissingOffsets(context.ranges(), gaps, survey);
     logged = context.cluster().logged().map(LoggedHistory::isr).orElse(null);
-    clockErrorMs =
-        context.cluster().logged().map(LoggedHistory::clockErrorMs).orElse(OptionalLong.of(0));
-    events = logged == null ? noted : logged.proven();
-    for (int i = 0; i < events.size(); i++) {
-      firstEventAt.putIfAbsent(events.get(i).timestampMs(), i);
-      lastEventAt.put(events.get(i).timestampMs(), i);
-    }
-    provenIsr = new IsrHistory(events);
-    possibleIsr = logged == null ? provenIsr : new IsrHistory(logged.possible());
-    cleanable =
-        new CleanableSince(
-            context,
-            ledger,
-            events.stream().map(PartitionEvent::timestampMs).toList(),
-            events,
-            clockErrorMs);
-    cleanableAsStated =
-        context
-            .statement()
-            .outages()
-            .map(
-                all ->
-                    new CleanableSince(
-                        context,
-                        ledger,
-                        all.stream().map(OperatorStatement.Outage::untilMs).toList(),
-                        noted,
-                        OptionalLong.of(0)))
-            .orElse(cleanable);
     lowestRetention =
         context
             .cluster()
@@ -137,146 +59,36 @@ public final class Outages {
         IntStream.range(0, context.replicas().size())
             .mapToObj(r -> new RestartTraces(context, r, ledger, gaps))
             .toList();
-    stated =
-        IntStream.range(0, context.replicas().size()).mapToObj(context::statedOutages).toList();
+    Map<Integer, LastRestart> lastRestartByNode = new HashMap<>();
     for (int r = 0; r < traces.size(); r++) {
       Optional<Integer> node = context.replicas().get(r).nodeId();
       LastRestart.of(context, r, traces.get(r))
           .ifPresent(restart -> lastRestartByNode.put(node.orElseThrow(), restart));
     }
-    retention = context.cluster().deleteRetention();
-    skewMs = Math.min(MOST_SKEW_MS, retention.ever().ms());
-    List<ClusterWord.Absence> over =
-        events.stream()
-            .flatMap(event -> event.replicas().stream())
-            .distinct()
-            .flatMap(node -> context.cluster().absences(node).stream())
-            .filter(ClusterWord.Absence::isOver)
-            .toList();
-    longestMs = over.stream().mapToLong(Outages::lengthMs).max().orElse(0);
-    isRetentionPlausible =
-        retention.ever().isCertain()
-            || retention.ever().ms() == 0
-            || over.stream().anyMatch(each -> lengthMs(each) >= retention.during(each).ms());
-  }
-
-  private static long lengthMs(ClusterWord.Absence absence) {
-    return absence.untilMs() - absence.fromMs();
-  }
-
-  /** An absence of any length counts while a properties file may have set the value. */
-  private boolean isPossiblyLong(int node, int left, int back) {
-    return hasOffsetsToMiss(node, left, back)
-        && (!isTimed(left, back)
-            || events.get(back).timestampMs() - events.get(left).timestampMs()
-                >= during(lowestRetention, left, back).harmlessMs());
-  }
-
-  private boolean isProbablyLong(int node, int left, int back) {
-    if (logged != null
-        && back < events.size()
-        && logged.absences(node).hasUnknownLength(left, back)) {
-      // A start without the ISR before or after it shows no more than the files do.
-      return !(logged.isGap(left) && logged.isGap(back))
-          && hasOffsetsToMiss(logged.absences(node).stopOffset(left, back), logged.endOffset(back));
-    }
-    return hasOffsetsToMiss(node, left, back)
-        && (back == events.size() || (isTimed(left, back) && outlasts(retention, left, back)));
-  }
-
-  private boolean isLongOrUnknown(int node, int left, int back) {
-    return hasOffsetsToMiss(node, left, back)
-        && (!isTimed(left, back) || outlasts(lowestRetention, left, back));
-  }
-
-  private boolean isOfUnknownRetention(int node, int left, int back) {
-    return isPossiblyLong(node, left, back) && !isLongOrUnknown(node, left, back);
-  }
-
-  private boolean isMoreThanRestart(int node, int left, int back) {
-    return isPossiblyLong(node, left, back)
-        && (!isTimed(left, back)
-            || events.get(back).timestampMs() - events.get(left).timestampMs()
-                >= during(lowestRetention, left, back).probablyHarmlessMs());
-  }
-
-  private boolean isLongBeforeLastLine(int node, int left, int back) {
-    return back < events.size() && isPossiblyLong(node, left, back);
-  }
-
-  private boolean isTimed(int left, int back) {
-    return logged == null ? back < events.size() : logged.isTimed(left, back);
-  }
-
-  /**
-   * A follower fetches only from leaders, so the other brokers' values cannot make it miss
-   * anything.
-   */
-  private DeleteRetention.Shortest during(DeleteRetention values, int left, int back) {
-    List<PartitionEvent> meanwhile = events.subList(left, back + 1);
-    return values.between(
-        events.get(left).timestampMs(),
-        events.get(back).timestampMs(),
-        node -> meanwhile.stream().anyMatch(event -> event.leader() == node));
-  }
-
-  private boolean outlasts(DeleteRetention values, int left, int back) {
-    DeleteRetention.Shortest kept = during(values, left, back);
-    return events.get(back).timestampMs() - events.get(left).timestampMs()
-        >= (kept.isCertain() || isRetentionPlausible
-            ? kept.ms()
-            : Math.min(kept.ms(), longestMs / 2));
-  }
-
-  /** Whether anything is missing at the offsets that a replica can have fetched in an absence. */
-  private boolean hasOffsetsToMiss(int node, int left, int back) {
-    if (logged != null) {
-      return hasOffsetsToMiss(logged.firstOffset(node, left, back), logged.endOffset(back));
-    }
-    long firstOffset =
-        back == events.size()
-            ? 0
-            : firstFetchedOffset(
-                node, events.get(left).timestampMs(), events.get(back).timestampMs());
-    return firstOffset == 0
-        || hasOffsetsToMiss(firstOffset, context.startOfEpoch(events.get(back).leaderEpoch() + 1));
+    isr =
+        new IsrEvidence(
+            context,
+            context.cluster().logged(),
+            ledger,
+            missing,
+            lastRestartByNode,
+            lowestRetention);
+    stated =
+        IntStream.range(0, context.replicas().size()).mapToObj(context::statedOutages).toList();
+    cleanableAsStated =
+        new CleanableSince(
+            context,
+            ledger,
+            context.statement().outages().orElse(List.of()).stream()
+                .map(OperatorStatement.Outage::untilMs)
+                .toList(),
+            context.cluster().leadership().events(),
+            OptionalLong.of(0));
   }
 
   /** The lowest offset that a node can have fetched in an absence that the metadata log shows. */
   public long firstFetchedOffset(int node, long fromMs, long untilMs) {
-    LastRestart restart = lastRestartByNode.get(node);
-    return restart != null && restart.bounds(fromMs, untilMs) ? restart.logEndOffset() : 0;
-  }
-
-  private boolean hasOffsetsToMiss(long fromOffset, long endOffset) {
-    long end =
-        Math.min(
-            endOffset, context.ranges().stream().mapToLong(ReplicaRange::end).max().orElseThrow());
-    return fromOffset < end
-        && (!isComplete(fromOffset, end)
-            || context.ranges().stream()
-                .anyMatch(range -> range.end() < end || !range.covers(fromOffset))
-            || lacking.stream().anyMatch(offsets -> offsets.intersects(fromOffset, end - 1)));
-  }
-
-  /**
-   * Whether some replica has a record at each offset of a range, and all have each marker in it.
-   */
-  private boolean isComplete(long fromOffset, long endOffset) {
-    int all = (1 << context.replicas().size()) - 1;
-    return gaps.areAbsent(fromOffset, endOffset - 1)
-        && fromOffset
-            > lastIncompleteMarker.computeIfAbsent(
-                endOffset,
-                end ->
-                    batches.stream()
-                        .filter(
-                            each ->
-                                each.firstOffset() < end && each.kind() != ProducerEvent.Kind.DATA)
-                        .filter(each -> !each.kind().isEnd() || each.mask() != all)
-                        .mapToLong(ProducerEvent::lastOffset)
-                        .max()
-                        .orElse(-1));
+    return isr.kinds().firstFetchedOffset(node, fromMs, untilMs);
   }
 
   /** Whether the files show that a replica can have had an outage after the text logs end. */
@@ -296,20 +108,17 @@ public final class Outages {
    */
   public boolean mayBeMissedUnseen(int replica, long fromOffset, long endOffset) {
     if (logged == null || context.loggedAbsences(replica).isEmpty()) {
-      return !events.isEmpty()
-          && events.get(0).kind() == PartitionEvent.Kind.SNAPSHOT
-          && cleanable.mayBeReached(fromOffset, events.get(0).timestampMs());
+      return isr.mayBeCleanedBeforeSnapshot(fromOffset);
     }
     LoggedAbsences lines = context.loggedAbsences(replica).orElseThrow();
     boolean isOutAtLastLine = lines.dated().stream().anyMatch(each -> each.untilMs() == null);
     boolean mayBeLater =
         isOutAtLastLine ? !context.isBehind(replica) : seemsAwayAfterLastLine(replica);
-    return (mayBeLater
-            && hasOffsetsToMiss(Math.max(fromOffset, lines.unseenFromOffset()), endOffset))
+    return (mayBeLater && missing.areIn(Math.max(fromOffset, lines.unseenFromOffset()), endOffset))
         || lines.undated().stream()
             .anyMatch(
                 range ->
-                    hasOffsetsToMiss(
+                    missing.areIn(
                         Math.max(fromOffset, range.first()),
                         Math.min(endOffset, range.last() + 1)));
   }
@@ -317,16 +126,8 @@ public final class Outages {
   /** Whether the delete.retention.ms of its time rules out that an absence has cost anything. */
   public boolean isHarmless(ClusterWord.Absence absence) {
     return absence.isOver()
-        && absence.isShorterThan(harmlessMs(lowestRetention, absence.fromMs(), absence.untilMs()));
-  }
-
-  private long harmlessMs(DeleteRetention values, long fromMs, long untilMs) {
-    Integer left = firstEventAt.get(fromMs);
-    Integer back = lastEventAt.get(untilMs);
-    return (left == null || back == null || back < left
-            ? values.between(fromMs, untilMs)
-            : during(values, left, back))
-        .harmlessMs();
+        && absence.isShorterThan(
+            isr.kinds().between(lowestRetention, absence.fromMs(), absence.untilMs()).provenMs());
   }
 
   /** The values by which outages are ruled out. */
@@ -367,33 +168,14 @@ public final class Outages {
     private final long offset;
     private final long lowestOffset;
     private final int epoch;
-    private final int firstEvent;
-    private final int lastEvent;
+    private final IsrEvidence.Window window;
     private final Presence[] presences = new Presence[context.replicas().size()];
 
     private Miss(long offset, long lowestOffset, long latestMs) {
       this.offset = offset;
       this.lowestOffset = lowestOffset;
       epoch = context.epochAt(offset);
-      firstEvent =
-          (int)
-              IntStream.range(0, events.size())
-                  .takeWhile(
-                      i ->
-                          !cleanable.mayBeReached(lowestOffset, events.get(i).timestampMs())
-                              || (logged != null && logged.endOffset(i) <= lowestOffset))
-                  .count();
-      lastEvent =
-          (int)
-                  IntStream.range(0, events.size())
-                      .takeWhile(
-                          i ->
-                              clockErrorMs.isEmpty()
-                                  || (logged != null && logged.isGap(i))
-                                  || events.get(i).timestampMs() - skewMs - clockErrorMs.getAsLong()
-                                      < latestMs)
-                      .count()
-              - 1;
+      window = isr.around(epoch, lowestOffset, latestMs);
     }
 
     public Presence presence(int replica) {
@@ -452,7 +234,7 @@ public final class Outages {
     private Optional<ObservedPast> observedPast() {
       return context
           .observations()
-          .ofMissesFrom(lowestOffset, epoch, end -> isComplete(lowestOffset, end));
+          .ofMissesFrom(lowestOffset, epoch, end -> missing.isComplete(lowestOffset, end));
     }
 
     /** What a replica's own files show. They tell of any restart, be it ever so short. */
@@ -475,8 +257,7 @@ public final class Outages {
      * some replicas lack it and others do not. True where they do not cover all the time.
      */
     public boolean mayBeLackedBy(List<Integer> suspects, List<Integer> notBy) {
-      return (!isKnown()
-              || possibleIsr.allows(absences(possiblyLong), nodes(suspects), nodes(notBy)))
+      return !window.excludes(AbsenceKind.LOSS_POSSIBLE, suspects, notBy)
           && observed()
               .map(past -> past.allowsMiss(context.nodeIds(suspects), context.nodeIds(notBy)))
               .orElse(true);
@@ -509,11 +290,10 @@ public final class Outages {
      * Whether a replica had an outage that only an assumed delete.retention.ms makes look short.
      */
     public boolean dependsOnRetention(int replica) {
-      List<Integer> node = nodes(List.of(replica));
-      return !node.isEmpty()
-          && !events.isEmpty()
+      return !isr.nodes(List.of(replica)).isEmpty()
+          && !isr.isEmpty()
           && presence(replica) != Presence.IN_SYNC
-          && provenIsr.allows(absences(ofUnknownRetention), node, List.of());
+          && window.shows(AbsenceKind.LOSS_NEEDS_LOWER_RETENTION, List.of(replica), List.of());
     }
 
     /**
@@ -521,9 +301,9 @@ public final class Outages {
      * were shorter than a delete.retention.ms that was seen later.
      */
     public boolean needsRaisedRetention(List<Integer> suspects, List<Integer> others) {
-      return provenIsr.allows(absences(moreThanRestart), nodes(others), nodes(suspects))
-          && provenIsr.allows(absences(possiblyLong), nodes(suspects), nodes(others))
-          && !provenIsr.allows(absences(moreThanRestart), nodes(suspects), nodes(others))
+      return window.shows(AbsenceKind.MORE_THAN_A_RESTART, others, suspects)
+          && window.shows(AbsenceKind.LOSS_POSSIBLE, suspects, others)
+          && !window.shows(AbsenceKind.MORE_THAN_A_RESTART, suspects, others)
           && suspects.stream()
               .anyMatch(
                   r ->
@@ -536,7 +316,7 @@ public final class Outages {
      * #presence} takes each for away, so that none is cleared.
      */
     public boolean isShownAway(int replica) {
-      return (events.isEmpty()
+      return (isr.isEmpty()
               ? byStatement(replica)
                   .or(() -> byObservations(replica))
                   .orElseGet(() -> byTraces(replica))
@@ -573,15 +353,16 @@ public final class Outages {
      * catching up of a new replica.
      */
     public List<ClusterWord.Absence> provenAbsences(int replica) {
-      return nodes(List.of(replica)).stream()
+      DeleteRetention retention = context.cluster().deleteRetention();
+      return isr.nodes(List.of(replica)).stream()
           .flatMap(node -> context.cluster().absences(node).stream())
           .filter(ClusterWord.Absence::isOver)
           .filter(
               each ->
                   each.isMadeAnew()
                       || (retention.during(each).isCertain()
-                          && lengthMs(each) >= retention.during(each).ms()))
-          .filter(each -> cleanable.mayBeReached(lowestOffset, each.untilMs()))
+                          && each.lengthMs() >= retention.during(each).ms()))
+          .filter(each -> isr.cleanable().mayBeReached(lowestOffset, each.untilMs()))
           .toList();
     }
 
@@ -594,14 +375,18 @@ public final class Outages {
           .flatMap(lines -> lines.dated().stream())
           .filter(each -> each.untilMs() != null || context.isBehind(replica))
           .filter(
-              each ->
-                  hasOffsetsToMiss(Math.max(lowestOffset, each.firstOffset()), each.endOffset()))
+              each -> missing.areIn(Math.max(lowestOffset, each.firstOffset()), each.endOffset()))
           .filter(
               each ->
                   each.isMadeAnew()
                       || !each.isWhole()
                       || each.untilMs() - each.fromMs()
-                          >= harmlessMs(retention, each.fromMs(), each.untilMs()))
+                          >= isr.kinds()
+                              .between(
+                                  context.cluster().deleteRetention(),
+                                  each.fromMs(),
+                                  each.untilMs())
+                              .provenMs())
           .toList();
     }
 
@@ -619,46 +404,37 @@ public final class Outages {
 
     /** Empty if it shows no outage, and does not cover all the time. */
     private Optional<Presence> byMetadata(int r) {
-      List<Integer> node = nodes(List.of(r));
-      if (context.receivedAllSince(r, offset)) {
+      List<Integer> replica = List.of(r);
+      if (context.receivedAllSince(r, offset)
+          || window.excludes(AbsenceKind.LOSS_POSSIBLE, replica, List.of())) {
         return Optional.of(Presence.IN_SYNC);
       }
-      if (node.isEmpty()) {
+      if (isr.nodes(replica).isEmpty()) {
         return Optional.empty();
       }
-      if (provenIsr.allows(absences(probablyLong), node, List.of())) {
+      if (window.shows(AbsenceKind.LOSS_SUGGESTED, replica, List.of())) {
         return Optional.of(Presence.AWAY);
       }
-      if (isKnown() && !possibleIsr.allows(absences(possiblyLong), node, List.of())) {
-        return Optional.of(Presence.IN_SYNC);
-      }
-      if (isKnown() && !possibleIsr.allows(absences(longOrUnknown), node, List.of())) {
+      if (window.excludes(AbsenceKind.LOSS_NEEDS_NO_LOWER_RETENTION, replica, List.of())) {
         return Optional.of(Presence.UNKNOWN); // only an assumed retention speaks against a miss
       }
+      boolean isInSyncUntilLastLine =
+          window.excludes(AbsenceKind.LOSS_POSSIBLE_AND_OVER, replica, List.of());
       if (logged != null
-          && isKnown()
+          && isInSyncUntilLastLine
           && lastStopOffset(r).isPresent()
-          && !seemsAwayAfterLastLine(r)
-          && !possibleIsr.allows(absences(beforeLastLine), node, List.of())) {
-        return Optional.of(
-            Presence.RUNNING); // in sync up to the last line, and not restarted since
+          && !seemsAwayAfterLastLine(r)) {
+        return Optional.of(Presence.RUNNING); // and not restarted since
       }
       // An outage that may be long, and lines that are known to be missing, count for more than a
       // lack of traces in the files.
-      return (isKnown() ? possibleIsr : provenIsr).allows(absences(beforeLastLine), node, List.of())
-              && byTraces(r) != Presence.AWAY
+      boolean mayHaveMissed =
+          window.isCovered()
+              ? !isInSyncUntilLastLine
+              : window.shows(AbsenceKind.LOSS_POSSIBLE_AND_OVER, replica, List.of());
+      return mayHaveMissed && byTraces(r) != Presence.AWAY
           ? Optional.of(Presence.UNKNOWN)
           : Optional.empty();
-    }
-
-    /** An offset below all log starts has no known leader epoch, and may be of the very first. */
-    private boolean isKnown() {
-      return context.knowsElectionsAfter(Math.max(0, epoch))
-          && (firstEvent > 0 || events.get(0).kind() != PartitionEvent.Kind.SNAPSHOT);
-    }
-
-    private IsrHistory.Absences absences(IsrHistory.Length length) {
-      return new IsrHistory.Absences(firstEvent, lastEvent, length);
     }
   }
 
@@ -677,19 +453,5 @@ public final class Outages {
         || (suspects.size() > 1
             && (all.contains(Presence.RUNNING) || all.equals(EnumSet.of(Presence.NO_TRACE)))
             && others.stream().map(ofOther::apply).anyMatch(Presence.AWAY::equals));
-  }
-
-  /** Of those that the metadata has as replicas now, or of all if the text logs are used. */
-  private List<Integer> nodes(List<Integer> replicas) {
-    List<Integer> nodes = new ArrayList<>(replicas.size());
-    for (int r : replicas) {
-      context
-          .replicas()
-          .get(r)
-          .nodeId()
-          .filter(node -> logged != null || context.cluster().assignedNodes().contains(node))
-          .ifPresent(nodes::add);
-    }
-    return nodes;
   }
 }
