@@ -76,7 +76,9 @@ public final class JUnitReport {
       xml.writeEndDocument();
       xml.flush();
     } catch (XMLStreamException e) {
-      throw new IOException(e.getMessage(), e);
+      throw e.getCause() instanceof IOException ofFile
+          ? ofFile
+          : new IOException(e.getMessage(), e);
     }
     out.write('\n');
   }
