@@ -32,7 +32,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time in the archives: two builds of one commit give the same bytes. -->
-    <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
+    <!-- The archives' files get this time. It must be later than the records of their samples. -->
+    <project.build.outputTimestamp>2026-12-30T00:00:00Z</project.build.outputTimestamp>
     <!-- Tests run much code a few times: the JVM's second compiler would cost more than it gives. -->
     <test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <!-- The JUnit tags that are left out, and those that are run. Effort, in samples, explains them. -->
