@@ -22,13 +22,16 @@ import org.logdiff.analysis.model.ModelTransaction;
 import org.logdiff.analysis.model.Outcome;
 import org.logdiff.analysis.model.RunningCluster;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.FileAction;
 import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.DifferingKeys;
 
 /**
  * Carries a plan out on the model, by its types and preconditions alone. An action whose
@@ -51,7 +54,10 @@ final class Operator {
     COPYING_PUT_OFF,
 
     /** Only plans that free a disk are touched by it. */
-    CONSUMERS_LAG
+    CONSUMERS_LAG,
+    /** The owner calls every key deleted. */
+    OWNER_IS_WRONG,
+    OWNER_IS_WRONG_AND_SAVING_FAILS
   }
 
   private final RunningCluster cluster;
@@ -66,6 +72,9 @@ final class Operator {
   private final Set<Integer> failed = new HashSet<>();
   private final int minIsr;
   private boolean areCopiesSaved;
+  private final Set<ModelRecord> savedValues = new HashSet<>();
+  private boolean areAskedKeysDeleted;
+  private boolean shouldAskedKeyExist;
   private boolean isPaused;
   private boolean areKeysWrittenSince;
 
@@ -99,6 +108,17 @@ final class Operator {
     return refusals;
   }
 
+  /**
+   * The values that a rebuild may take out of the log, because they are saved and the owner agreed.
+   */
+  Set<ModelRecord> givenUp() {
+    return areAskedKeysDeleted ? savedValues : Set.of();
+  }
+
+  boolean shouldAskedKeyExist() {
+    return shouldAskedKeyExist;
+  }
+
   /** What happens between the comparison and the first step. */
   void waitForTheOperator() {
     if (mishap == Mishap.REASSIGNED_SINCE) {
@@ -113,7 +133,7 @@ final class Operator {
     List<Integer> assigned = cluster.replicas();
     for (Plan.Step step : plan.steps()) {
       interfere();
-      if (step.alternatives().isEmpty()) {
+      if (step.alternatives().isEmpty() || step.phase() == Phase.ASK_OWNERS) {
         step.actions().forEach(this::attempt);
       } else {
         List<Action> ways = new ArrayList<>(step.actions());
@@ -157,6 +177,9 @@ final class Operator {
   }
 
   private boolean attempt(Action action) {
+    if (action.type() == ClusterAction.ASK_ABOUT_KEYS) {
+      askOwner(action);
+    }
     try {
       for (Target target : action.targets()) {
         require(target, Precondition.SAME_TOPIC_ID, () -> mishap != Mishap.OTHER_CLUSTER);
@@ -215,6 +238,8 @@ final class Operator {
   }
 
   private void carryOut(ClusterAction type, Target target) throws Refusal {
+    require(target, Precondition.ASKED_KEYS_DELETED, () -> areAskedKeysDeleted);
+    require(target, Precondition.DISPUTED_VALUES_SAVED, () -> !savedValues.isEmpty());
     require(target, Precondition.COPIES_SAVED, () -> areCopiesSaved);
     require(
         target,
@@ -235,6 +260,8 @@ final class Operator {
       case ABORT_TRANSACTION -> abort(target);
       case COMMIT_TRANSACTION -> commit(target);
       case COMPARE -> bringAllBack();
+      case SAVE_DISPUTED_VALUES -> saveDisputedValues(target);
+      case ASK_ABOUT_KEYS -> {} // once for all partitions, in attempt
       case COPY_AGAIN,
           SAVE_VALUES,
           START_IN_ORDER,
@@ -432,6 +459,35 @@ final class Operator {
     if (!cluster.isr().equals(cluster.replicas())) {
       harms.add("a replica has missed the tombstones again");
     }
+  }
+
+  /** Takes the values from the replicas of the model, at the offsets that the report lists. */
+  private void saveDisputedValues(Target target) {
+    if (mishap == Mishap.OWNER_IS_WRONG_AND_SAVING_FAILS) {
+      return;
+    }
+    List<AssessedReplica> replicas = target.assessment().replicas();
+    for (DifferingKeys.Key key :
+        target.assessment().facts().comparison().differingKeys().listed()) {
+      for (int r = 0; r < replicas.size(); r++) {
+        long offset = key.valueOffsets().get(r);
+        evidence.replica(replicas.get(r).broker().nodeId()).records().stream()
+            .filter(record -> record.offset() == offset)
+            .forEach(savedValues::add);
+      }
+    }
+  }
+
+  /** The owner looks up only the keys that the plan names. */
+  private void askOwner(Action question) {
+    Map<String, ModelRecord> truth = cluster.trueRecords();
+    shouldAskedKeyExist =
+        mishap != Mishap.OWNER_IS_WRONG
+            && mishap != Mishap.OWNER_IS_WRONG_AND_SAVING_FAILS
+            && AskedKeys.of(question).stream()
+                .map(key -> truth.get(key.example().key().bytes().toString()))
+                .anyMatch(record -> record != null && !record.isTombstone());
+    areAskedKeysDeleted = !shouldAskedKeyExist;
   }
 
   /** The owner knows the truth, and is shown the keys of the findings and of their records. */

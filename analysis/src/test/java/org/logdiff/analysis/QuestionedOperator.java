@@ -122,7 +122,7 @@ record QuestionedOperator(
       Optional<Advice> question =
           Comparison.resultOf(new EvidenceView(), comparison.apply(statement))
               .plan()
-              .actions()
+              .actionsAndAlternatives()
               .stream()
               .filter(action -> action.type() == ClusterAction.DECIDE)
               .map(PlanWords::of)

@@ -112,6 +112,22 @@ final class RepairCheck {
    * @param ignored a precondition that the operator never checks; null for none
    */
   Set<String> problems(int way, Operator.Mishap mishap, Precondition ignored) {
+    return carryOut(way, mishap, ignored).problems();
+  }
+
+  /**
+   * The cluster after the plan.
+   *
+   * @param keysOnlySaved how many keys that should exist have left the log, and are in the saved
+   *     values
+   */
+  record Outcome(
+      Set<String> problems,
+      int keysOnlySaved,
+      boolean shouldAskedKeyExist,
+      boolean doAllServeTheTruth) {}
+
+  Outcome carryOut(int way, Operator.Mishap mishap, Precondition ignored) {
     RunningCluster cluster = new RunningCluster(life.history());
     if (mishap == Operator.Mishap.OTHER_CLUSTER) {
       cluster = likeness();
@@ -125,16 +141,24 @@ final class RepairCheck {
     operator.carryOut(plan, way);
     Set<String> problems = new TreeSet<>(operator.harms());
     truth.entrySet().retainAll(cluster.trueRecords().entrySet());
-    judgeKeys(truth, before, cluster.aftermath(), problems);
+    Aftermath after = cluster.aftermath();
+    long onlySaved =
+        truth.values().stream()
+            .filter(operator.givenUp()::contains)
+            .filter(record -> !holds(after, record))
+            .count();
+    truth.values().removeAll(operator.givenUp());
+    judgeKeys(truth, before, after, problems);
+    boolean isDecided = isDecided() && !operator.shouldAskedKeyExist();
     boolean isRepairLeftOut =
         operator.refusals().stream()
             .anyMatch(
                 refusal ->
                     !refusal.endsWith("comparison-clean")
                         && !refusal.startsWith("abort-transaction"));
-    if (isDecided() && mishap == Operator.Mishap.NONE && isRepairLeftOut) {
+    if (isDecided && mishap == Operator.Mishap.NONE && isRepairLeftOut) {
       problems.add("it cannot be carried out: " + operator.refusals().get(0));
-    } else if (isDecided()
+    } else if (isDecided
         && !isRepairLeftOut
         && has(ClusterAction.COMPARE)
         && mishap != Operator.Mishap.OTHER_CLUSTER
@@ -148,7 +172,14 @@ final class RepairCheck {
             .forEach(finding -> problems.add("a new comparison finds " + finding.kind().id()));
       }
     }
-    return problems;
+    return new Outcome(
+        problems, (int) onlySaved, operator.shouldAskedKeyExist(), doAllServeTheTruth(cluster));
+  }
+
+  private static boolean doAllServeTheTruth(RunningCluster cluster) {
+    Map<String, ModelRecord> living = new HashMap<>(cluster.trueRecords());
+    living.values().removeIf(ModelRecord::isTombstone);
+    return cluster.aftermath().replicas().stream().allMatch(each -> served(each).equals(living));
   }
 
   private boolean has(ActionType type) {

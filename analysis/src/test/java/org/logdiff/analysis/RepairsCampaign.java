@@ -25,8 +25,7 @@ final class RepairsCampaign {
   private static final int SEEDS_SHOWN = 6;
   private static final String FALSE_STATEMENT = ", after a false statement";
   private static final List<Operator.Mishap> MISHAPS =
-      List.copyOf(
-          EnumSet.complementOf(EnumSet.of(Operator.Mishap.NONE, Operator.Mishap.CONSUMERS_LAG)));
+      List.copyOf(EnumSet.range(Operator.Mishap.OTHER_CLUSTER, Operator.Mishap.COPYING_PUT_OFF));
 
   private final SortedMap<String, List<Long>> failures = new TreeMap<>();
   private int plans;

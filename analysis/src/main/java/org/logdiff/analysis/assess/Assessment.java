@@ -32,6 +32,7 @@ public final class Assessment {
   private final List<Finding> allFindings;
   private final List<AssessedReplica> replicas;
   private final boolean isContradictory;
+  private final Optional<ExtraValues> extraValues;
 
   private Assessment(PartitionFacts facts) {
     this.facts = facts;
@@ -39,6 +40,10 @@ public final class Assessment {
     ReplicaStates states = new ReplicaStates(allFindings, facts.comparison().notExamined());
     replicas = states.of(facts.replicas());
     isContradictory = states.isContradictory();
+    extraValues =
+        correct().isEmpty() && !isInternal() && !hasUnreadableReplica()
+            ? ExtraValues.of(facts, replicas)
+            : Optional.empty();
   }
 
   public static Assessment of(PartitionFacts facts) {
@@ -129,6 +134,23 @@ public final class Assessment {
     return replicas(ReplicaState.CORRECT);
   }
 
+  /** Present if the owners of the data can tell which replicas are correct, by a few keys. */
+  public Optional<ExtraValues> extraValues() {
+    return extraValues;
+  }
+
+  /** The replicas that a rebuild copies: the correct ones, or those of the {@link #extraValues}. */
+  public List<AssessedReplica> sources() {
+    return extraValues.map(ExtraValues::sources).orElseGet(this::correct);
+  }
+
+  /**
+   * The replicas that the plan treats as wrong: the {@link #lacking}, or those with extra values.
+   */
+  public List<AssessedReplica> wrong() {
+    return extraValues.map(ExtraValues::holders).orElseGet(this::lacking);
+  }
+
   /** The names of the replicas that others may be rebuilt from, in the order of the replicas. */
   public List<String> correctNames() {
     return correct().stream().map(AssessedReplica::name).toList();
@@ -194,6 +216,11 @@ public final class Assessment {
   /** The one that would decide which replica is correct. */
   public Optional<Premises.Question> question() {
     return Optional.ofNullable(facts.comparison().premises().question());
+  }
+
+  /** Whether options take the answer to the {@link #question}, and the operator may have it. */
+  public boolean awaitsAnswer() {
+    return question().filter(Premises.Question::awaitsAnswer).isPresent();
   }
 
   /** The lost tombstones whose keys are deleted, whichever of the possible causes is true. */

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.replica.ReplicaSummaries;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Coverage;
+import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Impact;
@@ -59,8 +60,9 @@ public record PartitionFacts(
       Coverage coverage,
       List<ReplicaEvidence.Setting> settings,
       Premises premises,
-      List<Impact> impacts) {
-    /** Without impacts on applications. */
+      List<Impact> impacts,
+      DifferingKeys differingKeys) {
+    /** Without impacts on applications, and without keys that differ. */
     public OfComparison(
         String clusterId,
         boolean hasUnlistedFindings,
@@ -68,7 +70,15 @@ public record PartitionFacts(
         Coverage coverage,
         List<ReplicaEvidence.Setting> settings,
         Premises premises) {
-      this(clusterId, hasUnlistedFindings, notExamined, coverage, settings, premises, List.of());
+      this(
+          clusterId,
+          hasUnlistedFindings,
+          notExamined,
+          coverage,
+          settings,
+          premises,
+          List.of(),
+          DifferingKeys.NONE);
     }
 
     static final OfComparison NONE =
@@ -117,7 +127,8 @@ public record PartitionFacts(
             background.coverage(),
             report.evidence().stream().flatMap(each -> each.configuration().stream()).toList(),
             background.premises(),
-            ImpactRuns.examples(background.impacts())),
+            ImpactRuns.examples(background.impacts()),
+            background.differingKeys()),
         OfCommand.NONE,
         copies);
   }

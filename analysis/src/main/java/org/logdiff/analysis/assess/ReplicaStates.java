@@ -26,10 +26,37 @@ public final class ReplicaStates {
   private long lastMissingOffset = -1;
 
   public ReplicaStates(List<Finding> findings, List<NotExamined> notes) {
-    findings.forEach(this::weigh);
+    this(findings, notes, true);
+  }
+
+  private ReplicaStates(
+      List<Finding> findings, List<NotExamined> notes, boolean weighsAlternatives) {
+    findings.forEach(finding -> weigh(finding, weighsAlternatives && hasAlternative(finding)));
     notes.stream()
         .filter(NotExamined::leavesVerdictOpen)
         .forEach(note -> of(note.replica()).add(ReplicaState.IN_DOUBT));
+  }
+
+  /**
+   * The states if the alternative causes are ruled out, and some replicas are known to be wrong.
+   */
+  static ReplicaStates ifKeysWereDeleted(
+      List<Finding> findings, List<NotExamined> notes, Set<String> wrong) {
+    ReplicaStates states = new ReplicaStates(findings, notes, false);
+    wrong.forEach(replica -> states.of(replica).add(ReplicaState.WRONG));
+    return states;
+  }
+
+  /** Whether a possible cause blames another replica than the finding does, or no cause fits. */
+  static boolean hasAlternative(Finding finding) {
+    return !othersBlamedBy(finding).isEmpty() || finding.detail().has(Detail.Fact.NO_CAUSE_FITS);
+  }
+
+  private static List<String> othersBlamedBy(Finding finding) {
+    return finding.readings().stream()
+        .map(Reading::replica)
+        .filter(other -> other != null && !other.equals(finding.replica()))
+        .toList();
   }
 
   boolean isContradictory() {
@@ -87,16 +114,12 @@ public final class ReplicaStates {
     return states.computeIfAbsent(replica, name -> EnumSet.noneOf(ReplicaState.class));
   }
 
-  private void weigh(Finding finding) {
+  private void weigh(Finding finding, boolean isInDoubt) {
     String replica = finding.replica();
     KindMeaning meaning = KindMeaning.of(finding);
-    List<String> others =
-        finding.readings().stream()
-            .map(Reading::replica)
-            .filter(other -> other != null && !other.equals(replica))
-            .toList();
-    others.forEach(other -> of(other).add(ReplicaState.NOT_RULED_OUT));
-    boolean isInDoubt = !others.isEmpty() || finding.detail().has(Detail.Fact.NO_CAUSE_FITS);
+    if (isInDoubt) {
+      othersBlamedBy(finding).forEach(other -> of(other).add(ReplicaState.NOT_RULED_OUT));
+    }
     hasAlternative |= isInDoubt;
     isContradictory |=
         meaning == KindMeaning.CONTRADICTION || (meaning.isLack() && replica == null);

@@ -38,6 +38,10 @@ public enum ClusterAction implements ActionType {
   COMPLETE_EVIDENCE(Phase.DECIDE, Effect.NONE),
   PAUSE_COMPACTION(Phase.PRESERVE, Effect.CHANGES),
   SAVE_COPIES(Phase.PRESERVE, Effect.NONE),
+  /** They are all that a rebuild can lose, under any cause. */
+  SAVE_DISPUTED_VALUES(Phase.PRESERVE, Effect.NONE),
+  /** The owners of the data say whether a few keys should exist. */
+  ASK_ABOUT_KEYS(Phase.ASK_OWNERS, Effect.NONE),
   EXPORT_RECORDS(Phase.EXPORT, Effect.NONE),
   /** A rebuild rests on the operator's statement, and destroys the better data if that is false. */
   SAVE_VALUES(Phase.EXPORT, Effect.NONE),

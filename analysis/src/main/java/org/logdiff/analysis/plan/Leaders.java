@@ -15,10 +15,10 @@ import org.logdiff.analysis.replica.BrokerId;
  */
 public record Leaders(Assessment assessment) {
 
-  /** The correct replicas; without any, those against which no more than a doubt speaks. */
+  /** The sources of a rebuild; without any, those against which no more than a doubt speaks. */
   public List<AssessedReplica> candidates() {
-    return !assessment.correct().isEmpty()
-        ? assessment.correct()
+    return !assessment.sources().isEmpty()
+        ? assessment.sources()
         : assessment.replicas().stream()
             .filter(
                 replica ->
@@ -93,12 +93,12 @@ public record Leaders(Assessment assessment) {
   /** Whether a replica that is not a candidate leads, or can come to lead by preference. */
   boolean mustMove() {
     Placement placement = assessment.placement();
-    List<AssessedReplica> lacking = assessment.lacking();
+    List<AssessedReplica> lacking = assessment.wrong();
     if (!assessment.isCompared() || candidates().isEmpty() || lacking.isEmpty()) {
       return false;
     }
     // A stopped replica that is rebuilt is correct by the time it can lead.
-    boolean isRebuilt = !assessment.correct().isEmpty();
+    boolean isRebuilt = !assessment.sources().isEmpty();
     List<AssessedReplica> able =
         lacking.stream().filter(replica -> !isRebuilt || !assessment.isStopped(replica)).toList();
     if (!placement.isKnown()) {
@@ -144,7 +144,7 @@ public record Leaders(Assessment assessment) {
     if (has(candidates(), node)) {
       return placement.leader() == node ? 0 : placement.isr().contains(node) ? 1 : 2;
     }
-    return has(assessment.lacking(), node) ? 4 : 3;
+    return has(assessment.wrong(), node) ? 4 : 3;
   }
 
   private static boolean has(List<AssessedReplica> replicas, Integer node) {

@@ -7,6 +7,8 @@ import static org.logdiff.analysis.plan.NeededFact.Source.OWNER;
 import static org.logdiff.analysis.plan.NeededFact.Source.PRESENT_SETTING;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.config.ConfigValue;
 
 /**
@@ -18,6 +20,13 @@ import org.logdiff.analysis.config.ConfigValue;
 public enum NeededFact {
   /** No possible cause blames the replica that is copied, and some cause fits all the evidence. */
   SOURCE_IS_CORRECT(EVIDENCE, OPERATOR, CHECK),
+  /** In place of the fact above: the only doubt about that replica is that it lacks some values. */
+  SOURCE_LACKS_ONLY_DISPUTED_VALUES(EVIDENCE, OPERATOR),
+  /** With the fact above, a rebuild then destroys no value, whatever the cause is. */
+  DISPUTED_VALUES_ARE_SAVED(CHECK),
+  /** Only the owner knows whether a key should exist. */
+  ASKED_KEYS_ARE_DELETED(OWNER),
+
   /** The key is deleted under every possible cause. */
   KEY_IS_DELETED(EVIDENCE, OPERATOR),
   /** The two facts above rest on this one: an outage was shorter than delete.retention.ms. */
@@ -111,6 +120,20 @@ public enum NeededFact {
   /** Whether the fact may rest on the present value of a setting. */
   public boolean accepts(ConfigValue setting) {
     return accepts(setting.isKnown() ? PRESENT_SETTING : Source.ASSUMPTION);
+  }
+
+  /** For one partition. Without a correct replica, a rebuild needs other facts in its place. */
+  static List<NeededFact> of(ActionType type, Assessment partition) {
+    return of(type).stream()
+        .flatMap(
+            fact ->
+                fact == SOURCE_IS_CORRECT && partition.extraValues().isPresent()
+                    ? Stream.of(
+                        SOURCE_LACKS_ONLY_DISPUTED_VALUES,
+                        DISPUTED_VALUES_ARE_SAVED,
+                        ASKED_KEYS_ARE_DELETED)
+                    : Stream.of(fact))
+        .toList();
   }
 
   /** Empty for a step that can cost no record. */

@@ -24,6 +24,7 @@ final class PartitionActions {
   /** An action in the making. */
   static final class Draft {
     private final ActionType type;
+    private Phase phase;
     private final AssessedReplica replica;
     private final List<Finding> findings = new ArrayList<>();
     private final Set<Finding> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -33,6 +34,7 @@ final class PartitionActions {
 
     private Draft(ActionType type, AssessedReplica replica) {
       this.type = type;
+      phase = type.phase();
       this.replica = replica;
     }
 
@@ -43,6 +45,11 @@ final class PartitionActions {
 
     Draft at(long firstOffsetOfTransaction) {
       openTransactions.add(firstOffsetOfTransaction);
+      return this;
+    }
+
+    Draft in(Phase other) {
+      phase = other;
       return this;
     }
 
@@ -87,7 +94,7 @@ final class PartitionActions {
       actions.add(
           new Action(
               draft.type,
-              draft.type.phase(),
+              draft.phase,
               draft.replica == null ? null : draft.replica.broker(),
               List.of(target)));
     }

@@ -22,6 +22,7 @@ import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
 import static org.logdiff.analysis.plan.ClusterAction.WIDEN_ISR;
 import static org.logdiff.analysis.plan.ClusterAction.WRITE_TOMBSTONES;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -36,7 +37,6 @@ import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
-import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.Verdict;
 
@@ -46,13 +46,17 @@ final class PartitionPlanner {
   private final PartitionActions actions;
   private final boolean hasSource;
 
+  /** Whether the sources are correct only if the owners say that some keys were deleted. */
+  private final boolean asksOwners;
+
   /** The findings that take another replica to repair, or a decision between replicas. */
   private final List<Finding> grave;
 
   PartitionPlanner(Assessment assessment) {
     this.assessment = assessment;
     actions = new PartitionActions(assessment);
-    hasSource = !assessment.correct().isEmpty();
+    hasSource = !assessment.sources().isEmpty();
+    asksOwners = assessment.extraValues().isPresent();
     // What is known is being dealt with; it is planned for only beside something new.
     grave =
         assessment.findings().stream().anyMatch(this::isGrave)
@@ -154,7 +158,10 @@ final class PartitionPlanner {
     if (replica.is(ReplicaState.COPY_INCOMPLETE) && !grave.isEmpty()) { // b
       actions.add(COPY_AGAIN, replica, grave(Finding::mayBeOfIncompleteCopy));
     }
-    List<Finding> lacks = own.stream().filter(this::needsRebuild).toList();
+    List<Finding> lacks = new ArrayList<>(own.stream().filter(this::needsRebuild).toList());
+    if (asksOwners && assessment.wrong().contains(replica)) { // y
+      lacks.addAll(grave(finding -> finding.kind() == FindingKind.DISPUTED_VALUE));
+    }
     if (!lacks.isEmpty()) {
       repair(replica, lacks);
     }
@@ -174,7 +181,9 @@ final class PartitionPlanner {
     } else if (hasSource || !(assessment.isCompared() || assessment.hasOneReplica())) { // d, e
       actions
           .add(REBUILD_BY_REASSIGNMENT, replica, lacks)
-          .requiring(Precondition.SOURCE_COMPARED, !hasSource);
+          .requiring(Precondition.SOURCE_COMPARED, !hasSource)
+          .requiring(Precondition.DISPUTED_VALUES_SAVED, asksOwners)
+          .requiring(Precondition.ASKED_KEYS_DELETED, asksOwners);
       if (assessment.restsOnStatement()
           || lacks.stream().anyMatch(each -> each.detail().has(Detail.Fact.RETENTION_WAS_STATED))) {
         actions.add(ClusterAction.SAVE_VALUES, replica, lacks);
@@ -248,11 +257,15 @@ final class PartitionPlanner {
       return;
     }
     actions.add(COMPARE, null, sure);
-    if (sure.stream().anyMatch(finding -> FindingActions.needsPause(assessment, finding))) {
+    if (asksOwners
+        || sure.stream().anyMatch(finding -> FindingActions.needsPause(assessment, finding))) {
       pause(sure); // h
     }
     moveLeadership(sure);
-    if (!hasSource) {
+    if (asksOwners) { // y
+      actions.add(ClusterAction.SAVE_DISPUTED_VALUES, null, sure);
+      actions.add(ClusterAction.ASK_ABOUT_KEYS, null, sure);
+    } else if (!hasSource) {
       decide(sure);
     }
     for (Impact impact : Target.servedImpacts(assessment)) { // t
@@ -282,8 +295,13 @@ final class PartitionPlanner {
         || (!hasSource && !placement.outOfIsr().isEmpty())) {
       return;
     }
+    // Where no cause is the most likely, the move could hide keys that exist from consumers.
+    boolean waitsForAnswer =
+        asksOwners && assessment.lacking().isEmpty() && leaders.awaited().isEmpty();
     actions
         .add(MOVE_LEADERSHIP, null, findings)
+        .in(waitsForAnswer ? Phase.MOVE_AFTER_ANSWER : Phase.MOVE_LEADERSHIP)
+        .requiring(Precondition.ASKED_KEYS_DELETED, waitsForAnswer)
         .requiring(Precondition.ALL_REPLICAS_IN_ISR, !hasSource);
     if (!placement.isKnown() || !leaders.order().equals(leaders.assigned())) {
       actions.add(RESTORE_PREFERRED_LEADERS, null, findings);
@@ -292,8 +310,7 @@ final class PartitionPlanner {
 
   /** No replica is known to be correct. */
   private void decide(List<Finding> findings) {
-    boolean hasQuestion = assessment.question().filter(Premises.Question::awaitsAnswer).isPresent();
-    if (hasQuestion) { // j
+    if (assessment.awaitsAnswer()) { // j
       actions.add(DECIDE, null, findings);
     } else if (assessment.hasGaps()) {
       actions.add(COMPLETE_EVIDENCE, null, findings);

@@ -87,7 +87,7 @@ public final class Planner {
             action.type() == ClusterAction.KEEP_STOPPED && !starts.staysStopped(action.broker()));
     sorted.replaceAll(
         action ->
-            action.type() == ClusterAction.MOVE_LEADERSHIP
+            action.phase() == Phase.MOVE_LEADERSHIP
                 ? action.after(starts.started(), starts.leftStopped())
                 : action);
     // A step that forbids an abort comes before the step that aborts.
@@ -115,10 +115,22 @@ public final class Planner {
       steps.add(
           first.type() == REBUILD_BY_REASSIGNMENT
               ? rebuild(first)
-              : new Plan.Step(together, List.of()));
+              : new Plan.Step(together, aboutThePast(first)));
       i += together.size();
     }
     return new Plan(steps);
+  }
+
+  /** Whoever cannot look a key up may answer the question about the past instead. */
+  private static List<Action> aboutThePast(Action action) {
+    List<Target> targets =
+        action.targets().stream()
+            .filter(target -> action.type() == ClusterAction.ASK_ABOUT_KEYS)
+            .filter(target -> target.assessment().awaitsAnswer())
+            .toList();
+    return targets.isEmpty()
+        ? List.of()
+        : List.of(new Action(ClusterAction.DECIDE, action.phase(), null, targets));
   }
 
   /** Brokers are rebuilt, and have their files repaired, one after the other. */
@@ -181,6 +193,7 @@ public final class Planner {
     Set<String> deleted =
         assessment.deletedKeys().stream().map(Finding::fingerprint).collect(Collectors.toSet());
     return !assessment.isInternal()
+        && assessment.extraValues().isEmpty()
         && !assessment.hasUnlistedFindings()
         && !deleted.isEmpty()
         // What is left open about the replica may be more than these keys.

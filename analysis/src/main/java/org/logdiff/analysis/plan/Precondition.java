@@ -33,6 +33,10 @@ public enum Precondition {
   /** The node is an observer, or a majority of the voters runs without it. */
   QUORUM_RUNS_WITHOUT_NODE,
   COMPARISON_CLEAN,
+  /** The file of {@code --disputed-keys} has every key on which the replicas differ. */
+  DISPUTED_VALUES_SAVED,
+  /** The owners have said that none of the keys that the plan names should exist. */
+  ASKED_KEYS_DELETED,
   /** Only the topic's owner knows. */
   RECORDS_NOT_NEEDED;
 

@@ -21,7 +21,7 @@ final class ProofCheck {
    * @throws IllegalStateException if a fact has no source that it accepts
    */
   static void require(ActionType type, Target target) {
-    for (NeededFact fact : NeededFact.of(type)) {
+    for (NeededFact fact : NeededFact.of(type, target.assessment())) {
       if (!fact.isOfSettings()) {
         fact.require(sourceOf(fact, target), type.id());
       }
@@ -36,6 +36,16 @@ final class ProofCheck {
           partition.isCompared()
               ? onlyIf(!partition.correct().isEmpty(), ofVerdict)
               : checked(target, Precondition.SOURCE_COMPARED);
+      case SOURCE_LACKS_ONLY_DISPUTED_VALUES ->
+          onlyIf(
+              partition
+                  .extraValues()
+                  .filter(values -> values.holders().contains(target.replica()))
+                  .isPresent(),
+              ofVerdict);
+      case DISPUTED_VALUES_ARE_SAVED -> checked(target, Precondition.DISPUTED_VALUES_SAVED);
+      case ASKED_KEYS_ARE_DELETED ->
+          onlyIf(target.preconditions().contains(Precondition.ASKED_KEYS_DELETED), Source.OWNER);
       case KEY_IS_DELETED -> onlyIf(areDeleted(target), ofVerdict);
       case OUTAGE_WAS_HARMLESS, RECORDS_HAVE_EXPIRED ->
           throw new IllegalArgumentException(fact + " is checked where the setting is read");

@@ -72,6 +72,7 @@ public enum Provision {
       ClusterAction.SAVE_VALUES,
       ClusterAction.REBUILD_ON_DISK,
       ClusterAction.WRITE_TOMBSTONES),
+  RESTS_ON_OWNERS_ANSWER(REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK),
   /** No replica was read, so this is the warning of an outage, and each second counts. */
   PAUSE_AT_ONCE(PAUSE_COMPACTION),
   NOTE_DOWN_UNREAD_LAGS(PAUSE_COMPACTION),
@@ -171,12 +172,14 @@ public enum Provision {
                     && StartOrder.elected(each, order).lacksSomething()
                         == (this == ORDER_ALLOWS_WRONG_LEADER));
       }
-      case FOLLOWS_LIKELIEST_CAUSE -> target -> target.sources().isEmpty();
+      case FOLLOWS_LIKELIEST_CAUSE ->
+          all(action.phase().isUrgent()).and(partition(each -> each.correct().isEmpty()));
+      case RESTS_ON_OWNERS_ANSWER -> partition(each -> each.extraValues().isPresent());
       case WRONG_REPLICA_LEADS_FIRST ->
           target ->
               electsOnly(
                   target,
-                  target.assessment().lacking().stream().map(AssessedReplica::broker).toList());
+                  target.assessment().wrong().stream().map(AssessedReplica::broker).toList());
       case ELECTED_BY_START ->
           all(!action.started().isEmpty())
               .and(MOVE_AFTER_REPAIR.rule(action).negate())
@@ -184,7 +187,7 @@ public enum Provision {
                   partition(
                       each ->
                           each.placement().isOffline()
-                              && each.lacking().stream()
+                              && each.wrong().stream()
                                   .map(AssessedReplica::broker)
                                   .allMatch(action.leftStopped()::contains)));
       case LIST_MAY_HAVE_STOPPED_BROKER ->

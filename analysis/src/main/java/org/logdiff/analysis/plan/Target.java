@@ -59,7 +59,7 @@ public record Target(
 
   /** Those that a rebuild copies from. Empty if the replicas were not compared. */
   public List<AssessedReplica> sources() {
-    return assessment.correct();
+    return assessment.sources();
   }
 
   long largestSourceBytes() {

@@ -69,13 +69,13 @@ public final class RunAnswers {
       BrokerNames names,
       Supplier<List<String>> logFolders) {
     RunAnswers run = new RunAnswers(drafts, statement, names);
-    if (!run.asking.isEmpty()) {
-      run.add(logFolders.get());
+    if (drafts.stream().anyMatch(draft -> draft.premises().question() != null)) {
+      run.add(run.asking.isEmpty() ? List.of() : logFolders.get());
     }
   }
 
   private void add(List<String> logFolders) {
-    List<String> outcomes = outcomes();
+    List<String> outcomes = asking.isEmpty() ? List.of() : outcomes();
     List<String> stated = stated();
     for (PartitionDraft draft : drafts) {
       Premises premises = draft.premises();

@@ -75,6 +75,8 @@ record ClusterWords(Subject subject) {
                       BrokerFiles.copy(subject.directories()))
                   .on(Nodes.REPLICAS)
                   .build();
+      case SAVE_DISPUTED_VALUES -> new ExtraValueWords(subject).save();
+      case ASK_ABOUT_KEYS -> new ExtraValueWords(subject).ask();
       case EXPORT_RECORDS -> exportRecords();
       case SAVE_VALUES -> new RebuildWords(subject).saveValues();
       case CATCH_UP -> catchUp();

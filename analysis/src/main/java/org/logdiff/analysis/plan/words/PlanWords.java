@@ -82,9 +82,10 @@ public final class PlanWords {
       String title = of(action).title();
       clauses.add(clauses.isEmpty() ? title : asClause(title));
     }
-    return clauses.get(0)
-        + (step.phase().isUrgent() ? ", and " : ", then ")
-        + Words.and(clauses.subList(1, clauses.size()));
+    int last = clauses.size() - 1;
+    return step.phase().isUrgent()
+        ? String.join(", ", clauses.subList(0, last)) + ", and " + clauses.get(last)
+        : clauses.get(0) + ", then " + Words.and(clauses.subList(1, clauses.size()));
   }
 
   /** The title of a rebuild, without the way in which it is done. */

@@ -62,6 +62,8 @@ final class PreconditionWords {
           "the owners of "
               + subject.topics()
               + " no longer need the records that go, and that all consumers have read them";
+      case DISPUTED_VALUES_SAVED -> "the file of the disputed values is complete";
+      case ASKED_KEYS_DELETED -> "the owners have said that none of the named keys should exist";
       case COMPARISON_CLEAN -> "a new comparison finds nothing";
     };
   }

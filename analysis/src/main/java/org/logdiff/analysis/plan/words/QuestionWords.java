@@ -110,18 +110,24 @@ public final class QuestionWords {
 
   private String aboutLogs(List<String> logFolders) {
     if (subject.has(Provision.OFFER_BROKER_LOGS)) {
-      return "The brokers' server.log and state-change.log can tell: add --broker-logs PATH"
+      return "The brokers' server.log and state-change.log can tell, if they reach back to "
+          + logsStart()
+          + ": add --broker-logs PATH. "
           + (logFolders.isEmpty()
-              ? ". "
-              : ". Logs seem to lie in " + Words.some(logFolders, 3) + ". ");
+              ? ""
+              : "There seem to be such logs in " + Words.some(logFolders, 3) + ". ");
     }
     return inquiry.areLogsComplete()
         ? ""
         : "Give --broker-logs the server.log and state-change.log of all brokers, back to "
-            + (inquiry.sinceMs() == null
-                ? "the topic's creation"
-                : "each broker's last start before " + UtcTime.of(inquiry.sinceMs()))
+            + logsStart()
             + ". ";
+  }
+
+  private String logsStart() {
+    return inquiry.sinceMs() == null
+        ? "the topic's creation"
+        : "each broker's last start before " + UtcTime.of(inquiry.sinceMs());
   }
 
   private AdviceBuilder askRetention(AdviceBuilder advice) {
@@ -189,6 +195,11 @@ public final class QuestionWords {
   }
 
   private Command command(String placeholder) {
+    return again(known, placeholder);
+  }
+
+  /** The command of this run, with a further option. */
+  static Command again(Premises.Answer known, String option) {
     List<String> parts = new ArrayList<>(List.of("logdiff"));
     if (known.commandLine().isEmpty()) {
       parts.add("DIR DIR...");
@@ -197,8 +208,7 @@ public final class QuestionWords {
     // After "--" every argument is a directory.
     int end = parts.contains("--") ? parts.indexOf("--") : parts.size();
     parts.addAll(
-        end,
-        Stream.concat(known.stated().stream().map(Shell::word), Stream.of(placeholder)).toList());
+        end, Stream.concat(known.stated().stream().map(Shell::word), Stream.of(option)).toList());
     return new Command(parts);
   }
 }

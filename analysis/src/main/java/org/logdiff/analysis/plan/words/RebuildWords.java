@@ -8,11 +8,13 @@ import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_DIRECTORY_DROP
 import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_IN_ISR;
 import static org.logdiff.analysis.plan.Operation.Type.WAIT_UNTIL_OUT_OF_ISR_AND_ELR;
 import static org.logdiff.analysis.plan.Precondition.ALL_REPLICAS_IN_ISR;
+import static org.logdiff.analysis.plan.Precondition.ASKED_KEYS_DELETED;
 import static org.logdiff.analysis.plan.Precondition.BROKER_RUNS;
 import static org.logdiff.analysis.plan.Precondition.BROKER_STOPPED;
 import static org.logdiff.analysis.plan.Precondition.COMPARISON_CLEAN;
 import static org.logdiff.analysis.plan.Precondition.COPIES_SAVED;
 import static org.logdiff.analysis.plan.Precondition.DIRECTORY_DROPPED;
+import static org.logdiff.analysis.plan.Precondition.DISPUTED_VALUES_SAVED;
 import static org.logdiff.analysis.plan.Precondition.MIN_ISR_HOLDS;
 import static org.logdiff.analysis.plan.Precondition.NEW_LEADER_IN_ISR;
 import static org.logdiff.analysis.plan.Precondition.NOT_IN_ISR_OR_ELR;
@@ -45,9 +47,10 @@ import org.logdiff.format.TopicPartition;
 /** Moving leadership, and making a replica anew from the leader. */
 record RebuildWords(Subject subject) {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
+  private static final String IF_DELETED = "If none should exist, ";
 
   Advice moveLeadership() {
-    List<String> wrong = Subject.names(subject.brokers(target -> target.assessment().lacking()));
+    List<String> wrong = Subject.names(subject.brokers(target -> target.assessment().wrong()));
     List<Broker> next = subject.brokers(target -> target.leaders().next());
     boolean isKnown = subject.targets().stream().allMatch(RebuildWords::isPlaced);
     String file = "leaders.json";
@@ -57,9 +60,11 @@ record RebuildWords(Subject subject) {
     // A broker can be wrong in one partition and the only correct one in another.
     boolean hasSameWrong =
         subject.targets().stream()
-            .allMatch(target -> target.assessment().lacking().size() == wrong.size());
+            .allMatch(target -> target.assessment().wrong().size() == wrong.size());
     String title =
-        (started.isEmpty() ? "Move" : "Start " + Subject.together(started) + ", and move")
+        (!subject.action().phase().isUrgent()
+                ? IF_DELETED + "move"
+                : started.isEmpty() ? "Move" : "Start " + Subject.together(started) + ", and move")
             + " the leadership of "
             + subject.partitionsByName()
             + (isToOne
@@ -75,7 +80,9 @@ record RebuildWords(Subject subject) {
       title =
           "Start "
               + Subject.together(started)
-              + ", so that a correct replica leads "
+              + (subject.has(FOLLOWS_LIKELIEST_CAUSE)
+                  ? (started.size() == 1 ? ", so that it leads " : ", so that one of them leads ")
+                  : ", so that a correct replica leads ")
               + subject.partitionsByName();
     }
     AdviceBuilder advice =
@@ -113,7 +120,8 @@ record RebuildWords(Subject subject) {
     }
     return advice
         .say(
-            subject.checks(REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
+            subject.checks(
+                    ASKED_KEYS_DELETED, REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
                 + " If the replicas are others, correct the lists in all steps.",
             describe())
         .say(
@@ -140,10 +148,10 @@ record RebuildWords(Subject subject) {
   /** Who leads, by the evidence. */
   private String present() {
     List<String> sentences = new ArrayList<>();
-    for (Broker broker : subject.brokers(target -> target.assessment().lacking())) {
+    for (Broker broker : subject.brokers(target -> target.assessment().wrong())) {
       Predicate<Target> isWrong =
           target ->
-              target.assessment().lacking().stream()
+              target.assessment().wrong().stream()
                   .anyMatch(replica -> replica.name().equals(broker.name()));
       String led = subject.partitions(isWrong.and(each -> placement(each).isLeader(broker)));
       String preferred =
@@ -202,6 +210,8 @@ record RebuildWords(Subject subject) {
                 + subject.reservation())
         .say(
             subject.checks(
+                ASKED_KEYS_DELETED,
+                DISPUTED_VALUES_SAVED,
                 COPIES_SAVED,
                 SAME_TOPIC_ID,
                 REPLICAS_AS_LISTED,
@@ -242,7 +252,14 @@ record RebuildWords(Subject subject) {
                         + " out of the log dir, then start it")
                 + subject.reservation())
         .say(
-            subject.checks(SAME_TOPIC_ID, SOURCE_COMPARED, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
+            subject.checks(
+                ASKED_KEYS_DELETED,
+                DISPUTED_VALUES_SAVED,
+                SAME_TOPIC_ID,
+                SOURCE_COMPARED,
+                SOURCE_LEADS,
+                MIN_ISR_HOLDS),
+            describe())
         .say(
             "Stop "
                 + broker
@@ -370,9 +387,11 @@ record RebuildWords(Subject subject) {
 
   /** Where only this replica was examined, it may be the best one. */
   String title() {
-    return (subject.action().preconditions().contains(SOURCE_COMPARED)
-            ? "If another replica is correct, rebuild "
-            : "Rebuild ")
+    return (subject.has(Provision.RESTS_ON_OWNERS_ANSWER)
+            ? IF_DELETED + "rebuild "
+            : subject.action().preconditions().contains(SOURCE_COMPARED)
+                ? "If another replica is correct, rebuild "
+                : "Rebuild ")
         + subject.partitions()
         + " on "
         + subject.broker();
