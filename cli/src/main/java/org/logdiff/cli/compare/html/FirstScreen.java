@@ -8,6 +8,7 @@ import org.logdiff.cli.compare.summary.LossRows;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.html.PlanList;
+import org.logdiff.cli.output.text.AskedKeyLines;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Summary;
 
@@ -17,9 +18,11 @@ final class FirstScreen {
   private static final int MOST_OPEN = 8;
 
   private final HtmlWriter html;
+  private final AskedKeyLines askedKeys;
 
-  FirstScreen(HtmlWriter html) {
+  FirstScreen(HtmlWriter html, AskedKeyLines askedKeys) {
     this.html = html;
+    this.askedKeys = askedKeys;
   }
 
   /**
@@ -55,7 +58,7 @@ final class FirstScreen {
     }
     html.endLine();
     if (!plan.steps().isEmpty()) {
-      new PlanList(html).write(plan);
+      new PlanList(html, askedKeys).write(plan);
     }
     html.begin("div", "class", "present");
     paragraphs(paragraphs.subList(above, paragraphs.size()));

@@ -20,6 +20,7 @@ import org.logdiff.cli.output.html.PageHead;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.AskedKeyLines;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Summary;
@@ -93,7 +94,7 @@ public final class HtmlReport {
     FindingsByCause findings =
         new FindingsByCause(comparison.causes(), ordered.subList(0, sections), provesAll);
     failures(html, report.failures());
-    new FirstScreen(html)
+    new FirstScreen(html, new AskedKeyLines(keyLine))
         .write(
             summary,
             comparison.rows(keyLine),

@@ -45,7 +45,7 @@ final class OtherWays {
     if (target.assessment().isInternal()) {
       return "only the operator of the cluster can rebuild a replica of Kafka's own topics.";
     }
-    if (target.sources().isEmpty()) {
+    if (target.assessment().correct().isEmpty()) {
       return "no replica is known to be correct. Write the lost tombstones with the script of --remedy-script, and have the owner write the keys of --disputed-keys.";
     }
     if (isRepairedByTombstones) {

@@ -20,6 +20,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.CompactionPause;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Phase;
@@ -30,6 +31,7 @@ import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.KeyArgument;
 
 /**
  * A script that carries out a plan, without its alternatives. Each action is a call of a function
@@ -89,6 +91,10 @@ public final class PlanScript {
     // Distinguishes this script's steps in the state directory from those of other scripts.
     script.line("PLAN_ID=" + UUID.randomUUID());
     script.line("HAS_STEPS=" + !plan.steps().isEmpty());
+    script.line(
+        "SAVES_DISPUTED_VALUES="
+            + plan.actions().stream()
+                .anyMatch(action -> action.type() == ClusterAction.SAVE_DISPUTED_VALUES));
     script.line("PAUSED_MIN_LAG_MS=" + CompactionPause.MIN_LAG_BASE_MS);
     script.line("PAUSED_MAX_LAG_MS=" + CompactionPause.MAX_LAG_BASE_MS);
     Steps steps = new Steps(plan, script);
@@ -117,6 +123,7 @@ public final class PlanScript {
         "state.sh",
         "settings.sh",
         "replicas.sh",
+        "values.sh",
         "plan.sh");
     return steps.keys;
   }
@@ -270,7 +277,7 @@ public final class PlanScript {
                       target ->
                           ids(target.leaders().candidates())
                               + " "
-                              + ids(target.assessment().lacking())
+                              + ids(target.assessment().wrong())
                               + " "
                               + target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR))
                   : null;
@@ -285,6 +292,8 @@ public final class PlanScript {
           case SAVE_COPIES -> call("save_copies", action).with(text);
           case SAVE_VALUES ->
               broker == null ? null : call("save_values " + broker, action).with(text);
+          case SAVE_DISPUTED_VALUES -> call("save_disputed_values", action).with(text);
+          case ASK_ABOUT_KEYS -> new Call("ask_about_keys", text).with(askedKeys(action, script));
           case COMPARE -> call("compare", action).with(text);
           case CATCH_UP -> broker == null ? null : call("catch_up " + broker, action);
           case START_BROKER ->
@@ -330,6 +339,19 @@ public final class PlanScript {
           };
     }
     return new Call(function, script.lines(PlanWords.of(action)));
+  }
+
+  /** The script is private, so it has each key in full, as {@code logdiff key} takes it. */
+  private static List<String> askedKeys(Action question, ScriptText script) {
+    return AskedKeys.of(question).stream()
+        .map(
+            key ->
+                script.printable(
+                    "    "
+                        + key.partition().partition()
+                        + ": "
+                        + KeyArgument.of(key.example().key().bytes())))
+        .toList();
   }
 
   private static boolean canMove(Action action) {

@@ -16,7 +16,7 @@ final class Rights {
         rows.add("AlterConfigs " + partition.topic());
         toFetch(partition);
       }
-      case SAVE_COPIES, SAVE_VALUES, COMPARE -> toFetch(partition);
+      case SAVE_COPIES, SAVE_VALUES, SAVE_DISPUTED_VALUES, COMPARE -> toFetch(partition);
       case REBUILD_BY_REASSIGNMENT -> {
         toReassign();
         toThrottle(partition);

@@ -24,6 +24,7 @@ import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.monitoring.ShownState;
+import org.logdiff.cli.output.text.AskedKeyLines;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.LossTable;
 import org.logdiff.cli.output.text.NotExaminedSection;
@@ -70,7 +71,7 @@ public final class TextRenderer {
     ComparisonReport report = result.report();
     Page page = new Page(out, paint, printable);
     KeyLine keyLine = new KeyLine(printable, keys);
-    SummaryText screen = new SummaryText(page, detail);
+    SummaryText screen = new SummaryText(page, detail, new AskedKeyLines(keyLine));
     ComparisonSummary summary = new ComparisonSummary(result);
     Optional<LossTable> table = summary.table();
     if (table.isPresent() && (detail == Detail.SUMMARY || detail == Detail.PLAN)) {
@@ -108,7 +109,7 @@ public final class TextRenderer {
       healthy(summary.healthy(), sections, page);
     }
     new NotExaminedSection(page).render(report.notExamined());
-    new PlanSection(page).render(result.plan(), detail);
+    new PlanSection(page, new AskedKeyLines(keyLine)).render(result.plan(), detail);
     screen.tips(summary.causes());
     conclude(report, summary, page);
     screen.failures(report.failures());

@@ -67,6 +67,7 @@ public final class DisputedKeys {
             .filter(
                 action ->
                     action.type() == ClusterAction.DECIDE
+                        || action.type() == ClusterAction.SAVE_DISPUTED_VALUES
                         || action.type() == ClusterAction.CHOOSE_VALUES
                         || action.type() == ClusterAction.CHOOSE_REPLICA)
             .flatMap(action -> action.targets().stream())

@@ -7,12 +7,19 @@ import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.cli.output.text.AskedKeyLines;
 
 /** A plan on an HTML page, as a list of steps that unfold. */
 public final class PlanList {
   private final HtmlWriter html;
+  private final AskedKeyLines askedKeys;
 
   public PlanList(HtmlWriter html) {
+    this(html, AskedKeyLines.NONE);
+  }
+
+  public PlanList(HtmlWriter html, AskedKeyLines askedKeys) {
+    this.askedKeys = askedKeys;
     this.html = html;
   }
 
@@ -27,7 +34,9 @@ public final class PlanList {
       } else {
         html.begin("details");
       }
-      html.element("summary", PlanWords.title(step));
+      html.element(
+          "summary",
+          PlanWords.title(step) + askedKeys.of(step.actions().get(0)).map(": "::concat).orElse(""));
       for (Action action : step.actions()) {
         Advice advice = PlanWords.of(action);
         advice(step.actions().size() > 1 ? advice.title() : null, advice);

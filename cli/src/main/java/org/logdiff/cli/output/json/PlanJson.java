@@ -9,6 +9,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
@@ -17,6 +18,7 @@ import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.output.key.KeyDisclosure;
 
 /** What to do, as data for programs. */
@@ -100,12 +102,15 @@ public record PlanJson(
 
     private static ActionJson of(Action action, KeyDisclosure keys) {
       Advice advice = PlanWords.of(action);
+      List<AskedKeys.Key> asked = AskedKeys.of(action);
       return new ActionJson(
           action.type().id(),
           Names.hyphenated(action.type().effect()),
           action.broker() == null ? null : action.broker().name(),
           action.broker() == null ? null : action.broker().nodeId(),
-          action.targets().stream().map(target -> TargetJson.of(action, target, keys)).toList(),
+          action.targets().stream()
+              .map(target -> TargetJson.of(action, target, asked, keys))
+              .toList(),
           action.preconditions().stream()
               .map(each -> new PreconditionJson(each.id(), PlanWords.of(each, action)))
               .toList(),
@@ -126,7 +131,15 @@ public record PlanJson(
       List<Long> offsets,
       List<String> preconditions,
       @JsonInclude(JsonInclude.Include.NON_NULL) ReliefJson relief) {
-    static TargetJson of(Action action, Target target, KeyDisclosure keys) {
+    private static List<KeyEvidence> askedIn(Target target, List<AskedKeys.Key> asked) {
+      return asked.stream()
+          .filter(key -> key.partition() == target.assessment())
+          .map(key -> key.example().key())
+          .toList();
+    }
+
+    static TargetJson of(
+        Action action, Target target, List<AskedKeys.Key> asked, KeyDisclosure keys) {
       boolean isOfKeys =
           action.type() == ClusterAction.WRITE_TOMBSTONES
               || action.type() == ClusterAction.CHOOSE_VALUES;
@@ -140,7 +153,8 @@ public record PlanJson(
               ? target.leaders().assigned()
               : target.leaders().order(),
           target.files(),
-          isOfKeys ? LazyList.map(target.keys(), key -> KeyJson.of(key, keys)) : List.of(),
+          LazyList.map(
+              isOfKeys ? target.keys() : askedIn(target, asked), key -> KeyJson.of(key, keys)),
           action.type() == ClusterAction.COMMIT_TRANSACTION
               ? target.startOffsets()
               : isOfOffsets ? target.offsets() : List.of(),

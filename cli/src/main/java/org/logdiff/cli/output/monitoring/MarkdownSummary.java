@@ -7,6 +7,7 @@ import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.text.AskedKeyLines;
 import org.logdiff.cli.output.text.BrokerMentions;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.SummaryText;
@@ -39,7 +40,16 @@ public final class MarkdownSummary {
       out.append("\n**What to do** (logdiff --plan prints the checks and commands)\n\n");
     }
     for (int i = 0; i < steps.size(); i++) {
-      out.append((i + 1) + ". " + text(PlanWords.title(steps.get(i))) + ".\n");
+      out.append(
+          (i + 1)
+              + ". "
+              + text(
+                  PlanWords.title(steps.get(i))
+                      + AskedKeyLines.NONE
+                          .of(steps.get(i).actions().get(0))
+                          .map(": "::concat)
+                          .orElse("."))
+              + "\n");
     }
     list("Not done", summary.failures(), out);
     list("Not examined, which leaves the verdict open", summary.notExamined().open(), out);

@@ -1,8 +1,10 @@
 package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,16 +35,17 @@ public final class Causes {
 
   public Causes(List<PlacedFinding> findings) {
     this.findings = findings;
-    Map<String, List<PlacedFinding>> missed = new LinkedHashMap<>();
+    causes.addAll(ValuesOnlyOnSome.among(findings));
+    Set<PlacedFinding> taken = Collections.newSetFromMap(new IdentityHashMap<>());
+    causes.forEach(cause -> taken.addAll(cause.findings()));
+    List<PlacedFinding> rest = findings.stream().filter(each -> !taken.contains(each)).toList();
+    causes.addAll(MissedRecords.byBroker(rest));
     Map<FindingKind, List<PlacedFinding>> others = new LinkedHashMap<>();
-    for (PlacedFinding placed : findings) {
-      MissedRecords.key(placed)
-          .map(key -> missed.computeIfAbsent(key, any -> new ArrayList<>()))
-          .orElseGet(
-              () -> others.computeIfAbsent(placed.finding().kind(), any -> new ArrayList<>()))
-          .add(placed);
+    for (PlacedFinding placed : rest) {
+      if (!placed.isLoss()) {
+        others.computeIfAbsent(placed.finding().kind(), any -> new ArrayList<>()).add(placed);
+      }
     }
-    missed.values().forEach(alike -> causes.add(new MissedRecords(alike)));
     Set<String> summaries = new HashSet<>();
     findings.forEach(placed -> summaries.add(placed.finding().summary()));
     others.values().forEach(alike -> causes.add(new FindingsOfKind(alike, summaries)));
@@ -101,8 +104,12 @@ public final class Causes {
   /** The findings about tombstones and markers that have a paragraph, the gravest first. */
   public List<PlacedFinding> losses() {
     return told().stream()
-        .filter(MissedRecords.class::isInstance)
+        .filter(
+            cause ->
+                cause instanceof MissedRecords
+                    || (cause instanceof ValuesOnlyOnSome && isInOnePartition()))
         .flatMap(cause -> cause.findings().stream())
+        .filter(PlacedFinding::isLoss)
         .toList();
   }
 
@@ -273,6 +280,9 @@ public final class Causes {
           "the files show which replica is wrong, but not "
               + (grave.size() > 1 ? "in every case " : "")
               + "why");
+    }
+    if (!open.isEmpty() && open.stream().allMatch(PlacedFinding::isAskedAbout)) {
+      return Optional.of("the cause is not proven, so nothing is deleted before the answer");
     }
     return open.isEmpty()
         ? Optional.empty()

@@ -61,8 +61,19 @@ final class MissedRecords implements Cause {
     partitions = PlacedFinding.partitions(this.findings);
   }
 
+  /** One for each broker and kind of loss. Findings of other sorts are left out. */
+  static List<MissedRecords> byBroker(List<PlacedFinding> findings) {
+    Map<String, List<PlacedFinding>> alike = new LinkedHashMap<>();
+    findings.forEach(
+        placed ->
+            key(placed)
+                .ifPresent(
+                    key -> alike.computeIfAbsent(key, any -> new ArrayList<>()).add(placed)));
+    return alike.values().stream().map(MissedRecords::new).toList();
+  }
+
   /** The same for findings that belong together; empty if the finding is of another sort. */
-  static Optional<String> key(PlacedFinding placed) {
+  private static Optional<String> key(PlacedFinding placed) {
     Finding finding = placed.finding();
     KindMeaning meaning = KindMeaning.of(finding);
     return placed.isLoss()
@@ -382,7 +393,7 @@ final class MissedRecords implements Cause {
         + ".";
   }
 
-  private Optional<String> outages() {
+  Optional<String> outages() {
     return OutageTimes.of(findings.stream().map(PlacedFinding::finding).toList());
   }
 

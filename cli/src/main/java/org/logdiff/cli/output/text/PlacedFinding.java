@@ -48,6 +48,11 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
         .toList();
   }
 
+  /** Whether the plan for its partition asks the owners about keys. */
+  boolean isAskedAbout() {
+    return assessment != null && assessment.extraValues().isPresent();
+  }
+
   /** As {@link EachMarker#in}, partition by partition. */
   public static List<PlacedFinding> withEachMarker(List<PlacedFinding> findings) {
     if (findings.stream().noneMatch(each -> EachMarker.isExample(each.finding))) {

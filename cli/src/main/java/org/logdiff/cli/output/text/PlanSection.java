@@ -20,10 +20,18 @@ import org.logdiff.cli.console.Paint.Style;
 public final class PlanSection {
   private static final int INDENT = 2;
   private static final int MOST_COMMANDS = 2;
+  private static final String IF_KEY_SHOULD_EXIST =
+      "If one should, rebuild nothing, and let the owners decide each saved key.";
 
   private final Page page;
+  private final AskedKeyLines askedKeys;
 
   public PlanSection(Page page) {
+    this(page, AskedKeyLines.NONE);
+  }
+
+  public PlanSection(Page page, AskedKeyLines askedKeys) {
+    this.askedKeys = askedKeys;
     this.page = page;
   }
 
@@ -53,11 +61,17 @@ public final class PlanSection {
       if (isFull) {
         page.blank();
       }
-      page.item(INDENT, lead, PlanWords.title(step) + ".");
+      Optional<String> keys = askedKeys.of(step.actions().get(0));
+      page.item(INDENT, lead, PlanWords.title(step) + (keys.isPresent() ? ":" : "."));
+      if (keys.isPresent()) {
+        page.spaced(INDENT + lead.length(), "", keys.get());
+      }
       if (isFull) {
         inFull(step, INDENT + lead.length());
       } else if (step.actions().get(0).type() == ClusterAction.DECIDE) {
         answer(step.actions().get(0), INDENT + lead.length());
+      } else if (keys.isPresent()) {
+        page.paragraph(INDENT + lead.length(), IF_KEY_SHOULD_EXIST);
       }
     }
     if (steps.size() < plan.steps().size()) {

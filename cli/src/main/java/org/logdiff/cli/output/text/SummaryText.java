@@ -29,8 +29,14 @@ public final class SummaryText {
 
   private final Page page;
   private final Detail detail;
+  private final AskedKeyLines askedKeys;
 
   public SummaryText(Page page, Detail detail) {
+    this(page, detail, AskedKeyLines.NONE);
+  }
+
+  public SummaryText(Page page, Detail detail, AskedKeyLines askedKeys) {
+    this.askedKeys = askedKeys;
     this.page = page;
     this.detail = detail;
   }
@@ -38,7 +44,7 @@ public final class SummaryText {
   /** All of it, unless it is verbose: then the proof and {@link #failures} are still to come. */
   public void render(Summary summary, Plan plan) throws IOException {
     head(summary);
-    new PlanSection(page).render(plan, detail);
+    new PlanSection(page, askedKeys).render(plan, detail);
     if (detail != Detail.VERBOSE) {
       foot(summary, room(summary));
     }
@@ -65,11 +71,12 @@ public final class SummaryText {
       return;
     }
     Causes causes = summary.causes();
-    Optional<PlacedFinding> pictured = causes.gravest().filter(gravest -> !gravest.isLoss());
+    Optional<PlacedFinding> pictured =
+        causes.gravest().filter(gravest -> !gravest.isLoss() && !gravest.isAskedAbout());
     if (detail != Detail.QUIET && pictured.isPresent()) {
       new PictureDrawing(page).renderSmall(pictured.get(), causes.isInOnePartition());
     }
-    new PlanSection(page).render(plan, detail);
+    new PlanSection(page, askedKeys).render(plan, detail);
     boolean hasRows = !causes.losses().isEmpty();
     int free = SCREEN_LINES - page.heightOnTerminal() - 1;
     if (limits(summary, hasRows ? Math.max(1, free - 1) : room(summary))) {
@@ -105,7 +112,7 @@ public final class SummaryText {
     page.blank();
     table.render(page);
     paragraphs(summary, false);
-    new PlanSection(page).render(plan, detail);
+    new PlanSection(page, askedKeys).render(plan, detail);
     page.blank();
     unfinished(summary, 0);
     howSure(summary.causes().certainty());

@@ -237,7 +237,7 @@ step() {
 }
 
 # The cluster or an operator can undo these steps, so each run does them again.
-is_repeated() { [[ $1 == move_leadership || $1 == pause_compaction || $1 == pause_reconciliation ]]; }
+is_repeated() { [[ $1 =~ ^(move_leadership|pause_compaction|pause_reconciliation|save_disputed_values)$ ]]; }
 
 finish() {
   if "$is_locked"; then
@@ -301,7 +301,7 @@ main() {
   trap finish EXIT
   state=$work/state
   mkdir "$state"
-  touch "$state/done" "$work/must-be-paused"
+  touch "$state/done" "$state/values" "$work/must-be-paused"
   if [ -n "$BOOTSTRAP_SERVER" ]; then
     connect
     open_state

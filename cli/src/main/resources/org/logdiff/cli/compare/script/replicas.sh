@@ -276,6 +276,7 @@ check_unchanged() {
 rebuild_by_reassignment() {
   local broker=$1 topic partition leader replicas isr min_isr is_moving sources earlier
   check_copies_saved
+  check_values_saved
   look "$work/rows"
   check_pause_holds
   : >"$work/fewer"
@@ -335,6 +336,7 @@ check_cannot_lead() {
 rebuild_on_disk() {
   local broker=$1 topic partition isr min_isr
   if ! is_done "$step moved"; then
+    check_values_saved
     look "$work/rows"
     check_pause_holds
     while read -r topic partition _ _ isr min_isr _; do

@@ -8,10 +8,11 @@
 #   paused     TOPIC, whose compaction a script has paused
 #   resources  TOPIC NAMESPACE NAME EARLIER_ANNOTATION, for each KafkaTopic that was paused
 #   throttle   topics|brokers NAME SETTING EARLIER_VALUE, for each throttle that is set
+#   values     see the steps that save the disputed values
 #   rebuild    TOPIC PARTITION TOPIC_ID BROKER SOURCES REPLICAS STEP, while a broker is taken out
 #   dropped    exists once that broker has deleted its directories
 
-STATE_FILES=('done' topics repairing order paused resources throttle)
+STATE_FILES=('done' topics repairing order paused resources throttle values)
 
 is_done() { grep -qxF "$PLAN_ID $1" "$state/done"; }
 mark_done() { ! "$acts" || say "$PLAN_ID $1" >>"$state/done"; }

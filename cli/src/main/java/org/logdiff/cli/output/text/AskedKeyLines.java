@@ -1,0 +1,40 @@
+package org.logdiff.cli.output.text;
+
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.AskedKeys;
+import org.logdiff.analysis.report.Words;
+
+/** The keys of a plan's question, as far as they may be shown. */
+public final class AskedKeyLines {
+  /** For an output that has no keys. */
+  public static final AskedKeyLines NONE = new AskedKeyLines(null);
+
+  private final KeyLine keys;
+
+  public AskedKeyLines(KeyLine keys) {
+    this.keys = keys;
+  }
+
+  /** Sentences; empty if the action asks about no key. */
+  public Optional<String> of(Action action) {
+    List<AskedKeys.Key> asked = AskedKeys.of(action);
+    if (asked.isEmpty()) {
+      return Optional.empty();
+    }
+    if (keys == null) {
+      return Optional.of("logdiff compare -k names the keys.");
+    }
+    boolean isHidden = asked.stream().anyMatch(key -> keys.hides(key.example().key().bytes()));
+    return Optional.of(
+        Words.and(asked.stream().map(this::name).toList())
+            + (isHidden ? " (-k shows the " + (asked.size() == 1 ? "key)" : "keys)") : ""));
+  }
+
+  private String name(AskedKeys.Key key) {
+    return key.partition().topic()
+        + " "
+        + keys.inShort(key.partition().partition(), key.example().key(), List.of());
+  }
+}
