@@ -109,6 +109,7 @@ public final class GroupLogs {
                 new GroupRecords(
                     InternalTopic.of(partition.topic()).orElseThrow(), copy.broker, sinks);
             new RecordWalk(view, records).walk(copy.directory.segments());
+            records.end();
             records
                 .firstTrouble()
                 .ifPresent(why -> note(Shown.partition(partition) + " on " + copy.broker, why));

@@ -1,10 +1,7 @@
 package org.logdiff.analysis.witness;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -33,9 +30,7 @@ final class GroupRecords implements RecordVisitor {
   private final InternalTopic topic;
   private final String broker;
   private final Function<String, Consumer<GroupPosition>> sinks;
-
-  /** Offsets sent in a transaction count from its COMMIT on; by producer id. */
-  private final Map<Long, List<Runnable>> pending = new HashMap<>();
+  private final CommitOrder order = new CommitOrder();
 
   private String firstTrouble;
 
@@ -52,11 +47,16 @@ final class GroupRecords implements RecordVisitor {
 
   @Override
   public void batch(SegmentCursor batch) {
-    List<Runnable> sent = batch.isControl() ? pending.remove(batch.producerId()) : null;
-    if (sent != null
-        && markers.of(batch).filter(marker -> marker.type().commitsTransaction()).isPresent()) {
-      sent.forEach(Runnable::run);
+    if (batch.isControl() && order.isUndecided(batch.producerId())) {
+      order.marker(
+          batch.producerId(),
+          markers.of(batch).filter(marker -> marker.type().commitsTransaction()).isPresent());
     }
+  }
+
+  /** After the last record. */
+  void end() {
+    order.end();
   }
 
   @Override
@@ -81,7 +81,8 @@ final class GroupRecords implements RecordVisitor {
   }
 
   private void commit(SegmentCursor batch, RecordCursor record, OffsetCommitRecord commit) {
-    Consumer<GroupPosition> sink = sinks.apply(commit.topic() + "-" + commit.partition());
+    String partition = commit.topic() + "-" + commit.partition();
+    Consumer<GroupPosition> sink = sinks.apply(partition);
     if (sink == null) {
       return;
     }
@@ -95,11 +96,9 @@ final class GroupRecords implements RecordVisitor {
             List.of(),
             exhibit(batch, record));
     if (batch.isTransactional()) {
-      pending
-          .computeIfAbsent(batch.producerId(), id -> new ArrayList<>())
-          .add(() -> sink.accept(position));
+      order.transactional(batch.producerId(), partition, position, sink);
     } else {
-      sink.accept(position);
+      order.plain(partition, position, sink);
     }
   }
 

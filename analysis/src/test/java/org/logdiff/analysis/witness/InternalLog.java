@@ -55,6 +55,10 @@ public final class InternalLog {
             leaderEpoch,
             false,
             new SimpleRecord(timestampMs, key, value));
+    return add(batch);
+  }
+
+  public InternalLog add(MemoryRecords batch) {
     ByteBuffer buffer = batch.buffer();
     log.write(buffer.array(), buffer.arrayOffset(), buffer.limit());
     return this;

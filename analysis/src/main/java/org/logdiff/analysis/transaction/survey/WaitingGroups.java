@@ -1,17 +1,14 @@
 package org.logdiff.analysis.transaction.survey;
 
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.GroupLogs;
-import org.logdiff.analysis.witness.GroupPosition;
+import org.logdiff.analysis.witness.group.CommittedOffsets;
 import org.logdiff.analysis.witness.group.GroupPlacement;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -42,31 +39,22 @@ final class WaitingGroups {
             ClusterMetadataLog.read(
                 view, List.copyOf(logDirs.keySet()), Set.of(GroupPlacement.TOPIC)),
             List.of());
-    Map<String, Map<String, GroupPosition>> latest = new HashMap<>();
-    Map<String, Consumer<GroupPosition>> sinks = new HashMap<>();
-    for (BlockedPartition each : blocked) {
-      Map<String, GroupPosition> byGroup =
-          latest.computeIfAbsent(each.partition(), none -> new TreeMap<>());
-      sinks.put(
-          each.partition(),
-          position -> {
-            if (!placement.isMisplaced(position)) {
-              byGroup.put(position.group(), position);
-            }
-          });
-    }
-    logs.read(sinks);
+    Set<String> names =
+        blocked.stream().map(BlockedPartition::partition).collect(Collectors.toSet());
+    CommittedOffsets committed =
+        new CommittedOffsets(
+            logs, partition -> names.contains(partition.toString()), placement::isMisplaced);
     return blocked.stream()
-        .map(each -> each.with(groups(each, latest.get(each.partition()).values())))
+        .map(each -> each.with(groups(each, committed.in(each.partition()))))
         .toList();
   }
 
   /** Markers and aborted records can lie between a group's offset and the last stable offset. */
   private static List<BlockedPartition.Group> groups(
-      BlockedPartition blocked, Collection<GroupPosition> positions) {
+      BlockedPartition blocked, List<CommittedOffsets.Commit> commits) {
     long deliveredUpTo = blocked.open().get(0).data().deliveredUpTo();
-    return positions.stream()
-        .filter(each -> each.offset() >= 0 && each.offset() <= blocked.lastStableOffset())
+    return commits.stream()
+        .filter(each -> each.offset() <= blocked.lastStableOffset())
         .map(
             each ->
                 new BlockedPartition.Group(

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.witness.group;
 
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,33 +17,60 @@ public final class CommittedOffsets {
    */
   public record Commit(String group, long offset, long atMs) {}
 
-  private final Map<String, Map<String, Commit>> byPartition = new HashMap<>();
+  /**
+   * @param log the directory of its partition of {@code __consumer_offsets}
+   */
+  private record Stored(Commit commit, Path log) {
+    /** After partitions were added to that topic, two of them have commits of one group. */
+    Stored or(Stored next) {
+      return !log.equals(next.log) && next.commit.atMs() < commit.atMs() ? this : next;
+    }
+  }
+
+  private final Map<String, Map<String, Stored>> byPartition = new HashMap<>();
+  private final Map<Path, Path> logsByFile = new HashMap<>();
 
   /** Reads the logs once. */
   public CommittedOffsets(GroupLogs logs, Predicate<TopicPartition> isWanted) {
+    this(logs, isWanted, any -> false);
+  }
+
+  /** The same without some of the commits. */
+  public CommittedOffsets(
+      GroupLogs logs, Predicate<TopicPartition> isWanted, Predicate<GroupPosition> isIgnored) {
     Map<String, Boolean> wanted = new HashMap<>();
     logs.readInto(
         partition ->
             wanted.computeIfAbsent(
                     partition, name -> TopicPartition.parse(name).filter(isWanted).isPresent())
-                ? position -> add(partition, position)
+                ? position -> {
+                  if (!position.isShareGroup() && !isIgnored.test(position)) {
+                    add(partition, position);
+                  }
+                }
                 : null);
   }
 
   private void add(String partition, GroupPosition position) {
-    if (position.isShareGroup()) {
-      return;
-    }
-    Map<String, Commit> groups = byPartition.computeIfAbsent(partition, any -> new HashMap<>());
+    Map<String, Stored> groups = byPartition.computeIfAbsent(partition, any -> new HashMap<>());
     if (position.offset() < 0) {
       groups.remove(position.group());
     } else {
-      // After partitions were added to __consumer_offsets, two of them have commits of one group.
       groups.merge(
           position.group(),
-          new Commit(position.group(), position.offset(), position.atMs()),
-          (before, next) -> next.atMs() < before.atMs() ? before : next);
+          new Stored(
+              new Commit(position.group(), position.offset(), position.atMs()),
+              logsByFile.computeIfAbsent(position.exhibit().file(), Path::getParent)),
+          Stored::or);
     }
+  }
+
+  /** By the groups' names. */
+  public List<Commit> in(String partition) {
+    return byPartition.getOrDefault(partition, Map.of()).values().stream()
+        .map(Stored::commit)
+        .sorted(Comparator.comparing(Commit::group))
+        .toList();
   }
 
   /**
@@ -50,7 +78,7 @@ public final class CommittedOffsets {
    * furthest behind comes first. A group at offset 0 has read no value that it could keep.
    */
   public List<Commit> notPast(String partition, long offset) {
-    return byPartition.getOrDefault(partition, Map.of()).values().stream()
+    return in(partition).stream()
         .filter(commit -> commit.offset() > 0 && commit.offset() <= offset)
         .sorted(Comparator.comparingLong(Commit::offset).thenComparing(Commit::group))
         .toList();
