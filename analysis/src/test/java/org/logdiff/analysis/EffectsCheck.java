@@ -55,16 +55,20 @@ final class EffectsCheck {
     }
     boolean isServed = seen.kind() == Effect.Kind.DATA_SERVED;
     return switch (seen.kind()) {
-      case STUCK ->
-          state(replica).lastStableOffset() == seen.offset() || mayHaveForgotten(state(replica));
+      case STUCK -> isHeldAt(replica, seen.offset());
       case RECORD_HIDDEN ->
           has(replica, IsolationLevel.READ_UNCOMMITTED, seen.offset())
               && !has(replica, IsolationLevel.READ_COMMITTED, seen.offset());
       case DATA_SERVED, DATA_HIDDEN ->
-          seen.isCommitted() == null
-              ? isServed(finding, replica, isServed)
-              : isServed(
-                  finding, replica, seen.isCommitted() ? Outcome.COMMIT : Outcome.ABORT, isServed);
+          seen.offset() >= 0
+              ? isHeldAt(replica, seen.offset()) && dataOf(finding).last() >= seen.offset()
+              : seen.isCommitted() == null
+                  ? isServed(finding, replica, isServed)
+                  : isServed(
+                      finding,
+                      replica,
+                      seen.isCommitted() ? Outcome.COMMIT : Outcome.ABORT,
+                      isServed);
       case NOTHING, VALUE, TOMBSTONE ->
           (finding.key() == null ? keys : Set.of(key(finding)))
               .stream()
@@ -74,6 +78,10 @@ final class EffectsCheck {
                               && (seen.elsewhere() == null
                                   || isLast(seen.elsewhere(), seen.elsewhere().replica(), key)));
     };
+  }
+
+  private boolean isHeldAt(String replica, long offset) {
+    return state(replica).lastStableOffset() == offset || mayHaveForgotten(state(replica));
   }
 
   /**

@@ -40,7 +40,10 @@ public record Effect(
     RECORD_HIDDEN,
     /** Nothing from the offset on, which is the last stable one. */
     STUCK,
-    /** The data of the finding's transaction, or not. */
+    /**
+     * The data of the finding's transaction, or not. With an offset, that happens only when another
+     * transaction no longer holds the last stable offset there.
+     */
     DATA_SERVED,
     DATA_HIDDEN
   }

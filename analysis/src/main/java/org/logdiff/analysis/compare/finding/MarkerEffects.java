@@ -42,18 +42,14 @@ final class MarkerEffects {
       effects.add(pinned(context, r));
     } else if (decisions.settled(part).isPresent() && transactions.ledger().hasRecords(r, part)) {
       long stable = context.lastStableOffsets()[r];
-      String notYet =
-          part.firstOffsetOn(r) < stable
-              ? ""
-              : "once the last stable offset passes " + stable + ": ";
+      boolean isHeldBack = part.firstOffsetOn(r) >= stable;
+      String notYet = isHeldBack ? "once the last stable offset passes " + stable + ": " : "";
       effects.add(
           new Effect(
               context.name(r),
               "read_committed",
               notYet + ofOutcomes(part, r, decisions.settled(part).get()),
-              part.firstOffsetOn(r) < stable
-                  ? dataSeen(part, own.get())
-                  : new Effect.Seen(Effect.Kind.STUCK, stable)));
+              dataSeen(part, own.get(), isHeldBack ? stable : -1)));
     }
     int listed = 0;
     for (KeyEvaluation key : keys.touchedBy(part)) {
@@ -209,11 +205,10 @@ final class MarkerEffects {
                     KeyView.seen(there, null)))));
   }
 
-  private Effect.Seen dataSeen(TransactionPart part, ProducerEvent.Kind own) {
-
+  private Effect.Seen dataSeen(TransactionPart part, ProducerEvent.Kind own, long heldAtOffset) {
     return new Effect.Seen(
         own == ProducerEvent.Kind.COMMIT ? Effect.Kind.DATA_SERVED : Effect.Kind.DATA_HIDDEN,
-        -1,
+        heldAtOffset,
         isInDoubt(part) ? null : decisions.settled(part).orElseThrow(),
         null);
   }

@@ -154,6 +154,11 @@ public record Loss(List<PlacedFinding> findings) {
     return all().map(Symptom::of).min(Comparator.naturalOrder()).orElseThrow();
   }
 
+  /** The replica's last stable offset, if one of these transactions holds it. */
+  public Optional<Long> heldOffset() {
+    return all().flatMap(finding -> Symptom.heldAt(finding).stream()).findFirst();
+  }
+
   private Stream<Finding> all() {
     return findings.stream().map(PlacedFinding::finding);
   }

@@ -10,6 +10,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.cli.output.text.Symptom;
 
 /**
  * The rows with which a report leads: one for each loss, as far as a screen goes.
@@ -81,6 +82,7 @@ public record LossRows(List<Table> tables, Optional<String> rest, boolean hidesK
                   finding.replica(),
                   finding.kind(),
                   placed.isOnlyProbable(),
+                  Symptom.stuckAt(finding).isPresent(),
                   MissedKinds.choice(finding).isPresent()),
               any -> new ArrayList<>())
           .add(placed);

@@ -139,11 +139,11 @@ public final class LossWords {
       case ABORTED_READ -> "serves aborted records";
       case COMMITTED_HIDDEN -> "hides committed records";
       case STUCK ->
-          "holds the LSO at "
-              + loss.findings().stream()
-                  .flatMap(each -> Symptom.stuckAt(each.finding()).stream())
-                  .findFirst()
-                  .orElseThrow();
+          loss.heldOffset()
+              .map(offset -> "holds the LSO at " + offset)
+              .orElse(isOne() ? "keeps the transaction open" : "keeps the transactions open");
+      case ABORTED_READ_LATER -> "will serve aborted records";
+      case COMMITTED_HIDDEN_LATER -> "will hide committed records";
       case WRONG_OUTCOME -> "may have the wrong outcome";
       case NONE_SEEN -> "shows no effect so far";
       default -> "serves wrong values";

@@ -3,6 +3,7 @@ package org.logdiff.cli.output.text;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -17,6 +18,12 @@ public enum Symptom {
   OFFSETS_PENDING(
       "an unfinished offset commit blocks consumer groups",
       "an unfinished offset commit will block consumer groups"),
+  ABORTED_READ_LATER(
+      "consumers get aborted records as soon as the LSO advances",
+      "consumers will get aborted records as soon as the LSO advances"),
+  COMMITTED_HIDDEN_LATER(
+      "consumers skip committed records as soon as the LSO advances",
+      "consumers will skip committed records as soon as the LSO advances"),
   OFFSETS_WRONG("committed offsets may be wrong", "committed offsets may be wrong"),
   WRONG_OUTCOME(
       "a transaction may have the wrong outcome", "a transaction may get the wrong outcome"),
@@ -80,12 +87,20 @@ public enum Symptom {
     return seen(finding).map(Symptom::of).min(Comparator.naturalOrder()).orElse(NONE_SEEN);
   }
 
-  /** Where the last stable offset of the finding's replica is stuck. */
+  /** The last stable offset of the finding's replica, if the finding's transaction is open. */
   public static Optional<Long> stuckAt(Finding finding) {
     return seen(finding)
         .filter(seen -> seen.kind() == Effect.Kind.STUCK)
         .map(Effect.Seen::offset)
         .findFirst();
+  }
+
+  /** The same, but only if no older transaction is open. */
+  public static Optional<Long> heldAt(Finding finding) {
+    return stuckAt(finding)
+        .filter(
+            stable ->
+                LossDetail.recordsOf(finding).stream().allMatch(data -> data.first() <= stable));
   }
 
   private static Stream<Effect.Seen> seen(Finding finding) {
@@ -95,17 +110,20 @@ public enum Symptom {
   }
 
   private static Symptom of(Effect.Seen seen) {
+    boolean isHeldBack = seen.offset() >= 0;
     return switch (seen.kind()) {
       case STUCK -> STUCK;
       case RECORD_HIDDEN -> COMMITTED_HIDDEN;
       case DATA_SERVED ->
           seen.isCommitted() == null
               ? WRONG_OUTCOME
-              : seen.isCommitted() ? NONE_SEEN : ABORTED_READ;
+              : seen.isCommitted() ? NONE_SEEN : isHeldBack ? ABORTED_READ_LATER : ABORTED_READ;
       case DATA_HIDDEN ->
           seen.isCommitted() == null
               ? WRONG_OUTCOME
-              : seen.isCommitted() ? COMMITTED_HIDDEN : NONE_SEEN;
+              : !seen.isCommitted()
+                  ? NONE_SEEN
+                  : isHeldBack ? COMMITTED_HIDDEN_LATER : COMMITTED_HIDDEN;
       case NOTHING, VALUE, TOMBSTONE -> OTHER_VALUES;
     };
   }
