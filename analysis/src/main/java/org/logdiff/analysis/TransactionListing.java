@@ -14,8 +14,10 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -204,8 +206,13 @@ public final class TransactionListing {
       throws IOException {
     TopicPartition held = choice.source().partition();
 
+    Optional<FetchManifest> fetched =
+        FetchManifest.in(view, replica.directory().toAbsolutePath().getParent());
+    Optional<ShortIsr> shortIsr =
+        ShortIsr.of(
+            held, metadata, GivenConfig.NONE.with(new FetchedCluster(fetched.stream().toList())));
     placement =
-        FetchManifest.in(view, replica.directory().toAbsolutePath().getParent())
+        fetched
             .map(manifest -> manifest.partitions().get(held.toString()))
             .map(Placement::of)
             .orElseGet(() -> Placement.of(held, metadata, GivenConfig.NONE));
@@ -223,7 +230,7 @@ public final class TransactionListing {
             1);
     List<Outlook> open = new ArrayList<>();
     for (OpenData data : facts.open()) {
-      Outlooks.Judged judged = outlooks.of(choice.source(), facts, data, open.isEmpty());
+      Outlooks.Judged judged = outlooks.of(choice.source(), facts, shortIsr, data, open.isEmpty());
       if (open.isEmpty()) {
         sibling =
             judged

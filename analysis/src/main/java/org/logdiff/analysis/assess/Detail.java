@@ -24,9 +24,10 @@ public record Detail(
     LossDetail loss,
     List<String> aliases,
     List<LostCommit> commits,
+    List<ShortIsr> shortIsrs,
     @JsonIgnore FurtherKeys further) {
   public static final Detail NONE =
-      new Detail(null, Set.of(), List.of(), null, List.of(), null, null);
+      new Detail(null, Set.of(), List.of(), null, List.of(), null, null, null);
 
   /**
    * A line of a broker's text log.
@@ -41,6 +42,7 @@ public record Detail(
 
   public Detail {
     commits = commits == null ? List.of() : commits;
+    shortIsrs = shortIsrs == null ? List.of() : shortIsrs;
     further = further == null ? FurtherKeys.NONE : further;
     facts = facts == null || facts.isEmpty() ? Set.of() : EnumSet.copyOf(facts);
     loss = loss == null ? LossDetail.NONE : loss;
@@ -80,6 +82,10 @@ public record Detail(
     MAY_BE_RUNNING,
     /** The coordinator runs the open transaction, and should have ended it by now. */
     COORDINATOR_IS_LATE,
+    /** The coordinator has the open transaction, and ends it once enough replicas are in sync. */
+    WAITS_FOR_ISR,
+    /** The coordinator has decided the outcome, and keeps sending the marker. */
+    COORDINATOR_WRITES_MARKER,
     /** The open transaction is one of two-phase commit, which no coordinator aborts. */
     HAS_NO_TIMEOUT,
     /** Every replica lacks the marker, and the producer's next COMMIT has taken its place. */
@@ -144,11 +150,12 @@ public record Detail(
   }
 
   public static Detail of(Fact... facts) {
-    return new Detail(null, Set.copyOf(List.of(facts)), List.of(), null, List.of(), null, null);
+    return new Detail(
+        null, Set.copyOf(List.of(facts)), List.of(), null, List.of(), null, null, null);
   }
 
   public static Detail of(Hazard hazard) {
-    return new Detail(hazard, Set.of(), List.of(), null, List.of(), null, null);
+    return new Detail(hazard, Set.of(), List.of(), null, List.of(), null, null, null);
   }
 
   public static Detail of(LossDetail loss) {
@@ -156,7 +163,7 @@ public record Detail(
   }
 
   public static Detail ofCommits(List<LostCommit> commits) {
-    return new Detail(null, Set.of(), List.of(), null, List.of(), commits, null);
+    return new Detail(null, Set.of(), List.of(), null, List.of(), commits, null, null);
   }
 
   public boolean has(Fact fact) {
@@ -170,7 +177,7 @@ public record Detail(
     }
     Set<Fact> all = EnumSet.of(fact);
     all.addAll(facts);
-    return new Detail(hazard, all, citations, loss, aliases, commits, further);
+    return new Detail(hazard, all, citations, loss, aliases, commits, shortIsrs, further);
   }
 
   public Detail without(Fact fact) {
@@ -181,27 +188,34 @@ public record Detail(
         loss,
         aliases,
         commits,
+        shortIsrs,
         further);
   }
 
   /** The same with another hazard. */
   public Detail with(Hazard other) {
-    return new Detail(other, facts, citations, loss, aliases, commits, further);
+    return new Detail(other, facts, citations, loss, aliases, commits, shortIsrs, further);
   }
 
   public Detail with(LossDetail other) {
-    return new Detail(hazard, facts, citations, other, aliases, commits, further);
+    return new Detail(hazard, facts, citations, other, aliases, commits, shortIsrs, further);
   }
 
   public Detail citing(List<Citation> lines) {
-    return new Detail(hazard, facts, List.copyOf(lines), loss, aliases, commits, further);
+    return new Detail(
+        hazard, facts, List.copyOf(lines), loss, aliases, commits, shortIsrs, further);
   }
 
   public Detail withAliases(List<String> others) {
-    return new Detail(hazard, facts, citations, loss, List.copyOf(others), commits, further);
+    return new Detail(
+        hazard, facts, citations, loss, List.copyOf(others), commits, shortIsrs, further);
+  }
+
+  public Detail withShortIsrs(List<ShortIsr> others) {
+    return new Detail(hazard, facts, citations, loss, aliases, commits, others, further);
   }
 
   public Detail with(FurtherKeys others) {
-    return new Detail(hazard, facts, citations, loss, aliases, commits, others);
+    return new Detail(hazard, facts, citations, loss, aliases, commits, shortIsrs, others);
   }
 }

@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.invariant.Contradiction;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -70,7 +72,8 @@ final class Coordinator {
               .anyMatch(
                   each ->
                       each.data().producerId() == producer.producerId()
-                          && each.waiting() == Outlook.Waiting.DOES_NOT_HELP);
+                          && each.waiting() == Outlook.Waiting.DOES_NOT_HELP
+                          && !each.waitsForIsr());
       if (producer.openFirstOffset() < replica.logStartOffset() && !isDecided) {
         undecided
             .computeIfAbsent(source.directory(), any -> new ArrayList<>())
@@ -121,7 +124,15 @@ final class Coordinator {
                 copyTimes.inSyncUntilMs(replica, source.partition(), metadata), source.partition());
     return facts.open().stream()
         .filter(data -> suspects.contains(data.producerId()))
-        .map(data -> outlooks().of(source, facts, data, true))
+        .map(
+            data ->
+                outlooks()
+                    .of(
+                        source,
+                        facts,
+                        ShortIsr.of(source.partition(), metadata, GivenConfig.NONE),
+                        data,
+                        true))
         .toList();
   }
 

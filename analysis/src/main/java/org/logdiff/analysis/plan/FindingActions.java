@@ -379,7 +379,10 @@ final class FindingActions {
     }
     if (detail.has(Fact.HAS_NO_TIMEOUT)) {
       types.add(Note.FINISH_TWO_PHASE_COMMIT);
-    } else if (detail.has(Fact.COORDINATOR_IS_LATE)) {
+    } else if (detail.has(Fact.WAITS_FOR_ISR)) {
+      types.add(Note.RESTORE_ISR);
+    } else if (detail.has(Fact.COORDINATOR_IS_LATE)
+        || (detail.has(Fact.COMMITTED) && detail.has(Fact.COORDINATOR_WRITES_MARKER))) {
       types.add(Note.CHECK_COORDINATOR);
     } else if (detail.has(Fact.MAY_BE_RUNNING)) {
       types.add(Note.WAIT_FOR_TRANSACTION);

@@ -36,6 +36,9 @@ import org.logdiff.analysis.report.Impact;
 public enum Provision {
   FETCH_FROM_CLUSTER(SAVE_COPIES, COMPARE_FIRST, COMPARE),
   EXPORT_FROM_CLUSTER(Note.KEEP_COMMITTED_TRANSACTION, Note.FIND_OUTCOME, Note.CHECK_LATER_MARKER),
+  /** No coordinator is known to write the marker. */
+  SAVE_COMMITTED_RECORDS(Note.KEEP_COMMITTED_TRANSACTION),
+  COORDINATOR_WRITES_COMMIT(Note.KEEP_COMMITTED_TRANSACTION),
   REBUILD_IF_COPY_IS_WHOLE(COPY_AGAIN),
   START_IS_UNSAFE(KEEP_STOPPED, START_BROKER),
   START_TRUNCATES(KEEP_STOPPED, START_BROKER),
@@ -138,6 +141,12 @@ public enum Provision {
           partition(Assessment::isFetched)
               .and(target -> target.replicaOrFirst().broker().nodeId() != null)
               .and(target -> !target.assessment().isStopped(target.replicaOrFirst()));
+      case SAVE_COMMITTED_RECORDS ->
+          target ->
+              target.details().anyMatch(each -> !each.has(Detail.Fact.COORDINATOR_WRITES_MARKER));
+      case COORDINATOR_WRITES_COMMIT ->
+          target ->
+              target.details().anyMatch(each -> each.has(Detail.Fact.COORDINATOR_WRITES_MARKER));
       case REBUILD_IF_COPY_IS_WHOLE -> finding(Finding::mayBeOfIncompleteCopy);
       case START_IS_UNSAFE -> finding(each -> KindMeaning.of(each) == KindMeaning.UNSAFE_TO_START);
       case START_TRUNCATES ->

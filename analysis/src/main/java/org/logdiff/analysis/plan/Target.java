@@ -15,6 +15,7 @@ import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -86,6 +87,11 @@ public record Target(
         assessment.facts().command().open().stream()
             .filter(each -> openTransactions.contains(each.firstOffset()))
             .map(PartitionFacts.OpenTransaction::detail));
+  }
+
+  /** The partitions whose ISR keeps its open transactions from ending. */
+  public List<ShortIsr> shortIsrs() {
+    return details().flatMap(detail -> detail.shortIsrs().stream()).distinct().toList();
   }
 
   /** The impacts in its partition that applications can have been served. */

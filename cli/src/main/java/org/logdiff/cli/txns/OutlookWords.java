@@ -45,6 +45,7 @@ final class OutlookWords {
   /** Whether waiting helps, and why. */
   static String waiting(Outlook outlook) {
     return reason(outlook)
+        + (outlook.waitsForIsr() || outlook.shortIsrs().isEmpty() ? "" : " " + Phrases.capital(shortIsrs(outlook)) + ".")
         + (outlook.abortsAtMs() == null || isOfThisOne(outlook)
             ? ""
             : " The same producer has a later transaction here, which times out at "
@@ -57,7 +58,7 @@ final class OutlookWords {
   private static boolean isOfThisOne(Outlook outlook) {
     return switch (outlook.reason()) {
       case RUNNING, NO_TIMEOUT, NO_COORDINATOR, EPOCH_EXHAUSTED, COORDINATOR_CHANGED -> true;
-      case COORDINATOR_LATE, COORDINATOR_OFFLINE -> outlook.abortsAtMs() != null;
+      case COORDINATOR_LATE, COORDINATOR_OFFLINE, BELOW_MIN_ISR, MIN_ISR_UNKNOWN -> outlook.abortsAtMs() != null;
       default -> false;
     };
   }
@@ -93,6 +94,8 @@ final class OutlookWords {
               + ").";
       case ENDING ->
           "Waiting helps: its marker was on its way when this replica was read." + outcome(outlook);
+      case BELOW_MIN_ISR -> NO + shortIsrs(outlook) + ". " + afterIsr(outlook);
+      case MIN_ISR_UNKNOWN -> UNKNOWN + shortIsrs(outlook) + ". " + afterIsr(outlook);
       case LATE_DATA ->
           NO
               + "the data arrived after the producer's last marker, at offset "
@@ -181,6 +184,18 @@ final class OutlookWords {
               + missing(outlook)
               + ". The transaction may simply be running.";
     };
+  }
+
+  private static String shortIsrs(Outlook outlook) {
+    return outlook.shortIsrs().stream()
+        .map(each -> each.inWords("this partition"))
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String afterIsr(Outlook outlook) {
+    return outlook.isMarkerPending()
+        ? "The coordinator writes the marker by itself as soon as enough replicas are in sync." + outcome(outlook)
+        : "The transaction can neither commit nor abort until enough replicas are in sync.";
   }
 
   private static String ended(Outlook outlook) {

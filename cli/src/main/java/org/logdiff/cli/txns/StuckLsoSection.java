@@ -65,7 +65,7 @@ final class StuckLsoSection {
                       + String.join(", and ", sibling.assumptions())
                       + "."));
     }
-    if (isStuck(report)) {
+    if (open.stream().anyMatch(each -> each.isStuck() && !each.waitsForIsr())) {
       page.item(2, "- ", OutlookWords.EXPIRY);
     }
   }

@@ -1,5 +1,9 @@
 package org.logdiff.cli.txns;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.Map;
+import java.util.HashMap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,11 +62,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
       throws IOException {
     String of =
         filter.producerId().isPresent() ? " of producer " + filter.producerId().getAsLong() : "";
-    String examined =
-        Phrases.count(report.partitions(), "partition", "partitions")
-            + (report.brokers().isEmpty() || report.isOfCluster()
-                ? ""
-                : " on " + brokers(report.brokers()));
+    String examined = Phrases.count(report.partitions(), "partition", "partitions");
     String lost = new LostMarkerSection(report.lostMarkers()).headline();
     if (report.blocked().isEmpty()) {
       page.heading(
@@ -73,6 +73,9 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
               + of
               + " is open in "
               + examined
+              + (report.brokers().isEmpty() || report.isOfCluster()
+                  ? ""
+                  : " on " + brokers(report.brokers()))
               + (report.isIncomplete() ? ", but not everything could be examined." : "."));
       return;
     }
@@ -97,7 +100,26 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
         !lost.isEmpty() || report.blocked().get(0).worst().isStuck() ? Style.BAD : Style.WARNING,
         lost
             + "Open transactions%s hold back the last stable offset in %d of %s. %s."
-                .formatted(of, held, examined, Phrases.capital(String.join("; ", clauses))));
+                .formatted(of, held, examined + heldOn(report), Phrases.capital(String.join("; ", clauses))));
+  }
+
+  /** The blocked brokers, if they are the same in all blocked partitions. */
+  private static String heldOn(SurveyReport report) {
+    Map<String, Set<Broker>> byPartition = new HashMap<>();
+    Set<Broker> others = new LinkedHashSet<>();
+    for (BlockedPartition each : report.blocked()) {
+      byPartition.computeIfAbsent(each.partition(), any -> new LinkedHashSet<>()).addAll(each.heldOn());
+      others.addAll(each.notHeldOn());
+    }
+    Set<Set<Broker>> different = Set.copyOf(byPartition.values());
+    if (report.isOfCluster() || different.size() > 1) {
+      return "";
+    }
+    Set<Broker> held = different.iterator().next();
+    others.removeAll(held);
+    return " on "
+        + brokers(List.copyOf(held))
+        + (others.isEmpty() ? "" : ", but not on " + brokers(List.copyOf(others)));
   }
 
   /** As in {@code brokers 1, 2 and 3}. */
@@ -125,7 +147,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
                   all.stream().skip(most).map(BlockedPartition::partition).distinct().toList())
               + ". --limit N lists more.");
     }
-    if (!all.isEmpty() && all.get(0).worst().isStuck()) {
+    if (!all.isEmpty() && all.get(0).worst().isStuck() && !all.get(0).worst().waitsForIsr()) {
       page.paragraph(INDENT, OutlookWords.EXPIRY);
     }
     if (!all.isEmpty() && all.get(0).groups() == null) {

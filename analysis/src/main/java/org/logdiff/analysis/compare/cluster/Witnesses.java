@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.Leadership;
@@ -106,7 +107,7 @@ public final class Witnesses {
     this.logDirs = List.copyOf(logDirs.keySet());
     this.brokersByLogDir = new LinkedHashMap<>(logDirs);
     this.copyTimes = new CopyTimes(view, this.logDirs);
-    this.coordinators = new Coordinators(view, this.logDirs, OptionalInt.empty());
+    this.coordinators = new Coordinators(view, this.logDirs, OptionalInt.empty(), given);
     this.metadataEnds = new MetadataEnds(logDirs);
     this.topics = List.copyOf(topics);
   }
@@ -249,6 +250,7 @@ public final class Witnesses {
                   ReplicaAge.of(holders.get(0), lastMarkerMs, inSyncMs),
                   false,
                   OutlookJudge.Recheck.NOT_ASKED,
+                  ShortIsr.of(partition, metadata(), given),
                   coordinator().forOneTask(),
                   coordinators),
               data);

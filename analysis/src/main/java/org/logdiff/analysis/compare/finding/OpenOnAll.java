@@ -178,6 +178,10 @@ public record OpenOnAll(
             : outlook.missing().stream()
                 .map(MissingState::inWords)
                 .collect(Collectors.joining("; "));
+    String shortIsrs =
+        outlook.shortIsrs().stream()
+            .map(each -> each.inWords("the partition"))
+            .collect(Collectors.joining("; "));
     return switch (outlook.reason()) {
       case LATE_DATA, NOT_RUNNING ->
           new Prospect(
@@ -215,6 +219,13 @@ public record OpenOnAll(
           new Prospect(
               NEVER + ": it has no timeout",
               "its coordinator has it as Ongoing, as a transaction of two-phase commit");
+      case BELOW_MIN_ISR ->
+          new Prospect(
+              NEVER + ": " + shortIsrs,
+              "the transaction ends only when the coordinator can write its entry and the marker with acks=all");
+      case MIN_ISR_UNKNOWN ->
+          new Prospect(
+              "read_committed consumers wait, and it is not known whether it will end", shortIsrs);
       case COORDINATOR_LATE ->
           new Prospect(
               "read_committed consumers are stuck; its coordinator should have "

@@ -83,15 +83,8 @@ record NoteWords(Subject subject) {
               .say(
                   "These records are no reason to keep the broker stopped. Unless all its partitions were compared, check its start with logdiff start, with the other nodes' log dirs after --beside.")
               .build();
-      case KEEP_COMMITTED_TRANSACTION ->
-          new AdviceBuilder(
-                  "Do not abort the open transaction in " + partitions + ": it was committed")
-              .say(
-                  "The evidence shows that it was committed. An ABORT would hide committed records for good.")
-              .say(
-                  "If no replica has its COMMIT, save its records. Only another COMMIT marker releases them: that of the producer's next transaction in this partition, or one that is written by hand.",
-                  new TransactionWords(subject).exports())
-              .build();
+      case KEEP_COMMITTED_TRANSACTION -> new TransactionWords(subject).keepCommitted();
+      case RESTORE_ISR -> new TransactionWords(subject).restoreIsr();
       case WAIT_FOR_TRANSACTION ->
           note(
               "Wait for the transactions that may still be running in " + partitions + " to end",
@@ -122,10 +115,9 @@ record NoteWords(Subject subject) {
       case FIND_OUTCOME -> new TransactionWords(subject).findOutcome();
       case CHECK_COORDINATOR ->
           new AdviceBuilder(
-                  "Find out why the coordinator has not ended the overdue transaction in "
-                      + partitions)
+                  "Find out why the coordinator has not ended the transaction in " + partitions)
               .say(
-                  "Do not abort it by hand, because the coordinator may still decide otherwise. A coordinator needs a leader and min.insync.replicas in its partition of __transaction_state, and in every partition of the transaction. Look for partitions that lack them.",
+                  "Do not abort it by hand: the coordinator writes the right marker by itself as soon as it can. A coordinator needs a leader and min.insync.replicas in its partition of __transaction_state, and in every partition of the transaction. Look for partitions that lack them.",
                   KafkaTools.WITH_VARIABLES.underMinIsr())
               .say(
                   "See whether the coordinator still has the producer's transaction as Ongoing or in a Prepare state. If not, these copies are out of date: run logdiff txns on new ones.",

@@ -7,6 +7,9 @@ import static org.logdiff.analysis.plan.Precondition.SAME_TOPIC_ID;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
@@ -15,6 +18,7 @@ import org.logdiff.format.TopicPartition;
 
 /** The words for an abort or a commit by hand, and for the steps that must come before. */
 record TransactionWords(Subject subject) {
+  private static final int ISRS_NAMED = 5;
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
 
   Advice abort() {
@@ -85,6 +89,67 @@ record TransactionWords(Subject subject) {
             "If an empty control batch is left of the lost marker, comparisons report that marker until compaction has removed the transaction's records.")
         .risk(
             "Consumers get all open records of this producer, and that cannot be undone. Without this step, the producer's next ABORT in this partition would hide the committed records.");
+  }
+
+  Advice keepCommitted() {
+    AdviceBuilder advice =
+        new AdviceBuilder(
+                "Do not abort the open transaction in "
+                    + subject.partitions()
+                    + ": it was committed")
+            .say(
+                "The evidence shows that it was committed. An ABORT would hide committed records for good.");
+    if (subject.has(Provision.COORDINATOR_WRITES_COMMIT)) {
+      advice.say(
+          "In "
+              + subject.partitions(Provision.COORDINATOR_WRITES_COMMIT)
+              + ", the coordinator is in PrepareCommit. It writes the COMMIT marker by itself as soon as it can, and that releases the records.");
+    }
+    if (subject.has(Provision.SAVE_COMMITTED_RECORDS)) {
+      advice.say(
+          (subject.has(Provision.COORDINATOR_WRITES_COMMIT)
+                  ? "If no replica of " + subject.partitions(Provision.SAVE_COMMITTED_RECORDS)
+                  : "If no replica")
+              + " has its COMMIT, save its records. Only another COMMIT marker releases them: that of the producer's next transaction in this partition, or one that is written by hand.",
+          exports());
+    }
+    return advice.build();
+  }
+
+  Advice restoreIsr() {
+    Map<String, ShortIsr> byPartition = new TreeMap<>();
+    for (Target target : subject.targets()) {
+      target.shortIsrs().forEach(each -> byPartition.put(each.partition(target.partition()), each));
+    }
+    List<Integer> awaited =
+        byPartition.values().stream()
+            .flatMap(each -> each.awaited().stream())
+            .distinct()
+            .sorted()
+            .toList();
+    List<String> states =
+        byPartition.entrySet().stream()
+            .map(each -> each.getValue().inWords(each.getKey()))
+            .toList();
+    boolean isOne = awaited.size() == 1;
+    return new AdviceBuilder(
+            "Bring "
+                + ShortIsr.brokers(awaited)
+                + " back into the ISR of "
+                + Subject.few(List.copyOf(byPartition.keySet()), "partitions")
+                + (isOne
+                    ? "; if it is down, check it with logdiff start, and start it"
+                    : "; check those that are down with logdiff start, and start them"))
+        .say(
+            "A transaction cannot end while its partition, or its partition of __transaction_state, has no leader or is below min.insync.replicas. "
+                + String.join(". ", states.subList(0, Math.min(states.size(), ISRS_NAMED)))
+                + ". This lists the partitions that are below it now.",
+            TOOLS.underMinIsr())
+        .say(
+            "A broker that was down for long may have missed tombstones and markers. Compare its compacted topics with the other replicas before it rejoins.")
+        .say(
+            "The transaction then ends by itself, so write no marker by hand. If a follower cannot return, reassign its replica to another broker.")
+        .build();
   }
 
   Advice checkLaterMarker() {

@@ -1,14 +1,19 @@
 package org.logdiff.analysis.transaction.health;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.transaction.health.MissingState.Why;
 import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
@@ -21,6 +26,7 @@ import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.TransactionStatus;
+import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.message.InternalTopic;
 
 /**
@@ -34,7 +40,9 @@ public final class Coordinators {
   private final EvidenceView view;
   private final List<Path> logDirs;
   private final OptionalInt partitionCount;
+  private final GivenConfig config;
   private ClusterMetadataLog metadata;
+  private Boolean isClusterStopped;
 
   /** Whether a coordinator still finds an entry, by {@link Invariant#COORDINATOR_PARTITION}. */
   enum Ownership {
@@ -50,7 +58,9 @@ public final class Coordinators {
   /**
    * @param partitionCount of {@code __transaction_state}, if a running cluster has said so
    */
-  public Coordinators(EvidenceView view, List<Path> logDirs, OptionalInt partitionCount) {
+  public Coordinators(
+      EvidenceView view, List<Path> logDirs, OptionalInt partitionCount, GivenConfig config) {
+    this.config = config;
     this.view = view;
     this.logDirs = List.copyOf(logDirs);
     this.partitionCount = partitionCount;
@@ -232,6 +242,39 @@ public final class Coordinators {
   /** Whether a partition has no leader, and not merely because the whole cluster is stopped. */
   boolean isDown(int number) {
     return isOffline(number) && !partitions().keySet().stream().allMatch(this::isOffline);
+  }
+
+  Optional<ShortIsr> shortIsr(int number) {
+    return ShortIsr.of(
+            new TopicPartition(TransactionCoordinatorLog.TOPIC, number), metadata(), config)
+        .map(isr -> isr.ofCoordinator(number));
+  }
+
+  /** Whether each coordinator is known to be gone, or to have shut down cleanly. */
+  synchronized boolean isClusterStopped() {
+    if (isClusterStopped == null) {
+      Set<Integer> stopped = new HashSet<>();
+      logDirs.forEach(logDir -> stoppedNode(logDir).ifPresent(stopped::add));
+      isClusterStopped =
+          partitions().isEmpty()
+              ? !stopped.isEmpty()
+                  && logDirs.stream().allMatch(each -> stoppedNode(each).isPresent())
+              : partitions().values().stream()
+                  .map(history -> history.last().leader())
+                  .allMatch(leader -> leader < 0 || stopped.contains(leader));
+    }
+    return isClusterStopped;
+  }
+
+  private OptionalInt stoppedNode(Path logDir) {
+    try {
+      return !FetchManifest.isIn(view, logDir)
+              && LogDirectory.list(view, logDir).flatMap(LogDirectory::stoppedCleanly).orElse(false)
+          ? LogDirectory.nodeIdOf(view, logDir)
+          : OptionalInt.empty();
+    } catch (IOException e) {
+      return OptionalInt.empty(); // whoever examines that log dir reports it
+    }
   }
 
   /** Of {@code __transaction_state}; none without a metadata log. */

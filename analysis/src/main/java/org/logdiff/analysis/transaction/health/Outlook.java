@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction.health;
 import java.util.List;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.assess.ShortIsr;
 
 /**
  * Whether waiting helps with an open transaction, and why. Times are milliseconds.
@@ -18,6 +19,9 @@ import org.logdiff.analysis.assess.Detail.Fact;
  * @param isCommitted null if the outcome is not known
  * @param isAbandoned whether the evidence shows that no coordinator will ever end it
  * @param missing the evidence that would show what its coordinator does
+ * @param isMarkerPending whether the coordinator is in a Prepare state, and still has to write the
+ *     marker
+ * @param shortIsrs the partitions whose ISR keeps it from ending, or may do so
  */
 public record Outlook(
     OpenData data,
@@ -30,7 +34,9 @@ public record Outlook(
     Long eventMs,
     Boolean isCommitted,
     boolean isAbandoned,
-    List<MissingState> missing) {
+    List<MissingState> missing,
+    boolean isMarkerPending,
+    List<ShortIsr> shortIsrs) {
 
   /** The worst first. */
   public enum Waiting {
@@ -53,8 +59,10 @@ public record Outlook(
     NO_TIMEOUT(Waiting.DOES_NOT_HELP),
     NO_COORDINATOR(Waiting.DOES_NOT_HELP),
     EPOCH_EXHAUSTED(Waiting.DOES_NOT_HELP),
+    BELOW_MIN_ISR(Waiting.DOES_NOT_HELP),
     COORDINATOR_LATE(Waiting.OVERDUE),
     TOO_OLD(Waiting.OVERDUE),
+    MIN_ISR_UNKNOWN(Waiting.UNKNOWN),
     COORDINATOR_OFFLINE(Waiting.UNKNOWN),
     COORDINATOR_CHANGED(Waiting.UNKNOWN),
     REPLICAS_DIFFER(Waiting.UNKNOWN),
@@ -84,6 +92,13 @@ public record Outlook(
   /** Whether it is known, or likely, that the transaction does not end by itself. */
   public boolean isStuck() {
     return waiting().compareTo(Waiting.OVERDUE) <= 0;
+  }
+
+  /**
+   * Whether the coordinator has the transaction, and only needs more replicas in sync to end it.
+   */
+  public boolean waitsForIsr() {
+    return reason == Reason.BELOW_MIN_ISR || reason == Reason.MIN_ISR_UNKNOWN;
   }
 
   /** How long it is known to have been open; null if that is unknown. */
@@ -128,7 +143,9 @@ public record Outlook(
         eventMs,
         outcome,
         abandoned,
-        missing);
+        missing,
+        isMarkerPending && other == reason,
+        other == reason ? shortIsrs : List.of());
   }
 
   /**
@@ -141,7 +158,9 @@ public record Outlook(
   public Detail detail(boolean doReplicasDiffer, boolean isOnAllReplicas) {
     Detail known =
         Detail.of(Fact.OUTCOME_WAS_SOUGHT)
-            .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS);
+            .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS)
+            .with(Fact.COORDINATOR_WRITES_MARKER, isMarkerPending)
+            .withShortIsrs(shortIsrs);
     Detail stuck = known.with(Fact.ABANDONED, isAbandoned);
     return switch (reason) {
       case LATE_DATA, NOT_RUNNING, FORGOTTEN, NO_COORDINATOR, EPOCH_EXHAUSTED ->
@@ -174,6 +193,7 @@ public record Outlook(
           ENTRY_OLDER,
           NO_ENTRY ->
           known.with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
+      case BELOW_MIN_ISR, MIN_ISR_UNKNOWN -> known.with(Fact.WAITS_FOR_ISR, true);
       case RUNNING, ENDING -> known.with(Fact.MAY_BE_RUNNING, true);
     };
   }

@@ -4,7 +4,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
@@ -39,6 +41,15 @@ public final class OutlookJudge {
   private static final Set<Reason> ENDED =
       EnumSet.of(Reason.MARKER_MISSED, Reason.CLEANER_PASSED, Reason.FINISHED);
 
+  /** The coordinator has the transaction, and ends it as soon as it can. */
+  private static final Set<Reason> COORDINATED =
+      EnumSet.of(
+          Reason.ENDING,
+          Reason.BELOW_MIN_ISR,
+          Reason.MIN_ISR_UNKNOWN,
+          Reason.COORDINATOR_LATE,
+          Reason.COORDINATOR_OFFLINE);
+
   private final Evidence evidence;
   private final OpenData data;
   private final TransactionCoordinatorLog log;
@@ -60,12 +71,14 @@ public final class OutlookJudge {
    * What is known beside the transaction itself.
    *
    * @param isInUse whether the replica's broker ran while the replica was read
+   * @param shortIsr of the partition
    */
   public record Evidence(
       TopicPartition partition,
       ReplicaAge age,
       boolean isInUse,
       Recheck recheck,
+      Optional<ShortIsr> shortIsr,
       TransactionCoordinatorLog log,
       Coordinators coordinators) {}
 
@@ -160,13 +173,38 @@ public final class OutlookJudge {
     if (evidence.coordinators().isDown(entry.log().partition())) { // r
       return Reason.COORDINATOR_OFFLINE;
     }
-    if (isPast(isRunning() ? entry.timeoutAtMs() : entry.lastUpdateMs())) { // j
+    if (shortIsrs().stream().anyMatch(ShortIsr::refusesWrites)) { // x
+      return Reason.BELOW_MIN_ISR;
+    }
+    if (isLate()) { // j
       return Reason.COORDINATOR_LATE;
     }
     if (ownership != Coordinators.Ownership.OWNED) { // u
       return Reason.COORDINATOR_CHANGED;
     }
+    if (!shortIsrs().isEmpty()) { // y
+      return Reason.MIN_ISR_UNKNOWN;
+    }
     return isRunning() ? Reason.RUNNING : Reason.ENDING; // k, h
+  }
+
+  private boolean isLate() {
+    return isPast(isRunning() ? entry.timeoutAtMs() : entry.lastUpdateMs());
+  }
+
+  /** In a cluster that was shut down, the ISRs only show the order in which the brokers stopped. */
+  private List<ShortIsr> shortIsrs() {
+    if (evidence.coordinators().isClusterStopped()) {
+      return List.of();
+    }
+    // Once the Prepare entry is replicated, the markers are sent whatever happens to its partition.
+    boolean needsEntry = isRunning() || (isEnding() && (!entry.isReplicated() || isLate()));
+    return Stream.concat(
+            evidence.shortIsr().stream(),
+            needsEntry
+                ? evidence.coordinators().shortIsr(entry.log().partition()).stream()
+                : Stream.empty())
+        .toList();
   }
 
   private Coordinators.Ownership ownership() {
@@ -343,6 +381,8 @@ public final class OutlookJudge {
         isRunning()
             && EnumSet.of(
                     Reason.RUNNING,
+                    Reason.BELOW_MIN_ISR,
+                    Reason.MIN_ISR_UNKNOWN,
                     Reason.COORDINATOR_LATE,
                     Reason.COORDINATOR_OFFLINE,
                     Reason.COORDINATOR_CHANGED,
@@ -376,7 +416,19 @@ public final class OutlookJudge {
         isAbandoned(reason),
         reason == Reason.COORDINATOR_OFFLINE
             ? List.of(new MissingState(MissingState.Why.OFFLINE, List.of(entry.log().partition())))
-            : reason.waiting() == Outlook.Waiting.HELPS ? List.of() : missing);
+            : reason.waiting() == Outlook.Waiting.HELPS ? List.of() : missing,
+        isEnding() && COORDINATED.contains(reason),
+        shortIsrs(reason));
+  }
+
+  /** Without the coordinator's log, a partition that refuses markers is still a likely cause. */
+  private List<ShortIsr> shortIsrs(Reason reason) {
+    return switch (reason) {
+      case BELOW_MIN_ISR, TOO_OLD, NO_ENTRY, ENTRY_OLDER ->
+          shortIsrs().stream().filter(ShortIsr::refusesWrites).toList();
+      case MIN_ISR_UNKNOWN, COORDINATOR_LATE -> shortIsrs();
+      default -> List.of();
+    };
   }
 
   private static Long known(long ms) {

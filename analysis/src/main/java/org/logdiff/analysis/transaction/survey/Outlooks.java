@@ -11,6 +11,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.LongPredicate;
+import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -73,7 +75,7 @@ public final class Outlooks {
             partition -> byPartition.computeIfAbsent(partition, any -> new CoordinatorDigest()),
             threads);
     byPartition.values().forEach(digest::add);
-    coordinators = new Coordinators(view, logDirs, statePartitions);
+    coordinators = new Coordinators(view, logDirs, statePartitions, GivenConfig.NONE);
     siblings = Siblings.in(view, logDirs, names);
   }
 
@@ -97,7 +99,12 @@ public final class Outlooks {
    * @param asksAlways whether the other partitions are asked even about a transaction that may just
    *     be running; each question reads segments
    */
-  public Judged of(ReplicaSource source, ReplicaFacts facts, OpenData data, boolean asksAlways) {
+  public Judged of(
+      ReplicaSource source,
+      ReplicaFacts facts,
+      Optional<ShortIsr> shortIsr,
+      OpenData data,
+      boolean asksAlways) {
     boolean isInUse = source.logDir().isInUse();
     OutlookJudge judge =
         new OutlookJudge(
@@ -106,6 +113,7 @@ public final class Outlooks {
                 facts.age(),
                 isInUse,
                 recheck(source, data),
+                shortIsr,
                 coordinator,
                 coordinators),
             data);

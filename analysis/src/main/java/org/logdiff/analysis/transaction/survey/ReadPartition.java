@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
@@ -19,7 +20,7 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
  *
  * @param replicas the leader first, then the longest logs
  */
-record ReadPartition(Placement placement, List<ReadReplica> replicas) {
+record ReadPartition(Placement placement, Optional<ShortIsr> shortIsr, List<ReadReplica> replicas) {
 
   /**
    * One entry for each transaction that is the oldest open one on some replica.
@@ -69,7 +70,8 @@ record ReadPartition(Placement placement, List<ReadReplica> replicas) {
     List<Outlook> open = new ArrayList<>();
     for (OpenData data : replica.facts().open()) {
 
-      Outlooks.Judged judged = outlooks.of(replica.source(), replica.facts(), data, false);
+      Outlooks.Judged judged =
+          outlooks.of(replica.source(), replica.facts(), shortIsr, data, false);
       CompletedTransactions.of(
               replica.source(),
               replica.facts().logEndOffset(),
@@ -106,11 +108,12 @@ record ReadPartition(Placement placement, List<ReadReplica> replicas) {
                     other.logStartOffset() <= data.lastOffset()
                         && other.logEndOffset() > data.lastOffset() + 1)
             .toList();
-    if (ended.isEmpty() || outlook.waiting() == Outlook.Waiting.DOES_NOT_HELP) {
+    boolean isStuck = outlook.isStuck() && !outlook.waitsForIsr();
+    if (ended.isEmpty() || (isStuck && outlook.waiting() == Outlook.Waiting.DOES_NOT_HELP)) {
       return Optional.of(outlook);
     }
     boolean isBehind =
-        !outlook.isStuck()
+        !isStuck
             && ended.stream()
                 .allMatch(other -> other.logEndOffset() > replica.facts().logEndOffset());
     return isBehind

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
@@ -122,12 +124,17 @@ public final class TransactionSurvey {
     metadata = ClusterMetadataLog.read(view, List.copyOf(resolver.logDirs().keySet()), topics);
     copyTimes = new CopyTimes(view, List.copyOf(resolver.logDirs().keySet()));
 
+    GivenConfig reported = GivenConfig.NONE.with(resolver.given().fetched());
     StoppedBrokers stopped = new StoppedBrokers(view, resolver.logDirs(), metadata);
     WorkThreads.workOff(
         part,
         request.threads(),
         job -> {
-          read(job, placement(job.partition, metadata), progress);
+          read(
+              job,
+              placement(job.partition, metadata),
+              ShortIsr.of(job.partition, metadata, reported),
+              progress);
           job.notes.addAll(stopped.doubtsAboutRecords(job.partition));
         });
     for (Job job : part) {
@@ -229,7 +236,7 @@ public final class TransactionSurvey {
   }
 
   /** The figures are those of the longest log, so that nothing counts twice. */
-  private void read(Job job, Placement placement, Progress progress) {
+  private void read(Job job, Placement placement, Optional<ShortIsr> shortIsr, Progress progress) {
     List<ReadReplica> replicas = new ArrayList<>();
     for (ReplicaSource source : job.sources) {
       ReadReplica.of(
@@ -258,6 +265,7 @@ public final class TransactionSurvey {
     job.read =
         new ReadPartition(
             placement,
+            shortIsr,
             replicas.stream()
                 .sorted(leaderFirst.thenComparing(longestFirst))
                 .map(ReadReplica::onlyOpen)

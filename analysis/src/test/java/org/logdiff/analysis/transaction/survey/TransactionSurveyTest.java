@@ -35,6 +35,7 @@ import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.OpenTransactionResults;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -45,6 +46,7 @@ import org.logdiff.analysis.transaction.health.Figures;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
+import org.logdiff.analysis.transaction.survey.WrittenBroker.Isr;
 import org.logdiff.analysis.witness.WrittenMetadata;
 import org.logdiff.format.disk.EvidenceView;
 
@@ -239,6 +241,79 @@ class TransactionSurveyTest {
         Reason.COORDINATOR_LATE,
         List.of(Note.KEEP_COMMITTED_TRANSACTION, Note.CHECK_COORDINATOR),
         begun(2).entry(PREPARE_COMMIT, 1, 12).goesOn(HOUR));
+  }
+
+  /** Rows x and y: waiting helps only if both partitions accept writes with acks=all. */
+  @Test
+  void noTransactionEndsBelowMinIsr() throws IOException {
+    Isr whole = new Isr(3, 2);
+    for (String topic : List.of("foo", "__transaction_state")) {
+      for (int size = 1; size <= 3; size++) {
+        for (Integer minIsr : Arrays.asList(null, 1, 2, 3, 4)) {
+          boolean isBelow = minIsr != null && size < Math.min(minIsr, 3);
+          Reason reason =
+              isBelow
+                  ? Reason.BELOW_MIN_ISR
+                  : minIsr == null && size == 1 ? Reason.MIN_ISR_UNKNOWN : Reason.RUNNING;
+          WrittenBroker broker =
+              begun(2)
+                  .running()
+                  .isr("foo", whole)
+                  .isr("__transaction_state", whole)
+                  .isr(topic, new Isr(size, minIsr));
+          Outlook outlook =
+              assertOutlook(
+                  reason, reason == Reason.RUNNING ? WAIT : List.of(Note.RESTORE_ISR), broker);
+          assertFalse(outlook.isAbandoned());
+          assertEquals(
+              reason == Reason.RUNNING
+                  ? List.of()
+                  : List.of(topic + "-0 lacks " + List.of(1, 2, 3).subList(size, 3)),
+              outlook.shortIsrs().stream()
+                  .map(each -> each.partition("foo-0") + " lacks " + each.awaited())
+                  .toList());
+        }
+      }
+    }
+  }
+
+  @Test
+  void aPendingMarkerWaitsOnlyForTheIsrOfItsPartition() throws IOException {
+    Supplier<WrittenBroker> committed =
+        () ->
+            begun(2)
+                .entry(PREPARE_COMMIT, 1, 12)
+                .isr("foo", new Isr(3, 2))
+                .isr("__transaction_state", new Isr(3, 2));
+    List<ActionType> restore = List.of(Note.KEEP_COMMITTED_TRANSACTION, Note.RESTORE_ISR);
+    for (Isr isr : List.of(new Isr(2, 3), new Isr(0, null))) {
+      WrittenBroker blocked = committed.get().running().isr("foo", isr);
+      assertOutlook(Reason.BELOW_MIN_ISR, restore, blocked);
+      assertOutlook(Reason.BELOW_MIN_ISR, restore, blocked.goesOn(HOUR));
+      assertFalse(hangsByCheck(blocked));
+    }
+    assertEquals(
+        restore,
+        steps(
+            Comparison.resultOf(compare(committed.get().running().isr("foo", new Isr(2, 3))))
+                .plan()));
+
+    // The Prepare entry is replicated, so the markers are on their way.
+    WrittenBroker sending = committed.get().running().isr("__transaction_state", new Isr(2, 3));
+    assertOutlook(Reason.ENDING, WAIT, sending, sending);
+    // The brokers of a stopped cluster have left the ISRs one after the other.
+    assertOutlook(Reason.ENDING, WAIT, committed.get().isr("foo", new Isr(1, 2)));
+  }
+
+  @Test
+  void nobodyIsToldToWriteTheMarkerThatTheCoordinatorIsSending() throws IOException {
+    Plan plan =
+        OpenTransactionResults.of(
+                EvidenceView.shared(), survey(begun(2).entry(PREPARE_COMMIT, 1, 12).goesOn(HOUR)))
+            .plan();
+    String words = PlanWords.of(plan.actions().get(0)).toString();
+    assertTrue(words.contains("It writes the COMMIT marker by itself"), words);
+    assertFalse(words.contains("by hand"), words);
   }
 
   @Test

@@ -7,9 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.record.internal.ControlRecordType;
@@ -45,6 +49,11 @@ final class WrittenBroker {
   private double startSeconds;
   private int statePartitions = 1;
   private boolean hasMetadataLog;
+  private boolean isRunning;
+  private final Map<String, Isr> isrs = new HashMap<>();
+
+  /** Of three replicas. Broker 1 is the leader, unless the ISR is empty. */
+  record Isr(int size, Integer minIsr) {}
 
   static long ms(double seconds) {
     return T0 + Math.round(1000 * seconds);
@@ -133,6 +142,17 @@ final class WrittenBroker {
     return this;
   }
 
+  WrittenBroker isr(String topic, Isr isr) {
+    isrs.put(topic, isr);
+    return withMetadataLog();
+  }
+
+  /** The broker is copied while it runs. */
+  WrittenBroker running() {
+    isRunning = true;
+    return this;
+  }
+
   /** The producer's transactional id expires. */
   WrittenBroker expires(double seconds) {
     states.record(
@@ -209,7 +229,9 @@ final class WrittenBroker {
     Files.writeString(
         logDir.resolve("meta.properties"),
         "version=1\nnode.id=" + nodeId + "\ncluster.id=afnsffthQmKv3uQLiOjwqA\n");
-    Files.writeString(logDir.resolve(".kafka_cleanshutdown"), "");
+    if (!isRunning) {
+      Files.writeString(logDir.resolve(".kafka_cleanshutdown"), "");
+    }
     Files.writeString(
         logDir.resolve("cleaner-offset-checkpoint"),
         cleanedTo == 0 ? "0\n0\n" : "0\n1\nfoo 0 " + cleanedTo + "\n");
@@ -234,6 +256,18 @@ final class WrittenBroker {
     for (String topic : List.of("foo", "__transaction_state")) {
       Uuid id = new Uuid(1, offset);
       metadata.metadata(offset++, T0, new TopicRecord().setName(topic).setTopicId(id), 0);
+      Isr isr = isrs.get(topic);
+      if (isr != null && isr.minIsr() != null) {
+        metadata.metadata(
+            offset++,
+            T0,
+            new ConfigRecord()
+                .setResourceType(ConfigResource.Type.TOPIC.id())
+                .setResourceName(topic)
+                .setName("min.insync.replicas")
+                .setValue(isr.minIsr().toString()),
+            0);
+      }
       for (int i = 0; i < (topic.equals("foo") ? 1 : statePartitions); i++) {
         metadata.metadata(
             offset++,
@@ -241,9 +275,12 @@ final class WrittenBroker {
             new PartitionRecord()
                 .setTopicId(id)
                 .setPartitionId(i)
-                .setReplicas(List.of(nodeId, nodeId + 1))
-                .setIsr(List.of(nodeId))
-                .setLeader(nodeId)
+                .setReplicas(isr == null ? List.of(nodeId, nodeId + 1) : List.of(1, 2, 3))
+                .setIsr(
+                    isr == null
+                        ? List.of(nodeId)
+                        : List.of(1, 2, 3).subList(0, Math.max(1, isr.size())))
+                .setLeader(isr == null ? nodeId : isr.size() == 0 ? -1 : 1)
                 .setLeaderEpoch(0)
                 .setPartitionEpoch(0),
             0);

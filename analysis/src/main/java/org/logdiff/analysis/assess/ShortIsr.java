@@ -1,0 +1,91 @@
+package org.logdiff.analysis.assess;
+
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * A partition that a transaction needs for its end, and that refuses writes with acks=all, or may
+ * refuse them. Markers and the coordinator's entries are such writes. The coordinator repeats a
+ * refused marker until it is accepted ({@code TransactionMarkerRequestCompletionHandler}; seen on
+ * Kafka 4.4.0).
+ *
+ * @param statePartition the number of the coordinator's partition of {@code __transaction_state};
+ *     null for the partition of the open transaction itself
+ * @param isr node ids; empty if the partition has no leader
+ * @param awaited the node ids of the other replicas
+ * @param minIsr the effective min.insync.replicas; null if the evidence does not show it
+ */
+public record ShortIsr(
+    Integer statePartition, List<Integer> isr, List<Integer> awaited, Integer minIsr) {
+
+  /** Of the partition of an open transaction. Empty if its ISR is large enough, or unknown. */
+  public static Optional<ShortIsr> of(
+      TopicPartition partition, ClusterMetadataLog metadata, GivenConfig given) {
+    Placement placement = Placement.of(partition, metadata, given);
+    List<Integer> isr = placement.isOffline() ? List.of() : placement.isr();
+    List<Integer> awaited =
+        placement.replicas().stream().filter(node -> !isr.contains(node)).sorted().toList();
+    if (awaited.isEmpty()) {
+      return Optional.empty();
+    }
+    ConfigValue setting =
+        TopicConfiguration.of(
+                partition.topic(), given, metadata, metadata.topic(partition.topic()), false)
+            .last(Optional.of(placement.leader()).filter(node -> node >= 0))
+            .value(ConfigKey.MIN_INSYNC_REPLICAS);
+    // Partition.effectiveMinIsr, Kafka 4.4.0.
+    Integer minIsr =
+        setting.isKnown()
+            ? Integer.valueOf((int) Math.min(setting.asLong(), placement.replicas().size()))
+            : null;
+    // A value that only the brokers' properties files have is a reason for doubt if the usual 2
+    // would block.
+    return isr.size() < (minIsr == null ? 2 : minIsr)
+        ? Optional.of(new ShortIsr(null, isr.stream().sorted().toList(), awaited, minIsr))
+        : Optional.empty();
+  }
+
+  /** The same of a partition of {@code __transaction_state}. */
+  public ShortIsr ofCoordinator(int number) {
+    return new ShortIsr(number, isr, awaited, minIsr);
+  }
+
+  /** Whether the partition is known to refuse the writes. */
+  public boolean refusesWrites() {
+    return isr.isEmpty() || minIsr != null;
+  }
+
+  /**
+   * @param own the name of the open transaction's partition
+   */
+  public String partition(String own) {
+    return statePartition == null ? own : TransactionCoordinatorLog.TOPIC + "-" + statePartition;
+  }
+
+  /** A clause, as in "foo-0 has only broker 1 in its ISR, and min.insync.replicas is 2". */
+  public String inWords(String own) {
+    return partition(own)
+        + (isr.isEmpty()
+            ? " has no leader"
+            : " has only "
+                + brokers(isr)
+                + " in its ISR, and "
+                + (minIsr == null
+                    ? "the files do not show its min.insync.replicas"
+                    : "min.insync.replicas is " + minIsr));
+  }
+
+  /** As in {@code brokers 1 and 2}. */
+  public static String brokers(List<Integer> nodeIds) {
+    return (nodeIds.size() == 1 ? "broker " : "brokers ")
+        + Words.and(nodeIds.stream().map(String::valueOf).toList());
+  }
+}
