@@ -21,7 +21,6 @@ import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.OperatorStatement.Outage;
 import org.logdiff.analysis.model.Aftermath;
-import org.logdiff.analysis.model.Brokers;
 import org.logdiff.analysis.model.ControllerNote;
 import org.logdiff.analysis.model.CoordinatorNote;
 import org.logdiff.analysis.model.History;
@@ -65,6 +64,7 @@ final class RealLife {
 
   private final Witnessed life;
   private final long seed;
+  private final MetadataTrim trim;
   private final Map<String, byte[]> logs = new HashMap<>();
 
   /** Copies of the metadata log, by the times at which they begin and end. */
@@ -74,6 +74,11 @@ final class RealLife {
   private final Map<OperatorStatement, ComparisonReport> compared = new HashMap<>();
 
   RealLife(History history, long seed) {
+    this(history, seed, MetadataTrim.ANYWHERE);
+  }
+
+  private RealLife(History history, long seed, MetadataTrim trim) {
+    this.trim = trim;
     this.life = history.witness();
     this.seed = seed;
     Map<List<CoordinatorNote>, Map<String, byte[]>> encoded = new HashMap<>();
@@ -115,7 +120,13 @@ final class RealLife {
             .withConfig(TopicConfig.standard().withDeleteRetentionMs(DAY_MS));
     return new RealLife(
         HistoryGenerator.generate(seed % 2 == 0 ? options : options.withTransactions(), seed),
-        seed);
+        seed,
+        MetadataTrim.AS_KAFKA);
+  }
+
+  /** The same cluster with another history, such as a shortened one. */
+  RealLife with(History other) {
+    return new RealLife(other, seed, trim);
   }
 
   /** One or two long outages, and each other thing in one life of five. */
@@ -285,7 +296,7 @@ final class RealLife {
     OptionalLong fromMs =
         knowledge == Knowledge.METADATA || knowledge == Knowledge.METADATA_AND_RETENTION
             ? OptionalLong.of(Long.MIN_VALUE)
-            : trimmedAtMs();
+            : trim.beginMs(life, seed);
     if (fromMs.isPresent()) {
       for (ReplicaState replica : aftermath().replicas()) {
         OptionalLong downSinceMs = life.downSinceMs(replica.nodeId());
@@ -303,17 +314,6 @@ final class RealLife {
   private static void add(
       Map<String, byte[]> all, ReplicaState replica, Map<String, byte[]> files) {
     files.forEach((path, bytes) -> all.put(name(replica) + "/" + path, bytes));
-  }
-
-  /** By the seed: no metadata log, one with nothing but a snapshot, or one with the later part. */
-  private OptionalLong trimmedAtMs() {
-    if (life.brokers() == Brokers.V3 || seed % 3 == 0) {
-      return OptionalLong.empty();
-    }
-    List<ControllerNote> notes = life.controllerNotes();
-    double share = new SplittableRandom(seed).nextDouble();
-    int last = seed % 3 == 1 ? notes.size() - 1 : (int) (share * notes.size());
-    return OptionalLong.of(notes.get(last).atMs() + 1);
   }
 
   OperatorStatement statement(Knowledge knowledge) {

@@ -56,11 +56,11 @@ final class RealLivesCampaign {
   private void run(String[] arguments) throws IOException {
     if (arguments[0].equals("lay")) {
       long seed = Long.parseLong(arguments[3]);
+      RealLife life = lives.apply(seed);
       lay(
           arguments.length > 4
-              ? new RealLife(
-                  History.history(lives.apply(seed).history().config(), arguments[4]), seed)
-              : lives.apply(seed),
+              ? life.with(History.history(life.history().config(), arguments[4]))
+              : life,
           Path.of(arguments[1]),
           knowledge(arguments[2]));
       return;
@@ -149,13 +149,13 @@ final class RealLivesCampaign {
           "%6d %s; seeds %s%n", seeds.size(), kind, seeds.stream().limit(SEEDS_SHOWN).toList());
       if (shrinks && !kind.startsWith(Tally.THROWN)) {
         long seed = seeds.get(0);
+        RealLife whole = lives.apply(seed);
         History shortest =
             Histories.shrink(
-                lives.apply(seed).history(),
+                whole.history(),
                 history -> {
-                  RealLife life = new RealLife(history, seed);
                   Tally tally = new Tally();
-                  tally.add(seed, life, knowledge);
+                  tally.add(seed, whole.with(history), knowledge);
                   return isOfKind.test(kind, tally);
                 });
         System.out.println("         seed " + seed + ": " + shortest.text());

@@ -696,9 +696,10 @@ public final class HistoryGenerator {
     int days = random.nextInt(90, 150);
     int outageDay = days - random.nextInt(1, 26);
     int earlierOutageDay = chance(25) ? random.nextInt(outageDay) : -1;
+    boolean isBusy = chance(50);
     for (int day = 0; day < days; day++) {
       if (day % 7 == 6) {
-        restartOneByOne();
+        restartOneByOne(isBusy);
       }
       if (day == outageDay || day == earlierOutageDay) {
         missSomeDays();
@@ -716,17 +717,46 @@ public final class HistoryGenerator {
     happen(new Event.Wait(DAY_MS));
   }
 
-  /** Broker 1 is the preferred leader. */
-  private void restartOneByOne() {
+  /**
+   * Controlled shutdowns, with broker 1 as the preferred leader. Each leaves a producer snapshot
+   * within a segment, and the leader's lies where the next leader epoch begins. In a busy
+   * partition, the brokers stop at different offsets, and within transactions.
+   */
+  private void restartOneByOne(boolean isBusy) {
+    String producer = pick(producers);
+    writeHotKey(producer);
     for (ModelReplica replica : cluster.replicas()) {
+      if (!isBusy) {
+        commitIfOpen(producer);
+      }
       happen(new Event.Leave(replica.nodeId(), Event.Absence.AWAY));
-      if (chance(30)) {
+      if (isBusy) {
+        writeHotKey(producer);
+        commitIfOpen(producer);
+      } else if (chance(10)) {
         append("");
       }
       happen(new Event.Wait(random.nextLong(20_000, 120_000)));
       happen(new Event.Return(replica.nodeId(), Event.ALL));
       happen(new Event.Wait(300_000));
       happen(new Event.Elect(1));
+      if (isBusy) {
+        writeHotKey(producer);
+      }
+    }
+    commitIfOpen(producer);
+  }
+
+  private void writeHotKey(String producer) {
+    if (transactional.contains(producer) && !cluster.inTransaction(producer)) {
+      happen(new Event.Begin(producer));
+    }
+    happen(new Event.Append(producer, List.of(new Write("hot", "v")), Codec.NONE));
+  }
+
+  private void commitIfOpen(String producer) {
+    if (cluster.inTransaction(producer)) {
+      happen(new Event.End(producer, Outcome.COMMIT));
     }
   }
 
