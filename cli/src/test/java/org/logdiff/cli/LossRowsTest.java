@@ -35,7 +35,7 @@ import org.logdiff.samples.Samples;
 class LossRowsTest {
   private static final Pattern ROW =
       Pattern.compile(
-          "(?m)^  (?:\\d+ )?(tombstone|COMMIT or ABORT|COMMIT|ABORT|transaction).*?  +(?:one of \\d+ in |within )?(\\d+)(?:-(\\d+))?  ");
+          "(?m)^  - (?:most likely )?(?:the|\\d+) (tombstone|COMMIT or ABORT|COMMIT|ABORT|transaction).*, (?:at offset|within offsets) (\\d+)(?:-(\\d+))?");
 
   @TempDir Path folder;
 
@@ -111,7 +111,7 @@ class LossRowsTest {
   void aMarkerHasItsTransactionalIdItsRecordsAndTheirKeys() throws IOException {
     for (String form : textAndPage("-k")) {
       assertTrue(form.contains("transaction \"payments\""), form);
-      assertTrue(form.contains("Records 2-4, keys \"ghost\", \"balance\" and \"address\"."), form);
+      assertTrue(form.contains("offsets 2-4 (keys \"ghost\", \"balance\" and \"address\")."), form);
     }
   }
 
@@ -119,7 +119,7 @@ class LossRowsTest {
   void redactionHidesTheTransactionalIdAndTheKeys() throws IOException {
     Path secret = Files.writeString(folder.resolve("secret"), "sixteen bytes or more");
     for (String form : textAndPage("--redact=" + secret)) {
-      assertTrue(form.contains("Records 2-4, keys hmac-sha256:"), form);
+      assertTrue(form.contains("offsets 2-4 (keys hmac-sha256:"), form);
       assertFalse(form.matches("(?s).*(payments|ghost|ead6ef03).*"), form);
     }
   }
@@ -134,7 +134,10 @@ class LossRowsTest {
   @Test
   void theCoordinatorDecidesTheKindWhereTransactionsShareAnEpoch() {
     String screen = run("lost-abort-marker-librdkafka", "-p", "foo-0");
-    assertTrue(screen.matches("(?s).*\n  ABORT marker +1 .* serves aborted records\n.*"), screen);
+    assertTrue(
+        screen.matches(
+            "(?s).*- the ABORT marker of .*, at offset 1\n +Broker 2 serves the aborted .*"),
+        screen);
     assertFalse(screen.contains("tombstone") || screen.contains("__transaction_state"), screen);
   }
 
@@ -164,8 +167,8 @@ class LossRowsTest {
 
   @Test
   void nothingIsSaidOfGroupsWhereNoneHasCommitted() {
-    assertTrue(run("lost-tombstone").contains("no consumer group has read"));
-    assertFalse(run("lost-group-offsets").contains("no consumer group has read"));
+    assertTrue(run("lost-tombstone").contains("No group's committed offset shows"));
+    assertFalse(run("lost-group-offsets").contains("No group's committed offset shows"));
   }
 
   @Test
@@ -174,7 +177,8 @@ class LossRowsTest {
     TestConsole test = TestConsole.screen();
     assertEquals(1, Program.run(test.console, folder.toString()));
     assertTrue(
-        test.out().matches("(?s).*\n  300 tombstones +within 301-899 +300 keys .*"), test::out);
+        test.out().matches("(?s).*- 300 tombstones, within offsets 301-899.* of 300 keys.*"),
+        test::out);
     assertTrue(test.out().lines().count() <= 24, test::out);
   }
 
@@ -208,7 +212,9 @@ class LossRowsTest {
             folder.resolve("kafka2").toString(),
             folder.resolve("kafka3").toString()));
     assertTrue(
-        test.out().matches("(?s).*\n  1200 ABORT markers.* within 1201-2400 +1200 producers .*"),
+        test.out()
+            .matches(
+                "(?s).* 1200 ABORT markers of 1200 producers, within offsets\\s+1201-2400.*"),
         test::out);
     assertTrue(test.out().lines().count() <= 25, test::out);
   }

@@ -55,7 +55,7 @@ class OneScreenTest {
         lines
             <= (findings == 0
                 ? 5
-                : findings == 1 ? (text.contains("  at offset  ") ? 24 : 30) + question : 60),
+                : findings == 1 ? (text.contains("  Missing on ") ? 24 : 30) + question : 60),
         text);
   }
 

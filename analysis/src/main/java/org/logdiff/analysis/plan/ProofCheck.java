@@ -40,7 +40,7 @@ final class ProofCheck {
           onlyIf(
               partition
                   .extraValues()
-                  .filter(values -> values.holders().contains(target.replica()))
+                  .filter(values -> !values.sources().contains(target.replica()))
                   .isPresent(),
               ofVerdict);
       case DISPUTED_VALUES_ARE_SAVED -> checked(target, Precondition.DISPUTED_VALUES_SAVED);

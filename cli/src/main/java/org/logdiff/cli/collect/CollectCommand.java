@@ -168,7 +168,8 @@ public final class CollectCommand extends ConsoleCommand {
       throw problem("--bootstrap-server needs --to DIR, a new directory for the evidence");
     }
     if (isWhole && secret != null) {
-      throw problem("--redact hides what --whole keeps");
+      throw problem(
+          "--whole keeps the real keys and values, so it cannot be combined with --redact");
     }
     try {
       return new ClusterCollection(console, request, Path.of(to))

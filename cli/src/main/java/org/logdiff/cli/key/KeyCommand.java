@@ -206,7 +206,8 @@ public final class KeyCommand extends ConsoleCommand {
   private void redact(List<List<Path>> brokers) {
     if (showsValues || remedyScript != null) {
       throw problem(
-          "--redact hides what " + (showsValues ? "--show-values" : "--remedy-script") + " shows");
+          (showsValues ? "--show-values" : "--remedy-script")
+              + " needs the real names and keys, so it cannot be combined with --redact");
     }
     salt = Optional.of(read("--redact", redactingSecret));
     redaction =

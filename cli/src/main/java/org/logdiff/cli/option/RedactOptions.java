@@ -53,7 +53,9 @@ public final class RedactOptions {
             "--plan-script",
             "--disputed-keys")) {
       if (command.getParseResult().hasMatchedOption(name)) {
-        throw new ParameterException(command, "--redact hides what " + name + " shows");
+        throw new ParameterException(
+            command,
+            name + " needs the real names and keys, so it cannot be combined with --redact");
       }
     }
     try {

@@ -26,8 +26,7 @@ record PauseWords(Subject subject) {
       return pauseBeforeLoss();
     }
     boolean hasLags = partitions().stream().anyMatch(each -> !each.lagsBeforePause().isEmpty());
-    return new AdviceBuilder(
-            "Pause compaction of " + subject.topics() + " (by min.compaction.lag.ms)")
+    return new AdviceBuilder("Pause compaction of " + subject.topics() + "")
         .say("Note down what is set now.", TOOLS.describeConfig(subject.topicNames()))
         .say(
             "Set both compaction lags."

@@ -188,7 +188,7 @@ public final class QuestionWords {
 
   private String howToAnswer() {
     if (!asksOutages) {
-      return "For ANSWER, give --no-unclean-election if the answer is no, and --cannot-answer if it is yes.";
+      return "If not, write --no-unclean-election in place of ANSWER. If so, write --cannot-answer.";
     }
     return "For BROKERS, give all brokers from (a) and (b), and any that you are unsure about."
         + (asksElections ? " Add --no-unclean-election only if the answer to (c) is no." : "");

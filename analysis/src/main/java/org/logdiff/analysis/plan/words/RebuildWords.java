@@ -98,7 +98,9 @@ record RebuildWords(Subject subject) {
                 !left.isEmpty(),
                 "Leave "
                     + Subject.together(left)
-                    + " stopped until the repair below. If the controllers then have no majority, a broker that no step forbids to start may start last, and is then rebuilt by reassignment.")
+                    + " stopped until the repair below. If the controllers then have no majority, start "
+                    + (left.size() == 1 ? left.get(0).name() : "one of these")
+                    + " last, unless a step above says not to start it. It is then rebuilt by reassignment.")
             .sayIf(
                 subject.has(Provision.WRONG_REPLICA_LEADS_FIRST),
                 "Only a wrong replica of "

@@ -39,8 +39,8 @@ final class FirstScreen {
       throws IOException {
     html.begin("section", "class", plan.steps().isEmpty() ? "opening" : "opening with-plan");
     html.begin("div", "class", "present");
-    for (LossRows.Table table : losses.tables()) {
-      table(table);
+    for (LossRows.OfReplica list : losses.lists()) {
+      losses(list);
     }
     if (losses.rest().isPresent()) {
       html.note(losses.rest().get());
@@ -76,28 +76,10 @@ final class FirstScreen {
     html.endLine().endLine();
   }
 
-  private void table(LossRows.Table table) throws IOException {
-    html.begin("table", "class", "losses");
-    if (table.title().isPresent()) {
-      html.element("caption", table.title().get());
-    }
-    html.begin("thead").begin("tr");
-    for (String heading : table.headings()) {
-      html.element("th", heading);
-    }
-    html.end().end();
-    for (LossRows.Row row : table.rows()) {
-      html.begin("tbody").begin("tr");
-      for (String cell : row.cells()) {
-        html.element("td", cell);
-      }
-      html.end();
-      if (!row.notes().isEmpty()) {
-        html.begin("tr")
-            .element("td", String.join(" ", row.notes()), "colspan", row.cells().size())
-            .end();
-      }
-      html.end();
+  private void losses(LossRows.OfReplica list) throws IOException {
+    html.element("h2", list.heading()).begin("ul", "class", "losses");
+    for (LossRows.Row row : list.rows()) {
+      html.begin("li").element("strong", row.missing()).element("p", row.effect()).end();
     }
     html.endLine();
   }

@@ -15,11 +15,11 @@ import org.logdiff.cli.output.text.Symptom;
 /**
  * The rows with which a report leads: one for each loss, as far as a screen goes.
  *
- * @param tables one for each replica of each partition
+ * @param lists one for each replica of each partition
  * @param rest a sentence that counts the losses without a row
  * @param hidesKeys whether {@code --show-keys} would show more
  */
-public record LossRows(List<Table> tables, Optional<String> rest, boolean hidesKeys) {
+public record LossRows(List<OfReplica> lists, Optional<String> rest, boolean hidesKeys) {
   /** With more findings, those of one kind share a row. */
   private static final int MOST_SINGLE_ROWS = 3;
 
@@ -28,12 +28,12 @@ public record LossRows(List<Table> tables, Optional<String> rest, boolean hidesK
   /**
    * The losses of one replica.
    *
-   * @param title names the partition, unless the verdict does
+   * @param heading names the partition too, unless the verdict does
    */
-  public record Table(Optional<String> title, List<String> headings, List<Row> rows) {}
+  public record OfReplica(String heading, List<Row> rows) {}
 
-  /** A cell for each heading, and the sentences below the cells. */
-  public record Row(List<String> cells, List<String> notes) {}
+  /** The missing records as a phrase, and their effect as sentences. */
+  public record Row(String missing, String effect) {}
 
   /**
    * @param findings about tombstones and markers, the gravest first
@@ -46,25 +46,23 @@ public record LossRows(List<Table> tables, Optional<String> rest, boolean hidesK
       losses = losses.stream().flatMap(Loss::oneByOne).toList();
     }
     List<Loss> shown = losses.stream().limit(MOST_ROWS).toList();
-    Map<List<?>, Table> tables = new LinkedHashMap<>();
+    Map<String, OfReplica> lists = new LinkedHashMap<>();
     boolean hidesKeys = false;
     for (Loss loss : shown) {
       LossWords words = new LossWords(loss, keys);
       hidesKeys |= words.hidesKeys();
-      Optional<String> title =
-          Optional.of("In " + loss.partition() + ":").filter(any -> namesPartitions);
-      tables
+      lists
           .computeIfAbsent(
-              List.of(title, words.headings()),
-              any -> new Table(title, words.headings(), new ArrayList<>()))
+              words.heading() + (namesPartitions ? " in " + loss.partition() : ""),
+              heading -> new OfReplica(heading, new ArrayList<>()))
           .rows()
-          .add(new Row(words.cells(), words.notes()));
+          .add(new Row(words.missing(), words.effect()));
     }
     long others = losses.stream().skip(MOST_ROWS).mapToLong(Loss::count).sum();
     return new LossRows(
-        List.copyOf(tables.values()),
+        List.copyOf(lists.values()),
         Optional.of(
-                "The proof has "
+                "--verbose has "
                     + Phrases.count(
                         others, "more tombstone or marker.", "more tombstones or markers."))
             .filter(any -> others > 0),

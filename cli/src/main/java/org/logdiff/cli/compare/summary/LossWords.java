@@ -3,24 +3,21 @@ package org.logdiff.cli.compare.summary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
-import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Symptom;
-import org.logdiff.cli.output.text.Times;
 
-/** Puts a {@link Loss} into the cells of its row. With their headings, they read as a sentence. */
+/** Puts a {@link Loss} into words: the records that are missing, and the effect of that. */
 public final class LossWords {
-  /** A longer key or transactional id stands below the row. */
-  private static final int LONGEST_IN_CELL = 24;
-
   private final Loss loss;
   private final KeyLine keys;
 
@@ -33,46 +30,38 @@ public final class LossWords {
     this.loss = loss;
     this.keys = keys;
     lostKeys = loss.keys();
-    transactionalId = loss.transactionalId();
+    transactionalId = loss.transactionalId().map(keys::quoted);
   }
 
-  List<String> headings() {
-    String verb = isBehind() ? "needs" : "lacks";
-    return List.of(
-        loss.replica() + (loss.first().isOnlyProbable() ? " probably " : " ") + verb,
-        "at offset",
-        "of",
-        isBehind() ? "or else it" : "so it");
+  /** The same for all losses of one list, as in {@code Missing on broker 2}. */
+  String heading() {
+    boolean isProbable = loss.first().isOnlyProbable();
+    return isBehind()
+        ? (isProbable ? "Probably needed by " : "Still needed by ") + loss.replica()
+        : (isProbable ? "Probably missing on " : "Missing on ") + loss.replica();
   }
 
-  public List<String> cells() {
-    return List.of(kind(), offsets(), owner(), effect());
+  /** As in {@code the ABORT marker of transaction "payments", at offset 6}. */
+  String missing() {
+    return (loss.isKindInDoubt() ? "most likely " : "") + kind() + owner() + place();
   }
 
-  /** The sentences below the row: the keys, and what narrows an offset that is not proven. */
-  public List<String> notes() {
-    Optional<String> longName = name().filter(name -> !fitsCell(name)).map(this::labelled);
-    return Stream.of(longName, likeliest(), keyList()).flatMap(Optional::stream).toList();
+  /** Sentences. */
+  String effect() {
+    return Phrases.capital(loss.kind().isMarker() ? effectOfMarker() : effectOfTombstone());
   }
 
-  /** The same names without a row, for the proof of a finding. */
+  /** The transactional id and the keys of a marker, as sentences for its proof. */
   public List<String> names() {
-    return Stream.of(name().map(this::labelled), keyList()).flatMap(Optional::stream).toList();
+    return Stream.of(
+            transactionalId.map(id -> "The transactional id is " + id + "."), written(keyNames()))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
-  private String labelled(String name) {
-    return (loss.kind().isMarker() ? "Transactional id " : "Key ") + name + ".";
-  }
-
-  private static boolean fitsCell(String name) {
-    return Printable.columns(name) <= LONGEST_IN_CELL;
-  }
-
-  /** The only deleted key, or the only transactional id. */
-  private Optional<String> name() {
-    return loss.kind().isMarker()
-        ? transactionalId.map(keys::quoted)
-        : examples().stream().findFirst().filter(any -> isOne());
+  /** Whether {@code --show-keys} would show more. */
+  boolean hidesKeys() {
+    return lostKeys.examples().stream().anyMatch(key -> keys.hides(key.bytes()));
   }
 
   private boolean isBehind() {
@@ -90,127 +79,134 @@ public final class LossWords {
             : !loss.kind().isMarker()
                 ? "tombstone"
                 : isBehind() ? "transaction marker" : "COMMIT or ABORT marker";
-    return (isOne() ? name : atLeast(loss.isCountExact()) + loss.count() + " " + name + "s")
-        + (loss.isKindInDoubt() ? " (most likely)" : "");
-  }
-
-  private String offsets() {
-    if (loss.offsets().isEmpty()) {
-      return "unknown";
-    }
-    LossDetail.Offsets offsets = loss.offsets().get();
-    String span = range(offsets.span());
-    if (!isOne()) {
-      return "within " + span;
-    }
-    return offsets.span().count() == 1
-        ? span
-        : "one of " + (offsets.isCountExact() ? "" : "up to ") + offsets.count() + " in " + span;
+    return isOne() ? "the " + name : atLeast(loss.isCountExact()) + loss.count() + " " + name + "s";
   }
 
   /** The deleted key, or the producer of the transaction. */
   private String owner() {
-    Optional<String> name = name().filter(LossWords::fitsCell);
     if (!loss.kind().isMarker()) {
-      return name.map("key "::concat)
-          .orElse(
-              atLeast(lostKeys.isCountExact()) + Phrases.count(lostKeys.count(), "key", "keys"));
+      return isOne() && !examples().isEmpty() ? " of key " + examples().get(0) : "";
     }
     List<Long> producers = loss.producerIds();
-    return name.map((isOne() ? "transaction " : "transactions ")::concat)
+    return transactionalId
+        .map((isOne() ? " of transaction " : " of the transactions of ")::concat)
         .orElse(
             switch (producers.size()) {
-              case 0 -> "an unknown producer";
-              case 1 -> "producer " + producers.get(0);
-              default -> producers.size() + " producers";
+              case 0 -> " of an unknown producer";
+              case 1 -> " of producer " + producers.get(0);
+              default -> " of " + producers.size() + " producers";
             });
   }
 
-  private String effect() {
-    if (!loss.kind().isMarker()) {
-      return isOne()
-          ? "keeps the value" + loss.records().map(at -> " at " + at.first()).orElse("")
-          : "keeps the deleted values";
+  private String place() {
+    if (loss.offsets().isEmpty()) {
+      return ", at an unknown offset";
     }
+    OffsetRange span = loss.offsets().get().span();
+    if (span.count() == 1) {
+      return ", at offset " + span.first();
+    }
+    return ", within offsets "
+        + range(span)
+        + loss.likeliestOffsets()
+            .map(at -> ", probably " + (at.count() == 1 ? "at " : "in ") + range(at))
+            .orElse("");
+  }
+
+  private String effectOfTombstone() {
+    return loss.replica()
+        + (isBehind() ? " would keep the deleted " : " still has the deleted ")
+        + (isOne()
+            ? "value" + loss.records().map(at -> " (offset " + at.first() + ")").orElse("") + "."
+            : "values of " + keysInShort() + ". --keys FILE lists them.");
+  }
+
+  private String effectOfMarker() {
+    Symptom symptom = loss.symptom();
+    boolean isOfOwnRecords =
+        (symptom == Symptom.ABORTED_READ && loss.kind() == Lack.ABORT)
+            || (symptom == Symptom.COMMITTED_HIDDEN && loss.kind() == Lack.COMMIT);
+    if (isOfOwnRecords && !isBehind() && loss.records().isPresent() && lostKeys.count() > 0) {
+      return loss.replica()
+          + (symptom == Symptom.ABORTED_READ ? " serves the aborted " : " hides the committed ")
+          + (loss.records().get().count() == 1 ? "record" : "records")
+          + records()
+          + " ("
+          + keysInShort()
+          + ").";
+    }
+    return Stream.concat(Stream.of(symptom(symptom)), written(keysInShort()).stream())
+        .collect(Collectors.joining(" "));
+  }
+
+  private String symptom(Symptom symptom) {
     if (isBehind()) {
-      return "misses the outcome";
+      return loss.replica() + " would never learn the outcome.";
     }
-    return switch (loss.symptom()) {
-      case ABORTED_READ -> "serves aborted records";
-      case COMMITTED_HIDDEN -> "hides committed records";
+    return switch (symptom) {
+      case ABORTED_READ -> loss.replica() + " serves aborted records.";
+      case COMMITTED_HIDDEN -> loss.replica() + " hides committed records.";
       case STUCK ->
-          loss.heldOffset()
-              .map(offset -> "holds the LSO at " + offset)
-              .orElse(isOne() ? "keeps the transaction open" : "keeps the transactions open");
-      case ABORTED_READ_LATER -> "will serve aborted records";
-      case COMMITTED_HIDDEN_LATER -> "will hide committed records";
-      case WRONG_OUTCOME -> "may have the wrong outcome";
-      case NONE_SEEN -> "shows no effect so far";
-      default -> "serves wrong values";
+          loss.heldOffset().map(offset -> "The last stable offset of " + loss.replica() + " is stuck at " + offset + ".").orElse(loss.replica() + (isOne() ? " keeps the transaction open." : " keeps the transactions open."));
+ case ABORTED_READ_LATER -> loss.replica() + " will serve aborted records.";
+ case COMMITTED_HIDDEN_LATER -> loss.replica() + " will hide committed records.";
+      case WRONG_OUTCOME -> loss.replica() + " may have the wrong outcome.";
+      case NONE_SEEN -> "Consumers see no difference so far.";
+      default -> loss.replica() + " serves wrong values.";
     };
   }
 
-  private Optional<String> likeliest() {
-    if (loss.offsets().filter(offsets -> offsets.span().count() == 1).isPresent()) {
+  /** The keys of a marker's records or, if those are gone, the keys that the loss makes wrong. */
+  private Optional<String> written(String keyWords) {
+    if (lostKeys.count() == 0) {
       return Optional.empty();
     }
-    return Stream.of(
-            loss.likeliestOffsets()
-                .map(at -> (at.count() == 1 ? "at offset " : "within ") + range(at)),
-            loss.written().map(LossWords::written))
-        .flatMap(Optional::stream)
-        .reduce((place, time) -> place + ", " + time)
-        .map(words -> "Probably " + words + ".");
-  }
-
-  private static String written(LossDetail.Period period) {
-    String from = Times.readable(period.fromMs());
-    return "written "
-        + (from.equals(Times.readable(period.untilMs()))
-            ? from
-            : Times.readable(period.fromMs(), period.untilMs()));
-  }
-
-  /** The records of a transaction with their keys, or examples of many deleted keys. */
-  private Optional<String> keyList() {
-    if (!loss.kind().isMarker() && isOne()) {
-      return Optional.empty();
+    if (loss.records().isPresent()) {
+      return Optional.of(
+          (isOne() ? "The transaction wrote " : "The transactions wrote ")
+              + keyWords
+              + records()
+              + ".");
     }
-    Optional<String> records =
-        loss.records()
-            .filter(any -> loss.kind().isMarker())
-            .map(at -> (at.count() == 1 ? "Record " : "Records ") + range(at));
-    LossDetail.Keys all = lostKeys;
+    boolean fitOthers =
+        isOne() && loss.first().finding().detail().has(Detail.Fact.KEYS_FIT_OTHER_TRANSACTIONS);
+    return Optional.of(
+        "This affects "
+            + keyWords
+            + (fitOthers ? "; other transactions with a lost COMMIT may be the cause." : "."));
+  }
+
+  /** Records of other producers may lie between those of several transactions. */
+  private String records() {
+    OffsetRange at = loss.records().orElseThrow();
+    return (at.count() == 1 ? " at offset " : isOne() ? " at offsets " : " within offsets ")
+        + range(at);
+  }
+
+  /** A list of hashes tells a reader nothing, so hidden keys are only counted. */
+  private String keysInShort() {
+    return hidesKeys()
+        ? atLeast(lostKeys.isCountExact()) + Phrases.count(lostKeys.count(), "key", "keys")
+        : keyNames();
+  }
+
+  private String keyNames() {
     // The count of the others takes the room of one example.
     List<String> names =
         new ArrayList<>(
             examples().stream()
                 .limit(
-                    all.count() > all.examples().size()
+                    lostKeys.count() > lostKeys.examples().size()
                         ? LossDetail.Keys.MOST_EXAMPLES - 1
-                        : all.count())
+                        : lostKeys.count())
                 .toList());
-    if (names.isEmpty()) {
-      return records.map(words -> words + "; no key of the transaction is left.");
-    }
-    long more = all.count() - names.size();
+    long more = lostKeys.count() - names.size();
     if (more > 0) {
-      names.add(
-          atLeast(all.isCountExact())
-              + more
-              + " more"
-              + (loss.kind().isMarker() ? "" : " (see --keys)"));
-    } else if (!all.isCountExact()) {
+      names.add(atLeast(lostKeys.isCountExact()) + more + " more");
+    } else if (!lostKeys.isCountExact()) {
       names.add("perhaps more");
     }
-    return Optional.of(
-        records.map(words -> words + ", key").orElse("Key")
-            + (names.size() == 1 ? " " : "s ")
-            + Words.and(names)
-            + (isOne()
-                    && loss.first().finding().detail().has(Detail.Fact.KEYS_FIT_OTHER_TRANSACTIONS)
-                ? "; other transactions with a lost COMMIT may be the cause."
-                : "."));
+    return (names.size() == 1 ? "key " : "keys ") + Words.and(names);
   }
 
   private List<String> examples() {
@@ -230,10 +226,5 @@ public final class LossWords {
 
   private static String range(OffsetRange range) {
     return range.count() == 1 ? Long.toString(range.first()) : range.first() + "-" + range.last();
-  }
-
-  /** Whether {@code --show-keys} would show more. */
-  boolean hidesKeys() {
-    return lostKeys.examples().stream().anyMatch(key -> keys.hides(key.bytes()));
   }
 }

@@ -11,18 +11,15 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.cli.output.text.Times;
 
 /** Names the files that were not given, and that can sharpen the answer about some losses. */
 final class MoreEvidence {
   private MoreEvidence() {}
 
-  /** A sentence; empty if no further file is known to help. */
+  /** Sentences; empty if no further file is known to help. */
   static Optional<String> about(List<PlacedFinding> losses) {
-    List<String> files =
-        Stream.of(coordinatorLog(losses), history(losses)).flatMap(Optional::stream).toList();
-    return files.isEmpty()
-        ? Optional.empty()
-        : Optional.of("Add " + String.join(", and ", files) + ".");
+    return Stream.of(coordinatorLog(losses), history(losses)).flatMap(Optional::stream).reduce((one, other) -> one + " " + other);
   }
 
   private static Optional<String> coordinatorLog(List<PlacedFinding> losses) {
@@ -41,8 +38,8 @@ final class MoreEvidence {
     return unnamed.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "all brokers' __transaction_state-* for the "
-                + (isKindOpen ? "transaction's outcome" : "transactional id"));
+            "Add all brokers' __transaction_state-* for the "
+                + (isKindOpen ? "transaction's outcome." : "transactional id."));
   }
 
   /** A plan that ends with a question says itself where the history is. */
@@ -50,13 +47,20 @@ final class MoreEvidence {
     return losses.stream()
         .filter(placed -> placed.assessment().question().isEmpty())
         .filter(placed -> placed.finding().timeline().stream().noneMatch(TimelineEntry::isAbsence))
-        .map(PlacedFinding::assessment)
-        .filter(each -> each.facts().comparison().premises().brokerLogs() == null)
+        .filter(placed -> placed.assessment().facts().comparison().premises().brokerLogs() == null)
         .findFirst()
         .map(MoreEvidence::history);
   }
 
-  private static String history(Assessment partition) {
+  private static String history(PlacedFinding loss) {
+    Assessment partition = loss.assessment();
+    String period =
+        " back to "
+            + loss.finding().timeline().stream()
+                .findFirst()
+                .map(first -> Times.readable(first.fromMs()))
+                .orElse("before the outage")
+            + ".";
     boolean mayHaveMetadataLog =
         partition.facts().comparison().coverage().unknown().stream()
             .anyMatch(
@@ -64,9 +68,10 @@ final class MoreEvidence {
                     each.kind().equals(EvidenceKind.METADATA.id())
                         && each.replicas().size() == partition.replicas().size());
     if (!mayHaveMetadataLog) {
-      return "the brokers' text logs (--broker-logs) for the time of the outage";
+      return "To date the outage, add --broker-logs" + period;
     }
-    return (partition.isFetched() ? "--bootstrap-controller" : "__cluster_metadata-0")
-        + " or --broker-logs for the time of the outage";
+    return "To date the outage, add " + (partition.isFetched() ? "--bootstrap-controller" : "__cluster_metadata-0")
+        + " or --broker-logs"
+        + period;
   }
 }

@@ -59,7 +59,7 @@ public final class ReaderLines {
     groups.remove(GroupStanding.Standing.NOT_YET);
     if (groups.isEmpty()) {
       return isKnown
-          ? Optional.of("Going by committed offsets, no consumer group has read wrong data.")
+          ? Optional.of("No group's committed offset shows that it read wrong data.")
           : Optional.empty();
     }
     return groups.entrySet().stream()

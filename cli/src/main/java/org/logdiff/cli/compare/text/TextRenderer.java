@@ -83,7 +83,7 @@ public final class TextRenderer {
     LossRows rows = summary.rows(keyLine);
     screen.verdict(words);
     if (detail != Detail.QUIET) {
-      new LossRowsText(page).render(rows);
+      losses(rows, page);
     }
     screen.belowRows(words, result.plan(), rows.hidesKeys() ? "Keys: -k. " : "");
     if (detail != Detail.VERBOSE) {
@@ -115,7 +115,21 @@ public final class TextRenderer {
     screen.failures(report.failures());
   }
 
-  private void healthy(List<PartitionSummary> partitions, PartitionText sections, Page page)
+  private static void losses(LossRows losses, Page page) throws IOException {
+ for (LossRows.OfReplica list : losses.lists()) {
+ page.blank();
+ page.heading(2, Paint.Style.STRONG, list.heading());
+ for (LossRows.Row row : list.rows()) {
+ page.spaced(2, "- ", row.missing());
+ page.spaced(4, "", row.effect());
+}
+}
+ if (losses.rest().isPresent()) {
+ page.paragraph(2, losses.rest().get());
+}
+}
+
+private void healthy(List<PartitionSummary> partitions, PartitionText sections, Page page)
       throws IOException {
     page.blank();
     if (showsAll || partitions.size() <= MOST_SHOWN) {

@@ -17,6 +17,7 @@ import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
@@ -211,23 +212,32 @@ public final class Causes {
     return doubt()
         .or(
             () ->
-                causes.stream()
-                    .filter(Causes::isGrave)
-                    .flatMap(cause -> cause.findings().stream())
-                    .map(placed -> placed.finding().confidence())
-                    .max(Comparator.naturalOrder())
+                leastConfidence()
                     .map(
                         least ->
                             switch (least) {
-                              case OBSERVED -> "read directly from the files";
-                              case DERIVED -> "follows from the files by Kafka's rules";
+                              case OBSERVED -> "certain; the files show it directly";
+                              case DERIVED -> "certain; it follows from the files by Kafka's rules";
                               case INFERRED ->
-                                  "follows from the files, under assumptions that the proof lists";
+                                  "certain only under the assumptions that --verbose lists";
                             }));
   }
 
+  /** Whether the answer rests on no assumption, and no other cause fits. */
+  boolean isCertain() {
+    return doubt().isEmpty() && leastConfidence().filter(Confidence.INFERRED::equals).isEmpty();
+  }
+
+  private Optional<Confidence> leastConfidence() {
+    return causes.stream()
+        .filter(Causes::isGrave)
+        .flatMap(cause -> cause.findings().stream())
+        .map(placed -> placed.finding().confidence())
+        .max(Comparator.naturalOrder());
+  }
+
   /** The {@link #certainty}, if the files fit more than one cause. */
-  Optional<String> doubt() {
+  private Optional<String> doubt() {
     List<Finding> grave =
         causes.stream()
             .filter(Causes::isGrave)
@@ -271,7 +281,8 @@ public final class Causes {
     }
     if (open.isEmpty() && choice.isPresent()) {
       return Optional.of(
-          (grave.size() > 1 ? "a missing record" : "the missing record")
+          "the files show which broker is wrong, but "
+              + (grave.size() > 1 ? "a missing record" : "the missing record")
               + " may be a "
               + choice.get());
     }

@@ -156,7 +156,7 @@ final class FindingsOfKind implements Cause {
   private String point(PlacedFinding placed, boolean namesPartition) {
     Finding finding = placed.finding();
     return (namesPartition && placed.partition() != null ? placed.partition() + ": " : "")
-        + (placed.isOnlyProbable() ? "Most likely cause: " : "")
+        + (placed.isOnlyProbable() && finding.replica() != null ? "Most likely, " : "")
         + placed.sentence()
         + finding.effects().stream()
             .filter(

@@ -57,7 +57,9 @@ public final class LossTable {
               List.of(broker(placed), KindMeaning.of(placed.finding())), any -> new ArrayList<>())
           .add(placed);
     }
-    Columns table = new Columns("llrl", "wrong", "lacks", "partitions", "effect");
+    Columns table =
+        new Columns(
+            "llrl", "wrong replica", "missing records", "partitions", "effect on consumers");
     for (List<PlacedFinding> row : rows.values()) {
       table.add(
           broker(row.get(0)),
@@ -74,7 +76,7 @@ public final class LossTable {
         2,
         (all.whoIsCorrect()
                 + all.leadersAsOfMs()
-                    .map(ms -> " The evidence shows the leaders as of " + Times.readable(ms) + ".")
+                    .map(ms -> " The evidence is from " + Times.readable(ms) + ".")
                     .orElse(""))
             .strip());
   }
@@ -106,13 +108,13 @@ public final class LossTable {
               .formatted(
                   topic.getKey(),
                   MissedRecords.areUnlistedAmong(topic.getValue()) ? "at least " : "",
-                  named.isEmpty() ? Phrases.count(count, "finding", "findings") : count));
+                  named.isEmpty() ? count + " missing" : count));
     }
     String lead =
         topics.size() > MOST_NAMED
-            ? "Hit most, of " + topics.size() + " topics"
-            : topics.size() == 1 ? "Topic" : "Topics";
-    return lead + ": " + Words.and(named) + ".";
+            ? topics.size() + " topics are affected, most of all "
+            : topics.size() == 1 ? "The affected topic is " : "The affected topics are ";
+    return lead + Words.and(named) + ".";
   }
 
   private static String topic(PlacedFinding placed) {
@@ -171,6 +173,6 @@ public final class LossTable {
           ? "happening now"
           : "happening now in " + now;
     }
-    return row.stream().allMatch(MissedRecords::isLeaderKnown) ? "latent" : "possibly now";
+    return row.stream().allMatch(MissedRecords::isLeaderKnown) ? "none yet" : "possibly now";
   }
 }

@@ -129,18 +129,25 @@ final class MissedRecords implements Cause {
               + ".");
     }
     if (gravest.isOnLeader()) {
-      return Optional.of("Happening now: " + symptom.words() + ".");
+      int led = count(PlacedFinding::isOnLeader);
+      return Optional.of(
+          "Happening now"
+              + (led < partitions.size()
+                  ? " in " + Phrases.count(led, "partition", "partitions")
+                  : "")
+              + ": "
+              + symptom.words()
+              + ".");
+    }
+    if (isLeaderKnown(gravest)) {
+      return Optional.of(
+          "Not happening now, but " + symptom.future() + " if " + broker + " becomes the leader.");
     }
     String when =
         gravest.assessment() == null
             ? "If %s is or becomes the leader, "
-            : isLeaderKnown(gravest)
-                ? "Latent for now: if %s becomes the leader, "
-                : "Possibly happening now: if %s is the leader, ";
-    return Optional.of(
-        when.formatted(broker)
-            + (isLeaderKnown(gravest) ? symptom.future() : symptom.words())
-            + ".");
+            : "Possibly happening now: if %s is the leader, ";
+    return Optional.of(when.formatted(broker) + symptom.words() + ".");
   }
 
   @Override
@@ -209,7 +216,7 @@ final class MissedRecords implements Cause {
   }
 
   private String what(boolean namesPartitions, boolean isFirst) {
-    String likely = !isOnlyProbable ? "" : isFirst ? "Most likely cause: " : "Less certain: ";
+    String likely = !isOnlyProbable ? "" : isFirst ? "Most likely, " : "Less certain: ";
     if (findings.size() == 1 && meaning == KindMeaning.MISSED) {
       return likely
           + (namesPartitions ? (isOnlyProbable ? "in " : "In ") + partitions.get(0) + ", " : "")
@@ -501,9 +508,7 @@ final class MissedRecords implements Cause {
     if (assessments.stream()
         .allMatch(each -> each.placement().isKnown() && each.placement().leader() < 0)) {
       return Optional.of(
-          "The brokers are stopped"
-              + asOf
-              + "."
+          "All brokers are stopped."
               + (preferred == 0
                   ? ""
                   : " "
@@ -514,10 +519,9 @@ final class MissedRecords implements Cause {
     String present =
         partitions.size() == 1
             ? led == 1 ? " is the leader" : " is not the leader"
-            : " is the leader of "
+            : " leads "
                 + (led == 0 ? "none" : led == partitions.size() ? "all" : led)
-                + " of these "
-                + partitions.size();
+                + " of these partitions";
     return Optional.of(
         broker
             + present
@@ -591,7 +595,7 @@ final class MissedRecords implements Cause {
               + effects);
     }
     return Optional.of(
-        (partitions.size() == 1 ? "If " : "Latent in " + names + ": if ")
+        (partitions.size() == 1 ? "If " : "Not happening now in " + names + ", but if ")
             + broker
             + " becomes the leader, "
             + effects);

@@ -46,7 +46,7 @@ public final class PlanSection {
     page.heading(
         INDENT,
         Style.STRONG,
-        isFull ? "What to do" : "What to do, in order (--plan adds names, checks and commands)");
+        isFull ? "What to do" : "What to do, in order (--plan adds the checks and commands)");
     if (isFull) {
       if (plan.actions().stream().anyMatch(PlanSection::isRebuild)) {
         page.paragraph(
@@ -74,13 +74,7 @@ public final class PlanSection {
         page.paragraph(INDENT + lead.length(), IF_KEY_SHOULD_EXIST);
       }
     }
-    if (steps.size() < plan.steps().size()) {
-      int more = plan.steps().size() - steps.size();
-      page.heading(
-          INDENT,
-          Style.FAINT,
-          "--plan also has " + Phrases.count(more, "minor step.", "minor steps."));
-    }
+
     if (!isFull) {
       pauseInForce(plan);
     }

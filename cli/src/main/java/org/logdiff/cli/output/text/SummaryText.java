@@ -22,8 +22,8 @@ public final class SummaryText {
   /** From so many lines on, what does not affect the verdict is only counted. */
   private static final int CROWDED_LINES = 40;
 
-  /** A usual terminal. Where a loss fills it, "How sure" is said only if there is doubt. */
-  private static final int SCREEN_LINES = 24;
+  /** A usual terminal, less the line of the next prompt. */
+  private static final int SCREEN_LINES = 23;
 
   private static final int MOST_FAILURES = 3;
 
@@ -77,13 +77,11 @@ public final class SummaryText {
       new PictureDrawing(page).renderSmall(pictured.get(), causes.isInOnePartition());
     }
     new PlanSection(page, askedKeys).render(plan, detail);
-    boolean hasRows = !causes.losses().isEmpty();
     int free = SCREEN_LINES - page.heightOnTerminal() - 1;
-    if (limits(summary, hasRows ? Math.max(1, free - 1) : room(summary))) {
-      howSure(
-          hasRows && page.heightOnTerminal() + 2 > SCREEN_LINES
-              ? causes.doubt()
-              : causes.certainty());
+    if (limits(summary, causes.errors() > 0 ? Math.max(1, free - 1) : room(summary))) {
+      if (!causes.isCertain() || page.heightOnTerminal() + 2 <= SCREEN_LINES) {
+        howSure(causes.certainty());
+      }
       page.heading(
           2, Style.FAINT, tip + "Proof: --verbose. See logdiff explain " + causes.ids().get(0));
     }
