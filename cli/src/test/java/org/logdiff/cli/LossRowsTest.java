@@ -213,8 +213,7 @@ class LossRowsTest {
             folder.resolve("kafka3").toString()));
     assertTrue(
         test.out()
-            .matches(
-                "(?s).* 1200 ABORT markers of 1200 producers, within offsets\\s+1201-2400.*"),
+            .matches("(?s).* 1200 ABORT markers of 1200 producers, within offsets\\s+1201-2400.*"),
         test::out);
     assertTrue(test.out().lines().count() <= 25, test::out);
   }
