@@ -7,9 +7,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.assess.Aliases;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.ListedFindings;
@@ -42,6 +44,7 @@ import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.Bytes;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 import org.logdiff.samples.generate.GenerateReplicas;
@@ -52,9 +55,9 @@ import org.logdiff.samples.generate.GenerateReplicas;
  */
 class LossLawTest {
   private static final LossOptions BY_KEY =
-      new LossOptions(MemoryScratch::new, true, List.of(), Integer.MAX_VALUE, false);
+      new LossOptions(MemoryScratch::new, true, List.of(), Integer.MAX_VALUE, false, false);
   private static final LossOptions BY_LOSS =
-      new LossOptions(MemoryScratch::new, true, List.of(), 0, false);
+      new LossOptions(MemoryScratch::new, true, List.of(), 0, false, false);
   private static final List<LossOptions> WAYS =
       List.of(BY_KEY, BY_LOSS, BY_LOSS.storingFindings(false));
   private static final List<Knowledge> KNOWLEDGE =
@@ -90,6 +93,74 @@ class LossLawTest {
     Assertions.assertAll(lives);
     assertTrue(
         withFurtherKeys.get() >= lives.size() / 10, withFurtherKeys + " lives had a large loss");
+  }
+
+  /**
+   * Broker 1 misses the ABORT of some tombstones, and compacts those keys away. The other keys are
+   * written later, and really deleted. Neither the first nor the last record of a key shows which
+   * kind it is of. The metadata log begins between the two.
+   */
+  @Test
+  void whereOnlyAMiddleRecordTellsTheKeysApart() {
+    for (int seed = 0; seed < Effort.of(4, 40); seed++) {
+      Random random = new Random(seed);
+      List<String> keys = IntStream.range(0, 300).mapToObj(key -> "k" + key).toList();
+      List<String> alive = shuffled(keys, random).subList(0, 3);
+      List<String> deleted = keys.stream().filter(key -> !alive.contains(key)).toList();
+      String history =
+          String.join(
+              " | ",
+              "brokers 4 | leader 3",
+              batch(shuffled(keys, random), "1") + " | away 2 | wait 5000",
+              batch(alive, "2"),
+              "p1: begin " + batch(alive, "-"),
+              "cut 1 | p1: abort | x=1 | clean 3 | back 1 | p1: begin a=1 commit | a=2 | clean",
+              "wait 100000 | retention 1000 | p2: begin b=1 commit",
+              batch(shuffled(deleted, random), "2"),
+              // These leave gaps, so that no bound of the later outage lies between the two kinds.
+              "c=1 c=2 d=1 d=2 e=1 e=2 f=1 f=2",
+              "cut 3 | " + batch(deleted, "-") + " | y=1 | clean 1 | back 3 | clean",
+              "p3: begin " + batch(shuffled(keys, random), "3") + " abort");
+      RealLife life = new RealLife(History.history(history), seed);
+      life.trimMetadataAt(
+          life.witnessed().absences().stream()
+                  .filter(away -> away.nodeId() == 1)
+                  .findFirst()
+                  .orElseThrow()
+                  .untilMs()
+                  .orElseThrow()
+              + 50_000);
+      List<LossOptions> ways = new ArrayList<>(WAYS);
+      ways.add(BY_LOSS.storingFindings(false).checkingEachKey(true));
+      List<ComparisonReport> reports = life.compare(Knowledge.NO_METADATA, ways);
+      for (ComparisonReport report : reports) {
+        assertEquals(
+            deleted.stream().map(Bytes::ofUtf8).collect(Collectors.toSet()),
+            deletedKeys(report.partitions().get(0)),
+            "seed " + seed);
+      }
+      assertSameAnswer(reports, "seed " + seed);
+      assertEquals(
+          List.of(true, false, false, true),
+          reports.stream()
+              .map(report -> report.partitions().get(0).findings())
+              .map(findings -> findings.stream().allMatch(FurtherKeys::isEachChecked))
+              .toList());
+    }
+  }
+
+  private static <T> List<T> shuffled(List<T> list, Random random) {
+    List<T> copy = new ArrayList<>(list);
+    Collections.shuffle(copy, random);
+    return copy;
+  }
+
+  private static String batch(List<String> keys, String value) {
+    return keys.stream().map(key -> key + "=" + value).collect(Collectors.joining(" ", "[", "]"));
+  }
+
+  private static Set<Bytes> deletedKeys(PartitionReport report) {
+    return Set.copyOf(FurtherKeys.keys(Assessment.of(PartitionFacts.of(report)).deletedKeys()));
   }
 
   @Test
@@ -175,15 +246,15 @@ class LossLawTest {
 
   private static RealLife withManyKeys(long seed) {
     RealLife life = RealLife.of(seed);
-    SplittableRandom random = new SplittableRandom(seed);
-    List<Event> events =
-        life.history().events().stream()
-            .flatMap(
-                event ->
-                    event instanceof Event.Append append
-                        ? copies(append, random)
-                        : Stream.of(event))
-            .toList();
+    Random random = new Random(seed);
+    List<Event> events = new ArrayList<>();
+    for (Event event : life.history().events()) {
+      if (event instanceof Event.Append append) {
+        events.addAll(copies(append, random));
+      } else {
+        events.add(event);
+      }
+    }
     try {
       return new RealLife(
           new History(life.history().config(), life.history().replicas(), events), seed);
@@ -193,13 +264,14 @@ class LossLawTest {
   }
 
   /**
-   * In two batches. A few writes are left out, so that the copies of a key have several histories.
+   * In two batches, and in another order each time, so that one record of a copy says nothing about
+   * the offsets of its others. Some copies lack most writes, and some a few. So the copies of a key
+   * have several histories, and their records of one kind lie in distant parts of the log.
    */
-  private static Stream<Event> copies(Event.Append append, SplittableRandom random) {
+  private static List<Event> copies(Event.Append append, Random random) {
     List<Write> writes =
-        IntStream.range(0, COPIES)
-            .filter(copy -> copy % 9 != 1 || random.nextBoolean())
-            .boxed()
+        shuffled(IntStream.range(0, COPIES).boxed().toList(), random).stream()
+            .filter(copy -> copy % 9 > 1 || random.nextInt(4) <= 2 * (copy % 9))
             .flatMap(
                 copy ->
                     append.writes().stream()
@@ -211,7 +283,8 @@ class LossLawTest {
             .toList();
     int middle = random.nextInt(1, writes.size());
     return Stream.of(writes.subList(0, middle), writes.subList(middle, writes.size()))
-        .map(some -> new Event.Append(append.producer(), some, append.codec()));
+        .<Event>map(some -> new Event.Append(append.producer(), some, append.codec()))
+        .toList();
   }
 
   private static void assertSameAnswer(List<ComparisonReport> reports, String name) {
@@ -254,7 +327,7 @@ class LossLawTest {
                         .map(action -> action.type() + " " + action.broker())
                         .toList())
             .toList(),
-        Set.copyOf(FurtherKeys.keys(result.assessment().deletedKeys())));
+        deletedKeys(report));
   }
 
   /** A finding about a marker quotes some of its keys, and those may be other ones. */

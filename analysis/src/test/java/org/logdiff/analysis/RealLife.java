@@ -73,6 +73,8 @@ final class RealLife {
   /** The reports without the whole metadata log; several operators make the same statement. */
   private final Map<OperatorStatement, ComparisonReport> compared = new HashMap<>();
 
+  private OptionalLong chosenTrimMs = OptionalLong.empty();
+
   RealLife(History history, long seed) {
     this(history, seed, MetadataTrim.ANYWHERE);
   }
@@ -143,6 +145,11 @@ final class RealLife {
       options = options.withoutOutages();
     }
     return random.nextInt(8) > 0 ? options : options.withReplicas(random.nextBoolean() ? 2 : 4);
+  }
+
+  /** Lets the trimmed metadata log begin at a time, instead of where the seed has it. */
+  void trimMetadataAt(long timeMs) {
+    chosenTrimMs = OptionalLong.of(timeMs);
   }
 
   History history() {
@@ -296,7 +303,7 @@ final class RealLife {
     OptionalLong fromMs =
         knowledge == Knowledge.METADATA || knowledge == Knowledge.METADATA_AND_RETENTION
             ? OptionalLong.of(Long.MIN_VALUE)
-            : trim.beginMs(life, seed);
+            : chosenTrimMs.isPresent() ? chosenTrimMs : trim.beginMs(life, seed);
     if (fromMs.isPresent()) {
       for (ReplicaState replica : aftermath().replicas()) {
         OptionalLong downSinceMs = life.downSinceMs(replica.nodeId());

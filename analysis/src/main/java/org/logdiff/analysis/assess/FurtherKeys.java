@@ -29,6 +29,7 @@ public final class FurtherKeys {
   public static final FurtherKeys NONE = new FurtherKeys(List.of());
 
   private final List<Member> members;
+  private final boolean isEachChecked;
   private final Map<List<?>, String> groupFingerprints = new ConcurrentHashMap<>();
 
   /**
@@ -47,7 +48,20 @@ public final class FurtherKeys {
   public record Stored(Long offset, Supplier<Finding> finding) {}
 
   public FurtherKeys(List<Member> members) {
+    this(members, false);
+  }
+
+  /**
+   * @param isEachChecked whether each key was diagnosed by itself
+   */
+  public FurtherKeys(List<Member> members, boolean isEachChecked) {
     this.members = LazyList.copyOf(members);
+    this.isEachChecked = isEachChecked;
+  }
+
+  /** Whether a finding stands for no key that has only the diagnosis of its neighbours. */
+  public static boolean isEachChecked(Finding example) {
+    return of(example).isEmpty() || example.detail().further().isEachChecked;
   }
 
   /** By their values' offsets. */
@@ -164,7 +178,8 @@ public final class FurtherKeys {
                             ? null
                             : new Stored(
                                 member.stored.offset,
-                                () -> ofFinding.apply(member.stored.finding.get())))));
+                                () -> ofFinding.apply(member.stored.finding.get())))),
+            isEachChecked);
   }
 
   /** The fingerprint of some findings and of all that they stand for. It is computed once. */

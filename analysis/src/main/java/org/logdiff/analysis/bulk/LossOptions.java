@@ -18,16 +18,19 @@ import java.util.stream.Stream;
  *     holds for lost markers
  * @param isFirstRead whether a partition with a fault will be read and compared again. Only its
  *     findings are needed then
+ * @param checksEachKey whether each key of a loss is diagnosed by itself, as it must be before a
+ *     script deletes it
  */
 public record LossOptions(
     Supplier<Scratch> scratch,
     boolean storesFindings,
     List<Choice> choices,
     int fewKeys,
-    boolean isFirstRead) {
+    boolean isFirstRead,
+    boolean checksEachKey) {
   /** The library's: each listed key has its finding, in direct memory. */
   public static final LossOptions DEFAULT =
-      new LossOptions(MemoryScratch::new, true, List.of(), 32, false);
+      new LossOptions(MemoryScratch::new, true, List.of(), 32, false, false);
 
   /**
    * @param redaction returns the fingerprint that a redacted report shows
@@ -45,15 +48,19 @@ public record LossOptions(
   }
 
   public LossOptions in(Supplier<Scratch> space) {
-    return new LossOptions(space, storesFindings, choices, fewKeys, isFirstRead);
+    return new LossOptions(space, storesFindings, choices, fewKeys, isFirstRead, checksEachKey);
   }
 
   public LossOptions storingFindings(boolean stores) {
-    return new LossOptions(scratch, stores, choices, fewKeys, isFirstRead);
+    return new LossOptions(scratch, stores, choices, fewKeys, isFirstRead, checksEachKey);
+  }
+
+  public LossOptions checkingEachKey(boolean checks) {
+    return new LossOptions(scratch, storesFindings, choices, fewKeys, isFirstRead, checks);
   }
 
   public LossOptions forFirstRead() {
-    return new LossOptions(scratch, false, choices, fewKeys, true);
+    return new LossOptions(scratch, false, choices, fewKeys, true, checksEachKey);
   }
 
   /** With one more {@link Choice}. */
@@ -68,6 +75,7 @@ public record LossOptions(
         storesFindings,
         Stream.concat(choices.stream(), Stream.of(new Choice(fingerprints, redaction))).toList(),
         fewKeys,
-        isFirstRead);
+        isFirstRead,
+        checksEachKey);
   }
 }

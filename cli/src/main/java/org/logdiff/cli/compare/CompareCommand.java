@@ -474,7 +474,7 @@ public final class CompareCommand extends ConsoleCommand {
         statement.given(spec.commandLine()),
         output.wantsJson() || pages.wantsReport(),
         console.brokerNames(),
-        ScratchFile.forLosses(output.wantsJson() || showsAll));
+        ScratchFile.forLosses(output.wantsJson() || showsAll).checkingEachKey(pages.wantsScript()));
   }
 
   /** A mistyped command would else be reported as a missing directory. */

@@ -85,6 +85,11 @@ public final class PageOptions {
     return disputedKeys != null && DisputedKeys.mayBeIn(partition);
   }
 
+  /** Either script can delete keys. */
+  public boolean wantsScript() {
+    return remedyScript != null || planScript != null;
+  }
+
   public boolean wantsReport() {
     return report != null;
   }

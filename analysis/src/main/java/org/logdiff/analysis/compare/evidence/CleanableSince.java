@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerTransaction;
 import org.logdiff.analysis.transaction.TransactionEnd;
@@ -76,6 +77,14 @@ final class CleanableSince {
     if (before != null) {
       offsets.merge(before, offset, Math::min);
     }
+  }
+
+  /** The offsets at which the answer of {@link #mayBeReached} changes. */
+  LongStream bounds() {
+    return offsets.values().stream()
+        .mapToLong(Long::longValue)
+        .filter(offset -> offset < Long.MAX_VALUE)
+        .distinct();
   }
 
   /** Whether a cleaner can have reached an offset by a time. */

@@ -130,7 +130,7 @@ public final class EvidenceScan implements AutoCloseable {
                 .map(
                     all ->
                         evaluated(
-                            context,
+                            new Outages(context, ledger, all.gaps(), survey),
                             all.gaps(),
                             all.unseen(),
                             all.transactionUse(),
@@ -364,24 +364,19 @@ public final class EvidenceScan implements AutoCloseable {
     gaps.finish(ranges.stream().mapToLong(ReplicaRange::end).max().orElseThrow());
     hideMisplacedRecords();
     deletedSegments.findTombstones(suspects);
-    groupKeys(context.with(ranges), gaps);
+    Outages outages = groupKeys(context.with(ranges), gaps);
     if (word.askAbout(unprovenParts())) {
       ledger.close();
       ledger = ledger(deletedSegments.batches());
       transactions = transactions();
       groups.close();
-      groupKeys(context.with(ranges), gaps);
+      outages = groupKeys(context.with(ranges), gaps);
     }
     TransactionUse use = transactionUse();
     taken = new TakenForCommitted(transactions, unprovenParts(), ranges, gaps, this::sequences);
 
     return evaluated(
-        context.with(ranges),
-        gaps,
-        new UnseenRecords(ledger, ranges, gaps, use),
-        use,
-        markerKeys,
-        vanished());
+        outages, gaps, new UnseenRecords(ledger, ranges, gaps, use), use, markerKeys, vanished());
   }
 
   /**
@@ -401,7 +396,9 @@ public final class EvidenceScan implements AutoCloseable {
     return VanishedTransactions.find(replicas, survey.byProducer, word::ask);
   }
 
-  private void groupKeys(PartitionContext context, RecordGaps gaps) throws IOException {
+  /** Returns the outages by whose bounds the keys were grouped. */
+  private Outages groupKeys(PartitionContext context, RecordGaps gaps) throws IOException {
+    Outages outages = new Outages(context, ledger, gaps, survey);
     uncontested = new UncontestedCommits(replicas, transactions);
     if (transactions.hasOpenQuestions()) {
       uncontested.findAmong(
@@ -412,21 +409,21 @@ public final class EvidenceScan implements AutoCloseable {
     groups =
         new KeyGroups(
             histories,
-            new RecordTraits(context, transactions, uncontested, gaps),
+            new RecordTraits(context, transactions, uncontested, gaps, outages),
             deletedSegments,
             request);
     groups.form(new KeyProgress(request, "grouping the keys that differ", suspects.size()));
+    return outages;
   }
 
   /** Adds the part of the details that depends on the brokers' outages. */
   private PartitionEvidence.Details evaluated(
-      PartitionContext context,
+      Outages outages,
       RecordGaps gaps,
       UnseenRecords unseen,
       TransactionUse use,
       MarkerKeys markerKeys,
       List<VanishedTransaction> vanished) {
-    Outages outages = new Outages(context, ledger, gaps, survey);
     List<KeyEvaluation> made =
         LazyList.map(
             groups.samples(),

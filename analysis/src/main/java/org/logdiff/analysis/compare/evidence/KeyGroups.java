@@ -1,7 +1,7 @@
 package org.logdiff.analysis.compare.evidence;
 
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,11 +15,10 @@ import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.LongTable;
 import org.logdiff.analysis.replica.key.PagePool;
-import org.logdiff.format.Bytes;
 
 /**
- * The suspicious keys, in groups for which the same evidence applies: their records have the same
- * {@link RecordTraits}. The keys of a group differ only in how much of the log lies above them.
+ * The suspicious keys, in groups for which the same evidence applies: they have the same {@link
+ * KeySignature}. The keys of a group differ only in how much of the log lies above them.
  */
 public final class KeyGroups implements AutoCloseable {
   /** The rules that weigh several keys count up to three. */
@@ -33,7 +32,7 @@ public final class KeyGroups implements AutoCloseable {
   /** Many groups have fewer samples each, down to {@link #FEWEST_SAMPLES}. */
   private static final int SAMPLES_OF_ALL_GROUPS = 512;
 
-  /** The evidence of so many groups is kept on the heap, and that of further groups as a hash. */
+  /** The signatures of so many groups are kept on the heap, and further ones as hashes. */
   private static final int GROUPS_ON_HEAP = 1024;
 
   private final KeyHistories histories;
@@ -76,21 +75,13 @@ public final class KeyGroups implements AutoCloseable {
   }
 
   void form(KeyProgress progress) throws IOException {
-    Map<Object, Integer> firstKeys = new HashMap<>();
+    Map<KeySignature, Integer> firstKeys = new HashMap<>();
     try (LongTable byHash = new LongTable(memory, 3)) {
       for (int key = 0; key < histories.suspects().size(); key++) {
-        Object evidence = areFew() ? key : evidenceOf(key);
-        Integer firstKey = firstKeys.get(evidence);
-        if (firstKey == null && firstKeys.size() < GROUPS_ON_HEAP) {
-          firstKey = key;
-          firstKeys.put(evidence, key);
-        }
-        if (firstKey == null) {
-          // Evidence consists of records, lists and numbers, whose text has all their contents.
-          KeyHash hash = KeyHash.of(Bytes.ofUtf8(evidence.toString()));
-          byHash.addRow(hash.high(), hash.low(), key);
+        if (areFew()) {
+          add(key, key);
         } else {
-          add(firstKey, key);
+          place(key, firstKeys, byHash);
         }
         progress.advance(1);
       }
@@ -106,6 +97,22 @@ public final class KeyGroups implements AutoCloseable {
     chooseSamples();
   }
 
+  /** Adds a key to its group, or leaves that to {@link #addAll}. */
+  private void place(int key, Map<KeySignature, Integer> firstKeys, LongTable byHash)
+      throws IOException {
+    KeySignature signature = signatureOf(key);
+    Integer firstKey = firstKeys.get(signature);
+    if (firstKey != null) {
+      add(firstKey, key);
+    } else if (firstKeys.size() < GROUPS_ON_HEAP) {
+      firstKeys.put(signature, key);
+      add(key, key);
+    } else {
+      KeyHash hash = signature.hash();
+      byHash.addRow(hash.high(), hash.low(), key);
+    }
+  }
+
   private void addAll(LongTable byHash) {
     byHash.sort();
     for (int row = 0, first = 0; row < byHash.size(); row++) {
@@ -118,19 +125,14 @@ public final class KeyGroups implements AutoCloseable {
     order.addRow((long) firstKey << Integer.SIZE | key);
   }
 
-  private List<Object> evidenceOf(int key) throws IOException {
-    List<Object> evidence = new ArrayList<>(2);
-    long inDeletedSegment = deleted.tombstoneOffset(key);
-    for (KeyRecord record : relevantRecords(key)) {
-      evidence.add(traits.of(record));
-      if (inDeletedSegment > record.offset()) {
-        evidence.add(traits.zoneOf(inDeletedSegment));
-      }
+  private KeySignature signatureOf(int key) throws IOException {
+    List<KeyRecord> relevant = relevantRecords(key);
+    for (KeyRecord record : relevant) {
       if (record.producerId() >= 0) {
         producerIds.add(record.producerId());
       }
     }
-    return evidence;
+    return traits.signatureOf(relevant, deleted.tombstoneOffset(key));
   }
 
   /** Whether the keys are so few that each is a group by itself. */
@@ -174,7 +176,7 @@ public final class KeyGroups implements AutoCloseable {
         group -> new Range(starts.getInt(group, 0), starts.getInt(group + 1, 0) - 1));
   }
 
-  /** The number of a key. Within a group, the keys are in the order of their offsets. */
+  /** The number of a key. Within a group, the keys are in the order of their numbers. */
   public int keyAt(int position) {
     return order.getInt(position, 0);
   }
@@ -191,6 +193,15 @@ public final class KeyGroups implements AutoCloseable {
   /** The offset of a key's last record, even if only a deleted segment has that record. */
   public long highestOffset(int key) {
     return Math.max(deleted.tombstoneOffset(key), histories.lastOffsetOf(key));
+  }
+
+  /** All offsets that a rule can ask about; those of one index correspond within a group. */
+  public long[] offsetsOf(int key) {
+    List<KeyRecord> relevant = relevantRecords(key);
+    long inDeletedSegment = deleted.tombstoneOffset(key);
+    long[] offsets = new long[relevant.size() + (inDeletedSegment < 0 ? 0 : 1)];
+    Arrays.setAll(offsets, i -> i < relevant.size() ? relevant.get(i).offset() : inDeletedSegment);
+    return offsets;
   }
 
   /** The producers of the keys' records; empty if the keys {@link #areFew}. */

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.logdiff.analysis.compare.logged.IsrBounds;
 import org.logdiff.analysis.compare.logged.LoggedAbsence;
 import org.logdiff.analysis.compare.logged.LoggedAbsences;
@@ -128,6 +129,11 @@ public final class Outages {
     return absence.isOver()
         && absence.isShorterThan(
             isr.kinds().between(lowestRetention, absence.fromMs(), absence.untilMs()).provenMs());
+  }
+
+  /** See {@link CleanableSince#bounds}. */
+  LongStream cleanableBounds() {
+    return isr.cleanable().bounds();
   }
 
   /** The values by which outages are ruled out. */

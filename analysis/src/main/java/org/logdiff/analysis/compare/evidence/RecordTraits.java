@@ -10,6 +10,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.KeySignature.Committed;
+import org.logdiff.analysis.compare.evidence.KeySignature.Particular;
+import org.logdiff.analysis.compare.evidence.KeySignature.SegmentEnd;
+import org.logdiff.analysis.compare.evidence.KeySignature.Transaction;
+import org.logdiff.analysis.compare.evidence.KeySignature.Uncontested;
+import org.logdiff.analysis.compare.evidence.KeySignature.Without;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.compare.scan.RecordGaps;
 import org.logdiff.analysis.replica.LeaderEpochs;
@@ -24,8 +30,8 @@ import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
- * Everything that the diagnosis can ask about a record, apart from its exact offset. A rule that
- * asks for more must add its question here, which {@code LossLawTest} checks.
+ * Makes the {@link KeySignature} of a key from its records. A rule that asks a new question about a
+ * record must add that question here, which {@code LossLawTest} checks.
  */
 final class RecordTraits {
   /** The rules ask for room for a tombstone, an ABORT and a COMMIT at most. */
@@ -38,12 +44,15 @@ final class RecordTraits {
   /** The offsets at which a log begins, ends, or is hidden by damage. */
   private final long[] rangeBounds;
 
-  /** Those, and the offsets of elections and restarts, with the last gaps below each. */
+  /**
+   * Those, and the offsets of elections, restarts and {@link CleanableSince}, with the last gaps
+   * below each.
+   */
   private final long[] zoneBounds;
 
   private final UncontestedCommits uncontested;
-  private final Map<List<Long>, Object> recentTransactions = new HashMap<>();
-  private final RecentAnswers<Map.Entry<TransactionPart, Boolean>, Object> recentParts =
+  private final Map<List<Long>, Transaction> recentTransactions = new HashMap<>();
+  private final RecentAnswers<Map.Entry<TransactionPart, Boolean>, Transaction> recentParts =
       new RecentAnswers<>(asked -> traitsOf(asked.getKey(), asked.getValue()));
 
   /** By replica and segment: the offset after the last batch, or 0 until that is asked for. */
@@ -51,34 +60,12 @@ final class RecordTraits {
 
   private final BatchLocator locator = new BatchLocator();
 
-  /**
-   * @param transaction null without one, a {@link Committed}, an {@link Uncontested}, or else its
-   *     producer and first offset
-   * @param betweenSegments each replica and segment after whose last batch the record is missing
-   */
-  record Traits(
-      int holders,
-      boolean isTombstone,
-      Object transaction,
-      int zone,
-      List<Integer> betweenSegments) {}
-
-  /**
-   * A transaction whose COMMIT nothing disputes. All numbers are masks of replicas.
-   *
-   * @param abortedLater where a later ABORT of the producer can have ended a tombstone's
-   *     transaction
-   */
-  private record Committed(int holders, int withMarker, int endingWithCommit, int abortedLater) {}
-
-  /** One of the {@link UncontestedCommits}. */
-  private record Uncontested(Committed traits, boolean isHintedByCoordinator) {}
-
   RecordTraits(
       PartitionContext context,
       PartitionTransactions transactions,
       UncontestedCommits uncontested,
-      RecordGaps gaps) {
+      RecordGaps gaps,
+      Outages outages) {
     replicas = context.replicas();
     ranges = context.ranges();
     this.transactions = transactions;
@@ -89,6 +76,7 @@ final class RecordTraits {
                 LongStream.of(context.lastStableOffsets()),
                 replicas.stream().flatMapToLong(RecordTraits::events),
                 loggedBounds(context),
+                outages.cleanableBounds(),
                 segmentsAround(rangeBounds))
             .flatMapToLong(each -> each)
             .flatMap(
@@ -178,25 +166,43 @@ final class RecordTraits {
                 && transactionOf(next) instanceof Committed));
   }
 
-  Traits of(KeyRecord record) throws IOException {
-    List<Integer> betweenSegments = new ArrayList<>(0);
+  /**
+   * @param relevant see {@link #relevant}
+   * @param deletedTombstoneOffset of a tombstone that only a deleted segment has; -1 for none
+   */
+  KeySignature signatureOf(List<KeyRecord> relevant, long deletedTombstoneOffset)
+      throws IOException {
+    List<KeySignature.OfRecord> records = new ArrayList<>(relevant.size());
+    for (KeyRecord record : relevant) {
+      records.add(of(record, deletedTombstoneOffset));
+    }
+    return new KeySignature(records);
+  }
+
+  private KeySignature.OfRecord of(KeyRecord record, long deletedTombstoneOffset)
+      throws IOException {
+    List<SegmentEnd> betweenSegments = new ArrayList<>(0);
     for (int r = 0; r < replicas.size(); r++) {
       if (!record.isOn(r) && !record.isTombstone() && ranges.get(r).covers(record.offset())) {
         int segment = replicas.get(r).segmentOf(record.offset());
         if (record.offset() >= endOf(r, segment)) {
-          betweenSegments.addAll(List.of(r, segment));
+          betweenSegments.add(new SegmentEnd(r, segment));
         }
       }
     }
-    return new Traits(
+    return new KeySignature.OfRecord(
         record.mask(),
         record.isTombstone(),
-        record.isTransactional() ? transactionOf(record) : null,
+        record.isTransactional() ? transactionOf(record) : Without.TRANSACTION,
         zoneOf(record.offset()),
-        betweenSegments);
+        betweenSegments,
+        deletedTombstoneOffset > record.offset()
+            ? zoneOf(deletedTombstoneOffset)
+            : KeySignature.NO_ZONE);
   }
 
-  int zoneOf(long offset) {
+  /** Numbers the stretches of the log that no bound divides. */
+  private int zoneOf(long offset) {
     return rank(zoneBounds, offset);
   }
 
@@ -229,7 +235,7 @@ final class RecordTraits {
     return segmentEnds[r][segment];
   }
 
-  private Object transactionOf(KeyRecord record) {
+  private Transaction transactionOf(KeyRecord record) {
     if (recentTransactions.size() > Short.MAX_VALUE) {
       recentTransactions.clear();
     }
@@ -239,17 +245,17 @@ final class RecordTraits {
             transactions
                 .ledger()
                 .partOf(record.producerId(), record.batchBaseOffset())
-                .<Object>map(part -> recentParts.to(Map.entry(part, record.isTombstone())))
-                .orElse(List.of()));
+                .map(part -> recentParts.to(Map.entry(part, record.isTombstone())))
+                .orElse(Without.LEDGER_ENTRY));
   }
 
-  private Object traitsOf(TransactionPart part, boolean isOfTombstone) {
+  private Transaction traitsOf(TransactionPart part, boolean isOfTombstone) {
     if (uncontested.contains(part)) {
       return new Uncontested(committed(part, isOfTombstone), part.decision().isPresent());
     }
     return isUndisputed(part)
         ? committed(part, isOfTombstone)
-        : List.of(part.producerId(), part.firstOffset());
+        : new Particular(part.producerId(), part.firstOffset());
   }
 
   private boolean isUndisputed(TransactionPart part) {

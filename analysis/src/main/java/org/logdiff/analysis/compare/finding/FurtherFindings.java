@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.bulk.Block;
@@ -97,7 +99,11 @@ final class FurtherFindings {
   }
 
   List<Form> formsOf(int key) throws IOException {
-    return maker.of(key).stream().map(finding -> formOf(finding, key)).toList();
+    return formsOf(maker.of(key), key);
+  }
+
+  private List<Form> formsOf(List<Finding> findings, int key) {
+    return findings.stream().map(finding -> formOf(finding, key)).toList();
   }
 
   private Form formOf(Finding finding, int key) {
@@ -144,18 +150,51 @@ final class FurtherFindings {
     return groups.relevantRecords(key).get(form.record).offset();
   }
 
-  /** Stores one finding of each of some keys, for the example's finding of the same form. */
-  void store(Form form, int example, IntStream keys) throws IOException {
-    if (!isKept) {
-      return;
+  /** Whether each key must be diagnosed by itself. */
+  boolean checksEachKey() {
+    return isKept && request.listing().options().checksEachKey();
+  }
+
+  void clear() {
+    byExample.clear();
+  }
+
+  /**
+   * Stores the findings of a loss's further keys, for the first example's findings of the same
+   * forms.
+   *
+   * @param examples all of the loss, with the first
+   * @return false if a key whose findings were made has other forms. The loss is then divided
+   *     wrongly, and nothing that is stored may be used
+   */
+  boolean store(List<Form> forms, int first, Set<Integer> examples, Supplier<IntStream> keys)
+      throws IOException {
+    if (!isKept || forms.isEmpty()) {
+      return true;
     }
+    for (int example : examples) {
+      if (!formsOf(example).equals(forms)) {
+        return false;
+      }
+    }
+    for (int index = 0; index < forms.size(); index++) {
+      if (!store(forms, index, first, keys.get())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean store(List<Form> forms, int index, int example, IntStream keys)
+      throws IOException {
+    Form form = forms.get(index);
     ScanRequest.Listing listing = request.listing();
     int storedKeys = listing.options().storesFindings() ? listing.mostKeys() : 0;
     SimilarRecords<Finding> stored =
         new SimilarRecords<>(
             listing.scratch(),
             Finding.class,
-            storedKeys == 0 ? null : finding(form, example).orElseThrow());
+            storedKeys == 0 ? null : listing.withExhibits().apply(maker.of(example).get(index)));
     ListWriter<Row> rows = new ListWriter<>(listing.scratch(), Row::write, Row::read);
     try (LongTable byOffset = new LongTable(request.memory(), 2)) {
       keys.forEach(key -> byOffset.addRow(valueOffset(form, key), key));
@@ -164,7 +203,14 @@ final class FurtherFindings {
           new KeyProgress(request, "listing the keys of a loss", byOffset.size());
       for (int row = 0; row < byOffset.size(); row++) {
         int key = byOffset.getInt(row, 1);
-        Optional<Finding> whole = key < storedKeys ? finding(form, key) : Optional.empty();
+        Optional<Finding> whole = Optional.empty();
+        if (key < storedKeys) {
+          List<Finding> own = maker.of(key);
+          if (!formsOf(own, key).equals(forms)) {
+            return false;
+          }
+          whole = Optional.of(listing.withExhibits().apply(own.get(index)));
+        }
         rows.add(
             new Row(
                 groups.histories().bytesOf(key),
@@ -176,15 +222,9 @@ final class FurtherFindings {
     }
     byExample.put(
         fingerprint(form, example),
-        new FurtherKeys(LazyList.map(rows.toList(), row -> row.asMember(form, stored))));
-  }
-
-  private Optional<Finding> finding(Form form, int key) throws IOException {
-    String fingerprint = fingerprint(form, key);
-    return maker.of(key).stream()
-        .filter(each -> each.fingerprint().equals(fingerprint))
-        .findFirst()
-        .map(request.listing().withExhibits());
+        new FurtherKeys(
+            LazyList.map(rows.toList(), row -> row.asMember(form, stored)), checksEachKey()));
+    return true;
   }
 
   /** An example's finding with the findings that it stands for. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.diagnosis.Difference;
@@ -19,6 +21,7 @@ import org.logdiff.analysis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.compare.diagnosis.Story;
 import org.logdiff.analysis.compare.diagnosis.StorySearch;
 import org.logdiff.analysis.compare.evidence.KeyGroups;
+import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.replica.key.LongTable;
 import org.logdiff.analysis.report.FindingGroup;
@@ -50,6 +53,14 @@ final class KeyLosses {
   /** By each example's number: how many keys it stands for, itself included. */
   private final SortedMap<Integer, Integer> examples = new TreeMap<>();
 
+  /** The positions of the groups whose keys have more than one of {@link KeyGroups#offsetsOf}. */
+  private final BitSet withSeveralOffsets = new BitSet();
+
+  /** Whether each key is diagnosed by itself, and not only those that a bisection chooses. */
+  private boolean asksEachKey;
+
+  private boolean doAllFit;
+
   KeyLosses(KeyGroups groups, StorySearch search, ScanRequest request, FurtherFindings further)
       throws IOException {
     this.groups = groups;
@@ -60,22 +71,91 @@ final class KeyLosses {
       groups.all().forEach(group -> examples.put(groups.keyAt(group.first()), 1));
       return;
     }
-    Map<List<Object>, List<KeyGroups.Range>> byCauses = new LinkedHashMap<>();
-    for (KeyGroups.Range group : groups.all()) {
-      Bisection.divide(
-          group,
-          search.needsEachKey() ? 1 : widestStep(group),
-          position -> causesOf(groups.keyAt(position)),
-          byCauses);
+    asksEachKey = further.checksEachKey();
+    if (!divide() && !asksEachKey) {
+      // One key has refuted the bisection, so no other key is taken on trust either.
+      asksEachKey = true;
+      divide();
     }
-    byCauses.remove(List.of());
-    for (List<KeyGroups.Range> ranges : byCauses.values()) {
-      divideByFindings(ranges);
+    if (!doAllFit) {
+      throw new IllegalStateException("two diagnoses of one key differ");
     }
   }
 
-  private static int widestStep(KeyGroups.Range range) {
-    return Math.max(PROBES * PROBES, range.size() / PROBES + 1);
+  /** False if a key has turned out not to have the findings of its loss. */
+  private boolean divide() throws IOException {
+    examples.clear();
+    further.clear();
+    doAllFit = true;
+    try (LongTable sorted = new LongTable(request.memory(), 1)) {
+      IntUnaryOperator keyAt = position -> sorted.getInt(position, 0);
+      Map<List<Object>, List<KeyGroups.Range>> byCauses = new LinkedHashMap<>();
+      KeyProgress progress = progress("finding the causes of each key");
+      for (KeyGroups.Range group : groups.all()) {
+        addByLastRecord(group, sorted);
+        boolean hasOneOffset = groups.offsetsOf(groups.keyAt(group.first())).length == 1;
+        withSeveralOffsets.set(group.first(), group.last() + 1, !hasOneOffset);
+        Bisection.divide(
+            group,
+            search.needsEachKey() ? 1 : widestStep(group),
+            offsets(hasOneOffset, keyAt),
+            position -> causesOf(counted(keyAt.applyAsInt(position), progress)),
+            byCauses);
+      }
+      byCauses.remove(List.of());
+      KeyProgress ofFindings = progress("checking the findings of each key");
+      for (List<KeyGroups.Range> ranges : byCauses.values()) {
+        divideByFindings(ranges, keyAt, ofFindings);
+      }
+    }
+    return doAllFit;
+  }
+
+  /**
+   * A key's number follows its first record that differs, which a later one may have superseded.
+   */
+  private void addByLastRecord(KeyGroups.Range group, LongTable into) {
+    if (group.size() == 1) {
+      into.addRow(groups.keyAt(group.first()));
+      return;
+    }
+    try (LongTable byLastRecord = byLastRecord(positions(List.of(group)).map(groups::keyAt))) {
+      for (int row = 0; row < byLastRecord.size(); row++) {
+        into.addRow(byLastRecord.get(row, 1));
+      }
+    }
+  }
+
+  /** Has the offset of the last record and the number of each key. */
+  private LongTable byLastRecord(IntStream keys) {
+    LongTable table = new LongTable(request.memory(), 2);
+    keys.forEach(key -> table.addRow(groups.highestOffset(key), key));
+    table.sort();
+    return table;
+  }
+
+  private int widestStep(KeyGroups.Range range) {
+    return asksEachKey ? 1 : Math.max(PROBES * PROBES, range.size() / PROBES + 1);
+  }
+
+  private Bisection.Offsets offsets(boolean hasEachKeyOne, IntUnaryOperator keyAt) {
+    return hasEachKeyOne
+        ? Bisection.Offsets.IN_ORDER
+        : position -> groups.offsetsOf(keyAt.applyAsInt(position));
+  }
+
+  /** Null for a bisection, which is quick and asks about an unknown number of keys. */
+  private KeyProgress progress(String step) {
+    return asksEachKey
+        ? new KeyProgress(request, step, groups.histories().suspects().size())
+        : null;
+  }
+
+  private static int counted(int key, KeyProgress progress) {
+    if (progress != null) {
+      progress.advance(1);
+    }
+    return key;
   }
 
   /**
@@ -143,16 +223,20 @@ final class KeyLosses {
   }
 
   /** Keys with the same causes can have been lost in different outages. */
-  private void divideByFindings(List<KeyGroups.Range> ranges) throws IOException {
-    try (LongTable byLastRecord = new LongTable(request.memory(), 2)) {
-      positions(ranges)
-          .map(groups::keyAt)
-          .forEach(key -> byLastRecord.addRow(groups.highestOffset(key), key));
-      byLastRecord.sort();
+  private void divideByFindings(
+      List<KeyGroups.Range> ranges, IntUnaryOperator keyAt, KeyProgress progress)
+      throws IOException {
+    try (LongTable byLastRecord = byLastRecord(positions(ranges).map(keyAt))) {
       KeyGroups.Range all = new KeyGroups.Range(0, byLastRecord.size() - 1);
       Map<List<FurtherFindings.Form>, List<KeyGroups.Range>> byForms = new LinkedHashMap<>();
       Bisection.divide(
-          all, widestStep(all), row -> further.formsOf(byLastRecord.getInt(row, 1)), byForms);
+          all,
+          widestStep(all),
+          offsets(
+              positions(ranges).noneMatch(withSeveralOffsets::get),
+              row -> byLastRecord.getInt(row, 1)),
+          row -> further.formsOf(counted(byLastRecord.getInt(row, 1), progress)),
+          byForms);
       for (Map.Entry<List<FurtherFindings.Form>, List<KeyGroups.Range>> loss : byForms.entrySet()) {
         divideByChoice(
             loss.getKey(), positions(loss.getValue()).map(row -> byLastRecord.getInt(row, 1)));
@@ -201,14 +285,16 @@ final class KeyLosses {
     chosen.forEach(key -> examples.put(key, 1));
     if (keys.size() > chosen.size()) {
       examples.put(first, 1 + keys.size() - chosen.size());
-      for (FurtherFindings.Form form : forms) {
-        further.store(
-            form,
-            first,
-            IntStream.range(0, keys.size())
-                .map(row -> keys.getInt(row, 0))
-                .filter(key -> !chosen.contains(key)));
-      }
+      doAllFit =
+          doAllFit
+              && further.store(
+                  forms,
+                  first,
+                  chosen,
+                  () ->
+                      IntStream.range(0, keys.size())
+                          .map(row -> keys.getInt(row, 0))
+                          .filter(key -> !chosen.contains(key)));
     }
   }
 }

@@ -31,6 +31,9 @@ final class Tombstones {
    * @param findings whose keys the assessment allows to be deleted
    */
   void add(Assessment partition, List<Finding> findings) {
+    if (!findings.stream().allMatch(FurtherKeys::isEachChecked)) {
+      throw new IllegalStateException("a script may delete only keys that were each diagnosed");
+    }
     List<Bytes> keys = FurtherKeys.keys(findings);
     if (keys.isEmpty()) {
       return;

@@ -2,9 +2,9 @@ package org.logdiff.cli.compare.script;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.deletion.Partitioner;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -101,6 +103,20 @@ class RemedyScriptTest {
         "logdiff: --remedy-script: the script leaves out 2 of 3 keys, because Kafka's console"
             + " producer cannot write keys that are not text. See its comments.\n",
         screen.err());
+  }
+
+  @Test
+  void noKeyEntersAScriptOnTheDiagnosisOfAnother() {
+    FurtherKeys unchecked =
+        new FurtherKeys(List.of(new FurtherKeys.Member(Bytes.ofUtf8("b"), 1, () -> "b", null)));
+    Finding example =
+        Reports.finding(FindingKind.LOST_TOMBSTONE, Bytes.ofUtf8("a")).with(List.of());
+    List<Finding> loss = List.of(example.withDetail(example.detail().with(unchecked)));
+    Assessment partition =
+        Comparison.resultOf(Reports.of(Compared.of("foo", COMPARED, 0, loss)))
+            .partition("foo-0")
+            .assessment();
+    assertThrows(IllegalStateException.class, () -> new Tombstones().add(partition, loss));
   }
 
   @Test
