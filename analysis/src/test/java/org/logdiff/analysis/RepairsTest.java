@@ -37,9 +37,12 @@ class RepairsTest {
   private static final String TWO_WRONG =
       "replicas 4 | k=1 | away 2 | away 3 | k=- | clean 1 4 | back 2 | back 3";
   private static final String PROVEN_BY_A_TOMBSTONE = "k=1 | away 2 | k=- | clean 1";
+
   /** The files also fit a tombstone of k that broker 2 has missed. */
-private static final String VALUE_LOST_TO_ABORTED_TOMBSTONE = "replicas 2 | brokers 4 | k=1 | p1: begin k=- | kill 1 | p1: abort | f=2 | clean | back 1 | p1: begin f=3 commit | kill 2 | f=4 | f=5 | clean | back 2 | f=6 | clean";
-private static final int SEEDS = 12;
+  private static final String VALUE_LOST_TO_ABORTED_TOMBSTONE =
+      "replicas 2 | brokers 4 | k=1 | p1: begin k=- | kill 1 | p1: abort | f=2 | clean | back 1 | p1: begin f=3 commit | kill 2 | f=4 | f=5 | clean | back 2 | f=6 | clean";
+
+  private static final int SEEDS = 12;
 
   @Test
   void everyAlternativeRepairsAndDoesNoHarm() {
@@ -99,9 +102,11 @@ private static final int SEEDS = 12;
     "BROKER_STOPPED, 1, NONE, the log dir of a running broker has gone offline, " + ONE_WRONG,
     "WRITERS_STOPPED, 2, KEYS_ARE_BEING_WRITTEN, a living key was deleted, " + ONE_WRONG,
     "KEYS_NOT_WRITTEN_SINCE, 2, KEYS_WRITTEN_SINCE, a living key was deleted, " + ONE_WRONG,
-    "ASKED_KEYS_DELETED, 0, NONE, a committed record is on no replica any more, " + VALUE_LOST_TO_ABORTED_TOMBSTONE,
-"DISPUTED_VALUES_SAVED, 0, OWNER_IS_WRONG_AND_SAVING_FAILS, a committed record is on no replica any more, " + VALUE_LOST_TO_ABORTED_TOMBSTONE,
-"COMPARISON_CLEAN, 0, REASSIGNED_SINCE, compaction has removed what a replica still needs, replicas 4 | "
+    "ASKED_KEYS_DELETED, 0, NONE, a committed record is on no replica any more, "
+        + VALUE_LOST_TO_ABORTED_TOMBSTONE,
+    "DISPUTED_VALUES_SAVED, 0, OWNER_IS_WRONG_AND_SAVING_FAILS, a committed record is on no replica any more, "
+        + VALUE_LOST_TO_ABORTED_TOMBSTONE,
+    "COMPARISON_CLEAN, 0, REASSIGNED_SINCE, compaction has removed what a replica still needs, replicas 4 | "
         + PROVEN_BY_A_TOMBSTONE
   })
   void withoutAPreconditionSomeHistoryBreaks(

@@ -147,9 +147,21 @@ public final class LossWords {
       case ABORTED_READ -> loss.replica() + " serves aborted records.";
       case COMMITTED_HIDDEN -> loss.replica() + " hides committed records.";
       case STUCK ->
-          loss.heldOffset().map(offset -> "The last stable offset of " + loss.replica() + " is stuck at " + offset + ".").orElse(loss.replica() + (isOne() ? " keeps the transaction open." : " keeps the transactions open."));
- case ABORTED_READ_LATER -> loss.replica() + " will serve aborted records.";
- case COMMITTED_HIDDEN_LATER -> loss.replica() + " will hide committed records.";
+          loss.heldOffset()
+              .map(
+                  offset ->
+                      "The last stable offset of "
+                          + loss.replica()
+                          + " is stuck at "
+                          + offset
+                          + ".")
+              .orElse(
+                  loss.replica()
+                      + (isOne()
+                          ? " keeps the transaction open."
+                          : " keeps the transactions open."));
+      case ABORTED_READ_LATER -> loss.replica() + " will serve aborted records.";
+      case COMMITTED_HIDDEN_LATER -> loss.replica() + " will hide committed records.";
       case WRONG_OUTCOME -> loss.replica() + " may have the wrong outcome.";
       case NONE_SEEN -> "Consumers see no difference so far.";
       default -> loss.replica() + " serves wrong values.";

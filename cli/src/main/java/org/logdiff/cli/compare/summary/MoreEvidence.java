@@ -19,7 +19,9 @@ final class MoreEvidence {
 
   /** Sentences; empty if no further file is known to help. */
   static Optional<String> about(List<PlacedFinding> losses) {
-    return Stream.of(coordinatorLog(losses), history(losses)).flatMap(Optional::stream).reduce((one, other) -> one + " " + other);
+    return Stream.of(coordinatorLog(losses), history(losses))
+        .flatMap(Optional::stream)
+        .reduce((one, other) -> one + " " + other);
   }
 
   private static Optional<String> coordinatorLog(List<PlacedFinding> losses) {
@@ -70,7 +72,8 @@ final class MoreEvidence {
     if (!mayHaveMetadataLog) {
       return "To date the outage, add --broker-logs" + period;
     }
-    return "To date the outage, add " + (partition.isFetched() ? "--bootstrap-controller" : "__cluster_metadata-0")
+    return "To date the outage, add "
+        + (partition.isFetched() ? "--bootstrap-controller" : "__cluster_metadata-0")
         + " or --broker-logs"
         + period;
   }
