@@ -94,26 +94,30 @@ final class CommandTree {
     add(Purpose.INCIDENT, "usage", "Why is the disk full, and what frees it?", UsageCommand::new);
     add(Purpose.INCIDENT, "key", "Why is this key still there, or back?", KeyCommand::new);
     add(
-        Purpose.COPIES,
+        Purpose.COPIES_AND_MONITORING,
         "export",
         "How do I get the records out, with no broker?",
         ExportCommand::new);
     add(
-        Purpose.COPIES,
+        Purpose.COPIES_AND_MONITORING,
         "salvage",
         "How do I bring a damaged or deleted partition back?",
         SalvageCommand::new);
     add(
-        Purpose.COPIES,
+        Purpose.COPIES_AND_MONITORING,
         "collect",
         "How do I get a small copy of a broker to compare elsewhere?",
         CollectCommand::new);
     add(
-        Purpose.MONITORING,
+        Purpose.COPIES_AND_MONITORING,
         "watch",
         "How do I monitor a running cluster with Prometheus?",
         console -> new WatchCommand(console, new RunsForWatch()));
-    add(Purpose.MONITORING, "fleet", "Are all of our clusters consistent?", FleetCommand::new);
+    add(
+        Purpose.COPIES_AND_MONITORING,
+        "fleet",
+        "Are all of our clusters consistent?",
+        FleetCommand::new);
     add(Purpose.REFERENCE, "explain", "What does this finding mean?", ExplainCommand::new);
     add(
         Purpose.REFERENCE,

@@ -20,8 +20,7 @@ record ProgramHelp(Map<String, String> questions, Function<String, Purpose> purp
   enum Purpose {
     CORE(""),
     INCIDENT("When a broker is down or full, or a deleted key is back:\n"),
-    COPIES("Copying and rescuing records:\n"),
-    MONITORING("Monitoring:\n"),
+    COPIES_AND_MONITORING("Copying records, and monitoring:\n"),
     /** Only their names are listed, so that the page fits a screen. */
     REFERENCE("Findings, reports and options: ");
 
@@ -43,7 +42,7 @@ record ProgramHelp(Map<String, String> questions, Function<String, Purpose> purp
         new StringBuilder(
             """
             Usage: logdiff DIR DIR...    Run this first: compares the brokers' log dirs.
-                   logdiff COMMAND ...
+                   logdiff COMMAND -h    Lists its options. No command writes to a log dir.
 
             """);
     for (Purpose purpose : Purpose.values()) {
@@ -58,9 +57,7 @@ record ProgramHelp(Map<String, String> questions, Function<String, Purpose> purp
     }
     return text
         + """
-
         Example: logdiff /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0
-        Its options: logdiff compare -h. logdiff never writes to a log dir.
         Exit status: 0 OK, 1 an error was found, 2 could not be done, 3 undetermined.
         """;
   }
