@@ -28,7 +28,7 @@ record BriefHelp(List<String> options, List<String> examples) {
         switch (command) {
           case "compare" ->
               new BriefHelp(
-                  "--partition --topic --bootstrap-server --plan --verbose --json --report",
+                  "--partition --topic --bootstrap-server --show-keys --plan --verbose --json --incident --report",
                   "logdiff /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0",
                   "logdiff --bootstrap-server HOST:9092 --topic orders --plan");
           case "risk" ->
@@ -63,7 +63,7 @@ record BriefHelp(List<String> options, List<String> examples) {
                   "logdiff key user-17 /mnt/kafka1 --partition foo-0 --show-values");
           case "clean" ->
               new BriefHelp(
-                  "--partition --explain --suppose-pass --records --at --json",
+                  "--partition --key --show-keys --explain --suppose-pass --records --at --json",
                   "logdiff clean /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0",
                   "logdiff clean /mnt/kafka1 --partition foo-0 --suppose-pass --records");
           case "inspect" ->

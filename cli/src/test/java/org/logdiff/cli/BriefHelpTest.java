@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,21 @@ class BriefHelpTest {
     assertTrue(
         brief.lines().count() <= 23 && brief.lines().allMatch(line -> line.length() <= 80), brief);
     assertEquals(BriefHelp.of(command).isPresent(), !brief.equals(help(command, "--help")), brief);
+  }
+
+  /** The prompt takes the 24th line. */
+  @Test
+  void theListOfCommandsFitsOneScreen() {
+    String help = help("--help");
+    assertTrue(
+        help.lines().count() <= 23 && help.lines().allMatch(line -> line.length() <= 80), help);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"compare,-k, --show-keys", "compare,--incident,FILE", "clean,--key,KEY"})
+  void listsTheCommonOptions(String command, String option, String next) {
+    String brief = help(command, "-h");
+    assertTrue(brief.matches("(?s).* " + option + ",? " + next + " .*"), brief);
   }
 
   @ParameterizedTest

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -132,6 +133,47 @@ class CleanerTableTest {
     JsonNode sections = JsonRun.of("clean", LOST, "--explain", 6).get("sections");
     assertEquals("absent", sections.at("/0/rows/0/cells/1/fate").asText());
     assertEquals("lost-tombstone", sections.at("/1/finding").asText());
+    String why = run(0, "shell " + LOST + " -p foo-0 -c", "why 6");
+    assertHas("No replica has a record at offset 6", why);
+    assertFalse(why.contains("Absent"), why);
+  }
+
+  @Test
+  void theKeyIsNamedAsFarAsItIsAskedFor() {
+    String hidden = run(1, "clean " + LOST);
+    assertFalse(hidden.contains("user-17"), hidden);
+    assertHas("Key: sha256:9da2aeb2", hidden);
+    assertHas("Key: \"user-17\"", run(1, "clean -k " + LOST));
+    assertHas("Key: \"size\"", run(1, "clean -k --explain 2 " + LOST));
+    assertHas("Offset 1, key \"user-17\"", run(0, "clean --key user-17 " + LOST + "/kafka2"));
+    String pass = "clean --suppose-pass --records " + LOST + "/kafka2";
+    assertHas("4 key \"color\", kept", run(0, pass, "-k"));
+    assertFalse(run(0, pass).contains("color"));
+  }
+
+  @Test
+  void aKeyChoosesItsRecordsAndItsLoss() throws IOException {
+    String other = run(1, "clean --key size " + LOST);
+    assertHas("Key: \"size\"", other);
+    assertFalse(other.contains("Finding"), other);
+    assertHas("has no record of this key", run(2, "clean --key nobody " + LOST + "/kafka2"));
+    assertHas("give only one of them", run(2, "clean --key size --explain 2 " + LOST));
+
+    ManyFindingsTest.write(folder, "foo-0", 500);
+    JsonNode rows = JsonRun.of("clean", folder, "--explain", 321).get("sections");
+    Matcher key =
+        Pattern.compile("Key: \"(.+?)\"").matcher(run(1, "clean -k --explain 321 " + folder));
+    assertTrue(key.find());
+    assertEquals(rows, JsonRun.of("clean", folder, "--key", key.group(1)).get("sections"));
+  }
+
+  @Test
+  void theCommandThatKeyAdvisesShowsTheLoss() {
+    TestConsole test = TestConsole.pipe();
+    Program.run(test.console, "key", "user-17", LOST);
+    Matcher advice = Pattern.compile("logdiff clean .* (-p \\S+ --key \\S+)").matcher(test.out());
+    assertTrue(advice.find(), test::out);
+    assertHas("value at 1", run(1, "clean " + LOST + " " + advice.group(1)));
   }
 
   @Test

@@ -75,7 +75,7 @@ class HeldLsoTest {
     TestConsole test = TestConsole.pipe();
     Program.run(test.console, folder.toString());
     assertEquals(
-        1, Pattern.compile("LSO\\s+at\\s+1").matcher(test.out()).results().count(), test::out);
+        1, Pattern.compile("stuck at 1\\b").matcher(test.out()).results().count(), test::out);
   }
 
   @Test

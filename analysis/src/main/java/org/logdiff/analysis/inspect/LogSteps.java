@@ -85,6 +85,38 @@ public final class LogSteps {
         most);
   }
 
+  /** Up to so many transaction markers and unreadable batches from an offset on, ascending. */
+  public List<LogEntry> markersFrom(long offset, int most) {
+    return entries(
+        wanted(
+            offset,
+            Long.MAX_VALUE,
+            false,
+            Set.of(RecordKind.MARKER, RecordKind.DAMAGED),
+            Optional.empty()),
+        entry -> entry.offset() >= offset,
+        most);
+  }
+
+  /** Up to so many batches that end at or above an offset, ascending. */
+  public List<Item.Batch> batchesFrom(long offset, int most) {
+    List<Item.Batch> batches = new ArrayList<>();
+    run(
+        wanted(offset, Long.MAX_VALUE, false, Set.of(), Optional.empty()),
+        Detail.BATCHES,
+        Optional.empty(),
+        new BatchVisit(batch -> batches.add(batch) && batches.size() < most));
+    return batches;
+  }
+
+  /** Up to so many of a key's latest records, descending. */
+  public List<LogEntry> latest(KeyFilter key, int most) {
+    return entries(
+        wanted(Long.MIN_VALUE, Long.MAX_VALUE, true, Set.of(), Optional.of(key)),
+        LogEntry::isRecord,
+        most);
+  }
+
   /** Up to so many entries below an offset, descending. */
   public List<LogEntry> below(long offset, int most) {
     return offset == Long.MIN_VALUE

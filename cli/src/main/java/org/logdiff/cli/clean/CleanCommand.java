@@ -1,5 +1,13 @@
 package org.logdiff.cli.clean;
 
+import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.option.OutputOptions;
+import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -59,6 +67,7 @@ import picocli.CommandLine.TypeConversionException;
     footerHeading = "%nExamples:%n",
     footer = {
       "  logdiff clean /mnt/kafka1 /mnt/kafka2 /mnt/kafka3 --partition foo-0",
+      "  logdiff clean /mnt/kafka1 /mnt/kafka2 --partition foo-0 --key user-17",
       "  logdiff clean /mnt/kafka1 --partition foo-0 --suppose-pass --records",
       "  logdiff clean /mnt/kafka1 --partition foo-0 --explain 4711",
       "  logdiff clean /mnt/kafka1 --partition foo-0 --config delete.retention.ms=1000",
@@ -131,6 +140,12 @@ public final class CleanCommand extends ConsoleCommand {
   private Long explained;
 
   @Option(
+      names = "--key",
+      paramLabel = "KEY",
+      description = "Show what becomes of this key's records. Give its text, 0x and hex digits, a report's sha256:..., or /REGEX/. With one broker, this explains the latest record.")
+  private String key;
+
+  @Option(
       names = {"--out", "--write"},
       paramLabel = "DIR",
       description =
@@ -140,7 +155,7 @@ public final class CleanCommand extends ConsoleCommand {
 
   @Mixin private DetailOptions details;
 
-  @Mixin private FormOptions output;
+  @Mixin private OutputOptions output;
 
   @Mixin private ReadingOptions reading;
 
@@ -154,13 +169,41 @@ public final class CleanCommand extends ConsoleCommand {
   public Integer call() {
     Detail detail = details.given(spec.commandLine(), console);
     CleaningRequest request = request();
+    KeyChoice keys = keys();
     List<List<Path>> brokers = brokers(arguments);
-    return Intake.of(console.view(), brokers).brokers().size() > 1
-        ? sideBySide(brokers, request, detail)
-        : replay(request, detail);
+    if (Intake.of(console.view(), brokers).brokers().size() > 1) {
+      return sideBySide(brokers, request, detail, keys);
+    }
+    if (keys.filter().isPresent()) {
+      String name = request.partition().orElseGet(() -> onlyPartition(brokers));
+      List<Path> directories =
+          HeldReplicas.of(console.view(), brokers, console.brokerNames()).replicas().stream()
+              .filter(replica -> replica.partition().toString().equals(name))
+              .map(HeldReplica::directory)
+              .toList();
+      RecordKeys found = new RecordKeys(console, directories);
+      explained = found.latest(keys.filter().get(), 1).keySet().stream().findFirst().orElse(null);
+      // Without a directory, the replay says which partitions there are.
+      if (explained == null && !directories.isEmpty()) {
+        return refuse(KeyChoice.notFound(name, found));
+      }
+      request = request();
+    }
+    return replay(request, detail, keys);
   }
 
-  private int sideBySide(List<List<Path>> brokers, CleaningRequest request, Detail detail) {
+  private KeyChoice keys() {
+    if (key != null && explained != null) {
+      throw problem("--key and --explain both choose the records; give only one of them");
+    }
+    try {
+      return KeyChoice.of(Optional.ofNullable(key), output.showsKeys());
+    } catch (IllegalArgumentException e) {
+      throw problem("--key: " + e.getMessage());
+    }
+  }
+
+  private int sideBySide(List<List<Path>> brokers, CleaningRequest request, Detail detail, KeyChoice keys) {
     for (String option : List.of("--out", "--passes", "--release")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw problem(
@@ -181,10 +224,9 @@ public final class CleanCommand extends ConsoleCommand {
             .withDirectories(brokers)
             .withItemized(false)
             .withBrokerNames(console.brokerNames());
-    return new SideBySide(console, output, tool(), detail)
-        .run(
-            comparison,
-            new TableRequest(request.atMs(), supposesPass, request.explained(), request.listed()))
+    TableRequest rows = new TableRequest(request.atMs(), supposesPass, Optional.empty(), request.listed());
+    return new SideBySide(console, output, tool(), detail, keys)
+        .run(comparison, explained == null ? rows : rows.only(List.of(explained)))
         .code();
   }
 
@@ -205,7 +247,7 @@ public final class CleanCommand extends ConsoleCommand {
     return candidates.get(0);
   }
 
-  private int replay(CleaningRequest request, Detail detail) {
+  private int replay(CleaningRequest request, Detail detail, KeyChoice keys) {
     try (CleanedDirectories directories = new CleanedDirectories(Optional.ofNullable(write))) {
       EvidenceGuard guard = EvidenceGuard.of(List.of(request.directories()));
       String objection = directories.objection(guard);
@@ -224,14 +266,14 @@ public final class CleanCommand extends ConsoleCommand {
       if (report.failures().isEmpty() && report.isIncomplete()) {
         console.complain("the simulation is incomplete; what is shown may be wrong");
       }
-      return ExitStatus.of(report).and(write(report, detail)).code();
+      return ExitStatus.of(report).and(write(report, detail, keys)).code();
     } catch (IOException e) {
       console.complain("cannot write cleaned segments: " + OutputFile.reason(e));
       return ExitStatus.NOT_DONE.code();
     }
   }
 
-  private ExitStatus write(CleaningReport report, Detail detail) {
+  private ExitStatus write(CleaningReport report, Detail detail, KeyChoice keys) {
     boolean written =
         output.write(
             console,
@@ -239,12 +281,26 @@ public final class CleanCommand extends ConsoleCommand {
                 JsonDocument.write(CleaningJson.of(report, tool()), console.brokerNames(), json),
             text ->
                 new CleaningRenderer(output.paint(console), console.printable(), detail)
-                    .render(report, text));
+                    .render(report, keyNames(report, keys), text));
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
-  private CleaningRequest request() {
+  /** The key of the explained record, and with --show-keys those of the listed ones, by offset. */
+  private Map<Long, String> keyNames(CleaningReport report, KeyChoice keys) {
+    SortedSet<Long> offsets = new TreeSet<>();
+    report.explanation().ifPresent(each -> offsets.add(each.offset()));
+    if (output.showsKeys()) {
+      report.listed().forEach(batch -> batch.records().forEach(each -> offsets.add(each.offset())));
+    }
+    KeyLine line = keys.line(console.printable());
+    Map<Long, String> names = new HashMap<>();
+    new RecordKeys(console, report.replica().stream().map(each -> each.directory()).toList())
+        .at(offsets)
+        .forEach((offset, bytes) -> names.put(offset, line.inShort(report.partition().orElseThrow(), new KeyEvidence(bytes), List.of())));
+    return names;
+  }
 
+  private CleaningRequest request() {
     if (explained != null && explained < 0) {
       throw problem("--explain: " + explained + " is not an offset; offsets begin at 0");
     }

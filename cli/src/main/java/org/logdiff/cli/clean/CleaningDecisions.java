@@ -1,6 +1,7 @@
 package org.logdiff.cli.clean;
 
 import java.io.IOException;
+import java.util.Map;
 import org.logdiff.analysis.cleaner.BatchCase;
 import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.cleaner.KeptFor;
@@ -15,8 +16,10 @@ final class CleaningDecisions {
   private static final int INDENT = 2;
 
   private final Page page;
+  private final Map<Long, String> keys;
 
-  CleaningDecisions(Page page) {
+  CleaningDecisions(Page page, Map<Long, String> keys) {
+    this.keys = keys;
     this.page = page;
   }
 
@@ -58,7 +61,8 @@ final class CleaningDecisions {
     page.item(
         2 * INDENT,
         record.offset() + " ",
-        (record.row().keeps() ? "kept: " : "removed: ")
+        (keys.containsKey(record.offset()) ? "key " + keys.get(record.offset()) + ", " : "")
+            + (record.row().keeps() ? "kept: " : "removed: ")
             + record.row().words()
             + (record.latestOffset() > record.offset()
                 ? " (offset " + record.latestOffset() + ")"

@@ -3,6 +3,7 @@ package org.logdiff.cli.clean;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.cleaner.BatchFate;
@@ -39,7 +40,11 @@ public final class CleaningRenderer {
     this.detail = detail;
   }
 
-  public void render(CleaningReport report, Appendable out) throws IOException {
+  /**
+   * @param keys the names of the records' keys, by offset
+   */
+  public void render(CleaningReport report, Map<Long, String> keys, Appendable out)
+      throws IOException {
     Page page = new Page(out, paint, printable);
     if (report.replica().isPresent()) {
       title(report, page);
@@ -62,9 +67,13 @@ public final class CleaningRenderer {
       for (int i = 0; i < report.passes().size(); i++) {
         pass(report, i, page);
       }
-      new CleaningDecisions(page).render(report);
+      new CleaningDecisions(page, keys).render(report);
       if (report.explanation().isPresent()) {
-        new ExplanationSection(page).render(report);
+        long offset = report.explanation().get().offset();
+        new ExplanationSection(page)
+            .render(
+                report,
+                "Offset " + offset + (keys.containsKey(offset) ? ", key " + keys.get(offset) : ""));
       }
       if (detail != Detail.VERBOSE) {
         page.blank();

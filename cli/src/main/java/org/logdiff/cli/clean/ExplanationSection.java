@@ -24,11 +24,6 @@ public final class ExplanationSection {
   }
 
   /** Of a report that has an explanation. */
-  public void render(CleaningReport report) throws IOException {
-    render(report, "Offset " + report.explanation().orElseThrow().offset());
-  }
-
-  /** The same under another title. */
   public void render(CleaningReport report, String title) throws IOException {
     Explanation explanation = report.explanation().orElseThrow();
     page.blank();

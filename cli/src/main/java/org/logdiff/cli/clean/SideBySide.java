@@ -2,6 +2,9 @@ package org.logdiff.cli.clean;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
@@ -12,6 +15,7 @@ import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
@@ -25,14 +29,20 @@ import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.Bytes;
 
 /** {@code clean} for several brokers: compares one partition, and shows the cleaners' table. */
-record SideBySide(Console console, FormOptions output, ToolJson tool, Detail detail) {
+record SideBySide(
+    Console console, FormOptions output, ToolJson tool, Detail detail, KeyChoice keys) {
   private static final int INDENT = 2;
 
+  /** Without {@code --records}, only so many of a key's latest records get a row. */
+  private static final int RECORDS_OF_KEY = 5;
+
   /** The exit status is that of the comparison, so that a loss is never green. */
-  ExitStatus run(ComparisonRequest request, TableRequest rows) {
-    boolean needsEachKey = rows.offset().isPresent() || rows.listedRecords() > 0;
+  ExitStatus run(ComparisonRequest request, TableRequest asked) {
+    boolean needsEachKey =
+        asked.offsets().isPresent() || asked.listedRecords() > 0 || keys.filter().isPresent();
     ComparisonReport report;
     try (ProgressLine progress = console.progress()) {
       report =
@@ -61,6 +71,29 @@ record SideBySide(Console console, FormOptions output, ToolJson tool, Detail det
       console.complain(CleanerGrid.NEEDS_OWN_FILES);
       return ExitStatus.NOT_DONE;
     }
+    RecordKeys records =
+        new RecordKeys(
+            console, partition.replicas().stream().map(ReplicaSummary::directory).toList());
+    int most = asked.listedRecords() > 0 ? asked.listedRecords() : RECORDS_OF_KEY;
+    Optional<SortedMap<Long, Bytes>> found =
+        keys.filter().map(filter -> records.latest(filter, most + 1));
+    if (found.filter(Map::isEmpty).isPresent()) {
+      console.complain(KeyChoice.notFound(partition.partition(), records));
+      return ExitStatus.of(report).and(ExitStatus.NOT_DONE);
+    }
+    found
+        .filter(all -> all.size() > most)
+        .ifPresent(
+            all -> {
+              all.remove(all.firstKey());
+              console.advise(
+                  "logdiff: only the latest "
+                      + most
+                      + " matching records are shown; --records and --limit show more");
+            });
+    TableRequest rows = found.map(Map::keySet).map(asked::only).orElse(asked);
+    Map<Long, Bytes> keysByOffset =
+        found.isPresent() ? found.get() : rows.offsets().map(records::at).orElse(Map.of());
     CleanerTable table;
     try (ProgressLine progress = console.progress()) {
       table = tables.of(partition, partition, rows, progress);
@@ -77,6 +110,7 @@ record SideBySide(Console console, FormOptions output, ToolJson tool, Detail det
             text ->
                 render(
                     table,
+                    keysByOffset,
                     report,
                     notes,
                     new Page(text, output.paint(console), console.printable())));
@@ -84,18 +118,23 @@ record SideBySide(Console console, FormOptions output, ToolJson tool, Detail det
   }
 
   private void render(
-      CleanerTable table, ComparisonReport report, List<NotExamined> notes, Page page)
+      CleanerTable table,
+      Map<Long, Bytes> keysByOffset,
+      ComparisonReport report,
+      List<NotExamined> notes,
+      Page page)
       throws IOException {
     String verdict = Phrases.name(report.verdict());
     if (detail == Detail.QUIET) {
       page.heading(0, Style.STRONG, table.partition() + ": " + verdict);
       return;
     }
-    new CleanerGridText(page, CleanerGrid.of(table)).render();
+    new CleanerGridText(page, CleanerGrid.of(table, keys.line(console.printable()), keysByOffset))
+        .render();
     if (table.sections().isEmpty()) {
       page.paragraph(
           INDENT,
-          "The comparison found no lost tombstone or marker to show. --explain OFFSET shows any offset, and with one broker --records lists a whole pass.");
+          "The comparison found no lost tombstone or marker to show. --key KEY and --explain OFFSET show any record, and with one broker --records lists a whole pass.");
     }
     if (ExitStatus.of(report) != ExitStatus.CLEAN) {
       page.paragraph(

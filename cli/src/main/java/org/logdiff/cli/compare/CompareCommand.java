@@ -166,7 +166,7 @@ public final class CompareCommand extends ConsoleCommand {
       names = "--incident",
       paramLabel = "FILE",
       description =
-          "Write a short JSON document for an incident report, with one entry for each loss; - is standard output.")
+          "Write a short incident report as JSON. It has one entry for each loss; - is standard output.")
   private String incident;
 
   @Mixin private SchemaOptions schemas;
@@ -409,6 +409,7 @@ public final class CompareCommand extends ConsoleCommand {
                                 recipe.request(),
                                 chosen.report(),
                                 originals,
+                                keys,
                                 start.toEpochMilli()))
                         .render(chosen, page),
                 script -> new RemedyScript(tool(redaction), run, stateFile).render(shown, script),

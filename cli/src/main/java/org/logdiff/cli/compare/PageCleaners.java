@@ -1,5 +1,8 @@
 package org.logdiff.cli.compare;
 
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.key.KeyDisclosure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +40,7 @@ public final class PageCleaners {
       ComparisonRequest request,
       ComparisonReport shown,
       Function<String, PartitionReport> compared,
-      long atMs) {
+KeyDisclosure keys,      long atMs) {
     List<PartitionReport> withLoss =
         shown.partitions().stream()
             .filter(CleanerTables::hasLoss)
@@ -59,7 +62,7 @@ public final class PageCleaners {
       }
       try (ProgressLine progress = console.progress()) {
         grids.add(
-            CleanerGrid.of(tables.of(original, partition, TableRequest.examples(atMs), progress)));
+            CleanerGrid.of(tables.of(original, partition, TableRequest.examples(atMs), progress), new KeyLine(new Printable(true), keys)));
       } catch (IOException e) {
         // The reason has a path, which a redacted page must not show.
         console.advise("logdiff: the page lacks a table of the cleaners: " + Unreadable.why(e));

@@ -1,5 +1,6 @@
 package org.logdiff.cli.shell;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -8,10 +9,7 @@ import picocli.CommandLine.Parameters;
 
 /** Lists batches from the current offset on, without moving. */
 abstract class BatchesCommand extends SessionCommand {
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "COUNT",
-      description = "How many of each replica. Default: 20.")
+  @Parameters(arity = "0..1", paramLabel = "COUNT", description = "How many. Default: 20.")
   private int count = 20;
 
   private final LineRunner runner;
@@ -29,13 +27,18 @@ abstract class BatchesCommand extends SessionCommand {
       name = "batches",
       description = {
         "Lists the batches from the current offset on.",
-        "'inspect --batches' has more filters, and 'next batch' moves."
+        "On all brokers of a partition, the replicas are side by side. 'inspect --batches' has more filters, and 'next batch' moves."
       },
       synopsisHeading = "Usage: ",
       customSynopsis = "batches [COUNT]")
   static final class All extends BatchesCommand {
     All(Session session, LineRunner runner) {
       super(session, runner, "batches");
+    }
+
+    @Override
+    int sideBySide(long from, int most) throws NotHere, IOException {
+      return new ReplicaLists(session()).batches(from, most);
     }
   }
 
@@ -51,24 +54,37 @@ abstract class BatchesCommand extends SessionCommand {
     Markers(Session session, LineRunner runner) {
       super(session, runner, "markers", "--kind=marker,damaged");
     }
+
+    @Override
+    int sideBySide(long from, int most) throws NotHere, IOException {
+      return new ReplicaLists(session()).markers(from, most);
+    }
   }
 
+  /** Returns the exit status. */
+  abstract int sideBySide(long from, int most) throws NotHere, IOException;
+
   @Override
-  final int run() throws NotHere {
+  final int run() throws NotHere, IOException {
     if (count < 1) {
       throw problem(count + " is not at least 1");
     }
-    List<String> words = new ArrayList<>(List.of("inspect", "--batches", "--limit=" + count));
-    words.addAll(filter);
     OptionalLong here = session().position().offset();
-    here.ifPresent(offset -> words.add("--offsets=" + offset + ".."));
-    session().replicas().forEach(replica -> words.add(session().place(replica).toString()));
-    int status = runner.run(words);
+    int status =
+        session().replicas().size() > 1 ? sideBySide(here.orElse(0), count) : ofOneReplica(here);
     session()
         .say(
-            "Up to %d of each replica are listed, from %s. '%s N' lists N."
+            "Up to %d are listed, from %s. '%s N' lists N."
                 .formatted(
                     count, here.isPresent() ? "offset " + here.getAsLong() : "the start", name));
     return status;
+  }
+
+  private int ofOneReplica(OptionalLong here) throws NotHere {
+    List<String> words = new ArrayList<>(List.of("inspect", "--batches", "--limit=" + count));
+    words.addAll(filter);
+    here.ifPresent(offset -> words.add("--offsets=" + offset + ".."));
+    words.add(session().place(session().replica()).toString());
+    return runner.run(words);
   }
 }

@@ -167,7 +167,7 @@ final class Comparisons {
       options.add("--show-values");
     }
     ReportRecipe recipe = new ReportRecipe(request, false, Set.of(), options);
-    session.remember(recipe, run(recipe));
+    session.rememberImplied(recipe, run(recipe));
   }
 
   private Result<ComparisonReport> run(ReportRecipe recipe) {

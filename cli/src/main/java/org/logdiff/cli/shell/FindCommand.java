@@ -30,21 +30,25 @@ import picocli.CommandLine.Parameters;
     description = "Goes to the next key, value, header, tombstone, marker, gap or damage.",
     synopsisHeading = "Usage: ",
     customSynopsis = {
-      "find tombstone | marker | gap | damage [--back]",
+      "find KEY | tombstone | marker | gap | damage [--back]",
       "       find key KEY | value REGEX | header NAME[=VALUE] [--back]"
     },
     footerHeading = "%nExamples:%n",
     footer = {
+      "  find order-17          searches both ways; outside a partition, runs 'key'",
       "  find marker --back",
       "  find key order-17      also 0x and hex, a report's sha256:..., or /REGEX/",
       "  find value '\"status\": *\"failed\"'      searches the decoded value",
       "  find header trace-id=4bf92f35",
     })
 final class FindCommand extends ShowingCommand {
+  private static final List<String> WITH_TEXT = List.of("key", "value", "header");
+
   @Parameters(
       index = "0",
       paramLabel = "SOUGHT",
-      description = "key, value, header, tombstone, marker, gap or damage.")
+      description =
+          "key, value, header, tombstone, marker, gap or damage. Any other word is a key.")
   private String sought;
 
   @Parameters(
@@ -59,17 +63,26 @@ final class FindCommand extends ShowingCommand {
       description = "Search towards lower offsets.")
   private boolean back;
 
-  FindCommand(Session session) {
+  private final LineRunner runner;
+
+  FindCommand(Session session, LineRunner runner) {
     super(session);
+    this.runner = runner;
   }
 
   @Override
   int run() throws NotHere, IOException {
-    sought = NearMiss.of(sought, words()).orElse(sought);
+    Optional<String> word = NearMiss.of(sought, words());
+    if (text == null
+        && !words().contains(sought)
+        && word.filter(near -> !WITH_TEXT.contains(near)).isEmpty()) {
+      return bareKey();
+    }
+    sought = word.orElse(sought);
     if (!words().contains(sought)) {
       throw problem("'" + sought + "' is not one of " + String.join(", ", words()));
     }
-    if (List.of("key", "value", "header").contains(sought) != (text != null)) {
+    if (WITH_TEXT.contains(sought) != (text != null)) {
       throw problem(
           text == null
               ? "find " + sought + " needs a " + sought
@@ -81,8 +94,7 @@ final class FindCommand extends ShowingCommand {
       case "tombstone" -> record(steps, from, RecordKind.TOMBSTONE);
       case "marker" -> record(steps, from, RecordKind.MARKER);
       case "key" -> {
-        KeyFilter key =
-            parsed(() -> KeyArgument.parse(text, Optional.empty(), session().settings().decoder()));
+        KeyFilter key = key();
         yield steps.go(steps.nearest(back, log -> log.record(from, back, key)), none());
       }
       case "value" -> value(steps, from);
@@ -93,6 +105,31 @@ final class FindCommand extends ShowingCommand {
       case "gap" -> gap(from);
       default -> damage(from);
     };
+  }
+
+  /** Somebody who types only a key wants its records, wherever they are. */
+  private int bareKey() throws NotHere, IOException {
+    text = sought;
+    if (session().position().partition().isEmpty()) {
+      return runner.run(List.of("key", "--", text));
+    }
+    KeyFilter key = key();
+    long from = from();
+    Steps steps = new Steps(session());
+    Optional<Steps.Found> found = steps.nearest(back, log -> log.record(from, back, key));
+    if (found.isEmpty() && session().position().offset().isPresent()) {
+      // The search in the other direction includes the current offset.
+      found = steps.nearest(!back, log -> log.record(back ? from - 1 : from + 1, !back, key));
+      found.ifPresent(
+          any ->
+              session().say("This is the " + (back ? "first" : "last") + " record with this key."));
+    }
+    return steps.go(
+        found, "there is no record with this key here; 'help find' lists the other searches");
+  }
+
+  private KeyFilter key() {
+    return parsed(() -> KeyArgument.parse(text, Optional.empty(), session().settings().decoder()));
   }
 
   /** Without an offset, from the end that is farther. */

@@ -2,15 +2,20 @@ package org.logdiff.cli.shell;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.compare.impact.Impacts;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
+import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.inspect.RecordCells;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.Causes;
@@ -30,7 +35,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Lists what is wrong. Begin here.",
       "Gives the verdict of the last diff, and numbers its findings by cause. If no diff has run,"
-          + " it compares the current partition, or all of them."
+          + " it compares the current partition, or all of them. The current partition comes first."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "findings [WORD...] [--all]")
@@ -61,9 +66,18 @@ final class FindingsCommand extends ShowingCommand {
 
   @Override
   int run() throws NotHere, IOException {
-    Summary summary = new ComparisonSummary(new Comparisons(session()).result()).screen(null);
+    Comparisons comparisons = new Comparisons(session());
+    Optional<String> current = session().position().partition().map(TopicPartition::toString);
+    if (current.isPresent() && session().isComparisonImplied()) {
+      comparisons.reportOf(current.get());
+    }
+    Summary summary = new ComparisonSummary(comparisons.result()).screen(null);
+    session().showFindings();
     Page page =
         new Page(session().console().out(), session().paint(), session().printableForFindings());
+    if (current.isPresent()) {
+      ofCurrent(page, current.get());
+    }
     page.heading(0, summary.style(), summary.verdict());
     if (!summary.coverage().isEmpty()) {
       page.paragraph(0, String.join(" ", summary.coverage()));
@@ -78,11 +92,21 @@ final class FindingsCommand extends ShowingCommand {
             ? Integer.MAX_VALUE
             : Math.max(FEWEST_LINES_OF_A_CAUSE, LINES / Math.max(1, causes.size()));
     int first = 0;
-    int listed = 0;
+    Comparator<Comparisons.Numbered> currentFirst =
+        Comparator.comparing(each -> !current.equals(Optional.of(each.partition())));
+    List<Map.Entry<Causes.Group, List<Comparisons.Numbered>>> ordered = new ArrayList<>();
     for (Causes.Group cause : causes) {
       int end = first + PlacedFinding.withEachMarker(cause.findings()).size();
-      listed += list(page, cause, session().numbered().subList(first, end), most);
+      ordered.add(
+          Map.entry(
+              cause,
+              session().numbered().subList(first, end).stream().sorted(currentFirst).toList()));
       first = end;
+    }
+    ordered.sort(Comparator.comparing(each -> each.getValue().get(0), currentFirst));
+    int listed = 0;
+    for (Map.Entry<Causes.Group, List<Comparisons.Numbered>> each : ordered) {
+      listed += list(page, each.getKey(), each.getValue(), most);
     }
     page.blank();
     page.paragraph(
@@ -93,6 +117,28 @@ final class FindingsCommand extends ShowingCommand {
                 ? "There are no findings. 'diff' says what was compared."
                 : "No finding has these words. 'findings --all' lists all findings.");
     return DONE;
+  }
+
+  /** Says nothing if the verdict is about this partition alone. */
+  private void ofCurrent(Page page, String partition) throws IOException {
+    List<PartitionReport> all = session().report().orElseThrow().partitions();
+    Optional<PartitionReport> own =
+        all.stream().filter(each -> each.partition().equals(partition)).findFirst();
+    if (own.isPresent() && all.size() == 1) {
+      return;
+    }
+    page.heading(
+        0,
+        Style.STRONG,
+        partition
+            + own.map(
+                    report ->
+                        ": "
+                            + Phrases.name(report.verdict())
+                            + (report.findings().isEmpty()
+                                ? ", with no findings."
+                                : ". Its findings are listed first."))
+                .orElse(" is not in the last comparison; 'diff' compares it."));
   }
 
   /** Returns how many of the findings have the user's words. */
@@ -150,7 +196,9 @@ final class FindingsCommand extends ShowingCommand {
       page.paragraph(
           7,
           "and %d more, up to number %d: 'findings --all' or 'findings WORD'"
-              .formatted(rest, findings.get(findings.size() - 1).number()));
+              .formatted(
+                  rest,
+                  findings.stream().mapToInt(Comparisons.Numbered::number).max().orElseThrow()));
     }
     long further = PlacedFinding.count(cause.findings()) - findings.size();
     if (further > 0) {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.logdiff.cli.console.Interruption;
 import org.logdiff.cli.file.EvidenceGuard;
@@ -13,6 +14,8 @@ import org.logdiff.cli.output.json.ToolJson;
 
 /** Runs commands in a session. */
 final class LineRunner {
+  private static final Map<String, String> SHORT_NAMES = Map.of("q", "quit", "?", "help");
+
   private final Session session;
   private final CommandLineCommands base;
   private final ShellTree tree;
@@ -118,6 +121,10 @@ final class LineRunner {
       if (!tree.names().contains(words.get(0))) {
         words.add(0, "diff");
       }
+    }
+    if (SHORT_NAMES.containsKey(words.get(0))) {
+      words = new ArrayList<>(words);
+      words.set(0, SHORT_NAMES.get(words.get(0)));
     }
     if (!tree.names().contains(words.get(0))) {
       session.console().complain(unknown(words.get(0)));

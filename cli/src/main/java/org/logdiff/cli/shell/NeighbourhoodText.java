@@ -2,10 +2,13 @@ package org.logdiff.cli.shell;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.Neighbourhood;
@@ -85,6 +88,10 @@ final class NeighbourhoodText {
     List<String> legend = new ArrayList<>();
     if (cellColumns.isEmpty()) {
       legend.add("| present, _ absent, X differs, ? unreadable, . outside the log.");
+    } else {
+      Set<Character> marks = new HashSet<>();
+      found.rows().forEach(row -> row.cells().forEach(cell -> marks.add(mark(cell, row.isSame()))));
+      legend(marks).ifPresent(legend::add);
     }
     if (!showsDays && !days.isEmpty() && hasShownTime) {
       legend.add("Times are on " + days.get(0) + ", UTC.");
@@ -98,6 +105,14 @@ final class NeighbourhoodText {
     for (Neighbourhood.Unread unread : found.damage()) {
       page.item(0, "! ", unread.replica() + ": " + damage(unread.item()));
     }
+  }
+
+  /** Explains those of the marks that stand for no word. */
+  static Optional<String> legend(Set<Character> marks) {
+    return Stream.of("_ is absent", "X differs", "? is unreadable", ". is outside the log")
+        .filter(entry -> marks.contains(entry.charAt(0)))
+        .reduce((one, other) -> one + ", " + other)
+        .map(all -> "Legend: " + all + ".");
   }
 
   private void measure(Neighbourhood found) {
@@ -252,7 +267,7 @@ final class NeighbourhoodText {
     return row.first() == row.last() ? Long.toString(row.first()) : row.first() + "-" + row.last();
   }
 
-  private static char mark(Cell cell, boolean isSame) {
+  static char mark(Cell cell, boolean isSame) {
     return switch (cell.state()) {
       case PRESENT -> isSame ? '|' : 'X';
       case ABSENT -> '_';
@@ -281,7 +296,7 @@ final class NeighbourhoodText {
         : control.type().name().toUpperCase(Locale.ROOT);
   }
 
-  private static String damage(Item item) {
+  static String damage(Item item) {
     if (item instanceof Item.Damaged damaged) {
       return Phrases.count(damaged.damage().length(), "byte", "bytes")
           + " at position "

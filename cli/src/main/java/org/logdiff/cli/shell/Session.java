@@ -55,6 +55,9 @@ final class Session {
   private List<Comparisons.Numbered> numbered;
   private boolean wereValuesAskedFor;
   private boolean isOver;
+  private boolean showsFindings;
+  private boolean followsFindings;
+  private boolean isComparisonImplied;
 
   Session(Console console, Holdings holdings, Settings settings, Position start) {
     view = console.view();
@@ -136,6 +139,18 @@ final class Session {
   /** Before a command. */
   void begin() {
     unread.clear();
+    followsFindings = showsFindings;
+    showsFindings = false;
+  }
+
+  /** The present command leaves the user with the numbers of the findings. */
+  void showFindings() {
+    showsFindings = true;
+  }
+
+  /** Whether the previous command did, so that a bare number means a finding. */
+  boolean followsFindings() {
+    return followsFindings;
   }
 
   /** Says what could not be read, once for each command: steps look at the same log repeatedly. */
@@ -199,8 +214,19 @@ final class Session {
   void remember(ReportRecipe made, Result<ComparisonReport> compared) {
     recipe = Optional.of(made);
     numbered = null;
+    isComparisonImplied = false;
     wereValuesAskedFor = made.request().exhibitBytes() && !settings.showsValues();
     result = Optional.of(compared);
+  }
+
+  /** The same for a comparison that the shell has made without being asked. */
+  void rememberImplied(ReportRecipe made, Result<ComparisonReport> compared) {
+    remember(made, compared);
+    isComparisonImplied = true;
+  }
+
+  boolean isComparisonImplied() {
+    return isComparisonImplied;
   }
 
   /** Whether the last comparison was given {@code --show-values} itself, and not by {@code set}. */

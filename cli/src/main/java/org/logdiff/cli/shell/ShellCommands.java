@@ -22,7 +22,7 @@ public final class ShellCommands {
     OWN.put("next", StepCommand.Next::new);
     OWN.put("prev", StepCommand.Previous::new);
     OWN.put("goto", (session, runner) -> new GotoCommand(session));
-    OWN.put("find", (session, runner) -> new FindCommand(session));
+    OWN.put("find", FindCommand::new);
     OWN.put("show", ShowCommand::new);
     OWN.put("hex", HexCommand::new);
     OWN.put("set", (session, runner) -> new SetCommand(session));

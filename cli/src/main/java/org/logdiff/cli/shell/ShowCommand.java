@@ -14,13 +14,18 @@ import picocli.CommandLine.Parameters;
     name = "show",
     description = {
       "Shows the batch or the record at an offset.",
+      "'show N' shows finding N directly after 'findings' and outside a partition, and otherwise the record at offset N.",
       "Does so for each broker at the current place, like inspect with --offsets."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = "show batch | record [OFFSET]")
+    customSynopsis = "show [batch | record] [OFFSET]")
 final class ShowCommand extends ShowingCommand {
-  @Parameters(index = "0", paramLabel = "THING", description = "batch or record.")
-  private String what;
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "THING",
+      description = "batch or record. Default: record.")
+  private String what = "record";
 
   @Parameters(
       index = "1",
@@ -38,6 +43,14 @@ final class ShowCommand extends ShowingCommand {
 
   @Override
   int run() throws NotHere {
+    if (offset == null && what.matches("[0-9]{1,18}")) {
+      if (session().followsFindings() || session().position().partition().isEmpty()) {
+        session().showFindings();
+        return runner.run(List.of("finding", what));
+      }
+      offset = Long.valueOf(what);
+      what = "record";
+    }
     String detail =
         switch (what) {
           case "batch" -> "--batches";

@@ -1,5 +1,8 @@
 package org.logdiff.cli.shell;
 
+import org.logdiff.cli.clean.RecordKeys;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.cleaner.CleanerGrid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +38,7 @@ import picocli.CommandLine.Parameters;
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "why [OFFSET]")
-final class WhyCommand extends SessionCommand {
+final class WhyCommand extends ShowingCommand {
   @Parameters(arity = "0..1", paramLabel = "OFFSET", description = "Default: where you are.")
   private Long offset;
 
@@ -96,16 +99,18 @@ final class WhyCommand extends SessionCommand {
       return false;
     }
     PartitionReport listed = ListedFindings.in(report.get(), request.listedFindings());
+    TableRequest rows = TableRequest.examples(session().settings().atMs()).only(List.of(asked));
     CleanerTable table;
     try (ProgressLine progress = session().console().progress()) {
       table =
           tables.of(
               listed,
               listed,
-              new TableRequest(session().settings().atMs(), false, OptionalLong.of(asked), 0),
+              rows,
               progress);
     }
-    text.table(table);
+    text.table(CleanerGrid.of(table, new KeyLine(session().console().printable(), session().settings().keys()),
+ new RecordKeys(session().console(), replicas.stream().map(HeldReplica::directory).toList()).at(rows.offsets().orElseThrow())));
     return true;
   }
 

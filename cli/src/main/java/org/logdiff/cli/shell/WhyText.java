@@ -3,7 +3,6 @@ package org.logdiff.cli.shell;
 import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.cleaner.CleaningReport;
-import org.logdiff.analysis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.clean.ExplanationSection;
 import org.logdiff.cli.console.Paint;
@@ -26,8 +25,8 @@ public final class WhyText {
   public record Numbered(int number, Finding finding) {}
 
   /** The decisions of all cleaners, side by side. */
-  public void table(CleanerTable table) throws IOException {
-    new CleanerGridText(page, CleanerGrid.of(table)).render();
+  public void table(CleanerGrid grid) throws IOException {
+    new CleanerGridText(page, grid).render();
   }
 
   /** What the rules of the cleaner say. */

@@ -54,6 +54,9 @@ class BrowsingTest {
     "goto time '2026-11-30 22:19:34 UTC', 2",
     "goto 2026-11-30T22:19:34.070Z, 3",
     "goto end; goto 22:19:34.084, 4",
+    "find ghost, 2",
+    "goto 3; find balance, 3",
+    "goto end; find balance, 3",
     "find value ^never, 2",
     "find value \\d{3}; find value \\d{3}, 3",
     "find value /Street/ --back, 1",
@@ -61,6 +64,32 @@ class BrowsingTest {
   })
   void aMoveEndsWhereItShould(String commands, long offset) {
     assertEquals(offset, here("cd foo-0", commands));
+  }
+
+  @Test
+  void theShortWordsOfOtherShellsWork() {
+    assertEquals(out(STUCK, "help"), out(STUCK, "?"));
+    assertEquals("", out(STUCK, "q; ls"));
+    assertEquals(out(STUCK, "findings; finding 1"), out(STUCK, "findings; show 1"));
+    assertEquals(
+        out(STUCK, "cd foo-0; findings; finding 1"), out(STUCK, "cd foo-0; findings; show 1"));
+    assertEquals(out(STUCK, "cd foo-0; show record 1"), out(STUCK, "cd foo-0; show 1"));
+    assertEquals(Sessions.run(STUCK, "key ghost"), Sessions.run(STUCK, "find ghost"));
+  }
+
+  @Test
+  void batchesAndMarkersAreSideBySide() {
+    String batches = out(STUCK, "cd foo-0; goto 1 > /dev/null; batches 2");
+    assertTrue(
+        batches.matches(
+            "(?s)offsets +broker 1 +broker 2 +broker 3 .*\n +1( +1 record){3} .*\n +2 +_ +1 record +_ [^\n]*\nLegend: _ is absent.*"),
+        batches);
+    String markers = out("last-surviving-marker", "cd foo-0; markers");
+    assertTrue(
+        markers.matches("(?s) +broker 1 +broker 2 +broker 3 .*\n +\\d+ +(ABORT|COMMIT) .*"),
+        markers);
+    assertFalse(markers.contains("data"), markers);
+    assertTrue(out(STUCK, "cd foo-0; around 2").contains("_ is absent"));
   }
 
   @Test

@@ -109,7 +109,7 @@ public final class CleanerTables {
         EachMarker.in(shown.findings().stream().filter(ShownLoss::isLoss).toList());
     List<ShownLoss> losses = ShownLoss.among(findings, request);
     SortedSet<Long> offsets = new TreeSet<>();
-    request.offset().ifPresent(offsets::add);
+    request.offsets().ifPresent(offsets::addAll);
     for (ShownLoss loss : losses) {
       offsets.addAll(loss.recordOffsets());
       loss.exactOffset().ifPresent(offsets::add);
@@ -136,7 +136,7 @@ public final class CleanerTables {
       }
     }
     boolean hasMore =
-        request.offset().isEmpty()
+        request.offsets().isEmpty()
             && !losses.isEmpty()
             && (shown.findingsNotListed() > 0
                 || FurtherKeys.count(findings) > findings.size()
@@ -156,13 +156,15 @@ public final class CleanerTables {
     losses.forEach(
         loss ->
             sections.add(rows.of(loss, Math.max(RECORD_ROWS_OF_EXAMPLE, request.listedRecords()))));
-    request.offset().stream()
-        .filter(
-            offset ->
-                sections.stream()
-                    .flatMap(section -> section.rows().stream())
-                    .noneMatch(row -> isRowOf(offset, row)))
-        .forEach(offset -> sections.add(0, rows.of(offset)));
+    List<CleanerTable.Row> ofLosses =
+        sections.stream().flatMap(section -> section.rows().stream()).toList();
+    sections.addAll(
+        0,
+        request.offsets().stream()
+            .flatMap(SortedSet::stream)
+            .filter(offset -> ofLosses.stream().noneMatch(row -> isRowOf(offset, row)))
+            .map(rows::of)
+            .toList());
     return sections;
   }
 

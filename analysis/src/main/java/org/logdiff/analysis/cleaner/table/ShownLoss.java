@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -63,7 +62,7 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
             .collect(
                 Collectors.groupingBy(
                     ShownLoss::identity, Collectors.mapping(Finding::replica, Collectors.toSet())));
-    for (Finding finding : about(request.offset(), losses).stream().sorted(ORDER).toList()) {
+    for (Finding finding : about(request, losses).stream().sorted(ORDER).toList()) {
       if (room <= 0) {
         break;
       }
@@ -71,8 +70,7 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
               || (!repeats(finding, shown)
                   && kinds.add(List.of(finding.kind(), finding.replica()))))
           && lacking.containsKey(identity(finding))) {
-        SortedSet<Long> offsets =
-            offsets(finding, request.offset(), listsAll ? room : RECORDS_OF_EXAMPLE);
+        SortedSet<Long> offsets = offsets(finding, request, listsAll ? room : RECORDS_OF_EXAMPLE);
         shown.add(new ShownLoss(finding, lacking.remove(identity(finding)), offsets));
         room -= listsAll ? offsets.size() + 1 : 1;
       }
@@ -95,12 +93,20 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
         finding.fault().records());
   }
 
+  private static List<Finding> about(TableRequest request, List<Finding> losses) {
+    return request
+        .offsets()
+        .map(
+            asked ->
+                asked.stream()
+                    .flatMap(offset -> about(offset, losses).stream())
+                    .distinct()
+                    .toList())
+        .orElse(losses);
+  }
+
   /** The losses that concern an offset, or else those whose lost record may have been there. */
-  private static List<Finding> about(OptionalLong asked, List<Finding> losses) {
-    if (asked.isEmpty()) {
-      return losses;
-    }
-    long offset = asked.getAsLong();
+  private static List<Finding> about(long offset, List<Finding> losses) {
     List<Finding> own =
         losses.stream()
             .filter(loss -> isRecord(loss, offset) || Objects.equals(loss.offset(), offset))
@@ -117,8 +123,13 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
     return finding.fault().records().stream().anyMatch(range -> range.contains(offset));
   }
 
-  private static SortedSet<Long> offsets(Finding finding, OptionalLong asked, int most) {
-    long from = asked.stream().filter(offset -> isRecord(finding, offset)).findAny().orElse(0);
+  private static SortedSet<Long> offsets(Finding finding, TableRequest request, int most) {
+    long from =
+        request.offsets().stream()
+            .flatMap(SortedSet::stream)
+            .filter(offset -> isRecord(finding, offset))
+            .findFirst()
+            .orElse(0L);
     return finding.fault().records().stream()
         .flatMapToLong(range -> LongStream.rangeClosed(Math.max(from, range.first()), range.last()))
         .limit(most)

@@ -3,17 +3,26 @@ package org.logdiff.cli.output.cleaner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.cleaner.fate.Fate;
+import org.logdiff.analysis.cleaner.fate.RecordType;
 import org.logdiff.analysis.cleaner.fate.Ruling;
 import org.logdiff.analysis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Column;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Row;
 import org.logdiff.analysis.cleaner.table.CleanerTable.Section;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Times;
+import org.logdiff.format.Bytes;
 
 /**
  * The cleaners' table in words. The text and the HTML page lay out these same cells.
@@ -29,12 +38,38 @@ public record CleanerGrid(
   /** Rows below one sentence, which may be empty. Each row begins with its label. */
   public record Block(String caption, List<List<String>> rows) {}
 
-  public static CleanerGrid of(CleanerTable table) {
+  public static CleanerGrid of(CleanerTable table, KeyLine keys) {
+    return of(table, keys, Map.of());
+  }
+
+  /**
+   * @param keysByOffset of the records that belong to no loss
+   */
+  public static CleanerGrid of(CleanerTable table, KeyLine keys, Map<Long, Bytes> keysByOffset) {
     List<Block> blocks = new ArrayList<>();
-    for (Section section : table.sections()) {
+    Optional<Long> candidate = candidate(table);
+    String previous = "";
+    for (Section section :
+        table.sections().subList(candidate.isPresent() ? 1 : 0, table.sections().size())) {
+      String caption =
+          Stream.of(
+                  caption(section),
+                  keysOf(section, table.partition(), keys, keysByOffset),
+                  candidate
+                      .filter(offset -> mayBeLostAt(section, offset))
+                      .map(
+                          offset ->
+                              "No replica has a record at offset "
+                                  + offset
+                                  + ", so the lost record may have been there.")
+                      .orElse(""))
+              .filter(sentence -> !sentence.isEmpty())
+              .collect(Collectors.joining(" "));
       blocks.add(
           new Block(
-              caption(section), section.rows().stream().map(row -> cells(row, table)).toList()));
+              caption.equals(previous) ? "" : caption,
+              section.rows().stream().map(row -> cells(row, table)).toList()));
+      previous = caption;
     }
     blocks.add(
         new Block(
@@ -44,6 +79,54 @@ public record CleanerGrid(
         labelled("record", table.columns().stream().map(Column::replica)),
         blocks,
         notes(table));
+  }
+
+  /** An asked offset that the row of a lost record covers needs no second, vaguer row. */
+  private static Optional<Long> candidate(CleanerTable table) {
+    return table.sections().stream()
+        .limit(1)
+        .filter(section -> section.loss().isEmpty())
+        .map(section -> section.rows().get(0))
+        .filter(
+            row ->
+                row.type() == RecordType.UNKNOWN
+                    && row.cells().stream().noneMatch(cell -> cell.fate() == Fate.UNKNOWN))
+        .map(row -> row.offsets().first())
+        .filter(offset -> table.sections().stream().anyMatch(each -> mayBeLostAt(each, offset)))
+        .findFirst();
+  }
+
+  private static boolean mayBeLostAt(Section section, long offset) {
+    return section.rows().stream()
+        .anyMatch(
+            row -> row.isLostRecord() && row.offsets() != null && row.offsets().contains(offset));
+  }
+
+  private static String keysOf(
+      Section section, String partition, KeyLine keys, Map<Long, Bytes> keysByOffset) {
+    Finding loss = section.loss().orElse(null);
+    LossDetail.Keys ofTransaction =
+        loss == null || loss.key() != null ? null : loss.detail().loss().keys();
+    List<KeyEvidence> examples =
+        ofTransaction != null
+            ? ofTransaction.examples()
+            : loss != null
+                ? Stream.ofNullable(loss.key()).toList()
+                : Stream.ofNullable(keysByOffset.get(section.rows().get(0).offsets().first()))
+                    .map(KeyEvidence::new)
+                    .toList();
+    if (examples.isEmpty()) {
+      return "";
+    }
+    List<String> names = new ArrayList<>();
+    examples.forEach(key -> names.add(keys.inShort(partition, key, List.of())));
+    if (ofTransaction != null && ofTransaction.count() > examples.size()) {
+      names.add("others");
+    }
+    boolean isAllHidden = examples.stream().allMatch(key -> keys.hides(key.bytes()));
+    return (names.size() == 1 ? "Key: " : "Keys: ")
+        + Words.and(names)
+        + (isAllHidden ? " (-k shows keys)." : ".");
   }
 
   private static List<String> labelled(String label, Stream<String> cells) {
@@ -115,7 +198,7 @@ public record CleanerGrid(
     }
     if (table.hasMoreLosses() || table.sections().stream().anyMatch(Section::hasMoreRecords)) {
       notes.add(
-          "These rows are examples. logdiff clean lists more with --records and --limit, and shows any one with --explain OFFSET.");
+          "These rows are examples. logdiff clean lists more with --records and --limit, and shows any one with --key KEY or --explain OFFSET.");
     }
     List<String> assumed =
         table.columns().stream()
