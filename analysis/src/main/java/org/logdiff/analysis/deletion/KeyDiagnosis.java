@@ -3,6 +3,8 @@ package org.logdiff.analysis.deletion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.witness.group.CommittedOffsets;
 
 /**
@@ -23,6 +25,18 @@ public record KeyDiagnosis(
     Optional<CommittedOffsets> groups,
     Map<Long, String> transactionalIds,
     long movedKeys) {
+
+  /** If the key has no record: the partitions from which its latest value may have been deleted. */
+  public List<TopicFacts.Searched> mayHaveLostValues() {
+    return mayHaveLostTombstones.stream().filter(each -> each.startOffset() > 0).toList();
+  }
+
+  /** The topics of some searched partitions. */
+  public List<TopicFacts> topicsOf(List<TopicFacts.Searched> partitions) {
+    Set<String> names =
+        partitions.stream().map(each -> each.partition().topic()).collect(Collectors.toSet());
+    return topics.stream().filter(topic -> names.contains(topic.name())).toList();
+  }
 
   /** The groups that have not read the record at an offset. */
   public List<CommittedOffsets.Commit> groupsNotPast(TopicFacts.Searched searched, long offset) {

@@ -30,6 +30,9 @@ final class ReplicaScan implements BatchWalk.Visitor {
   final Replica replica;
   final Map<Bytes, KeyTrace> traces = new LinkedHashMap<>();
 
+  /** The log start offset, with the offsets in tiered storage. */
+  final long startOffset;
+
   /** The highest offset without a record; -1 if there is none. */
   long lastGap;
 
@@ -69,7 +72,8 @@ final class ReplicaScan implements BatchWalk.Visitor {
     this.aliases = aliases;
     this.mayHaveExpired = mayHaveExpired;
     nextOffset = replica.logStartOffset();
-    lastGap = replica.remoteStartOffset().orElse(nextOffset) - 1;
+    startOffset = replica.remoteStartOffset().orElse(nextOffset);
+    lastGap = startOffset - 1;
     lastExpiredGap = lastGap;
   }
 

@@ -1,5 +1,10 @@
 package org.logdiff.cli.key.cause;
 
+import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.config.ConfigKey;
+import java.util.stream.Stream;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
@@ -9,9 +14,11 @@ import org.logdiff.analysis.witness.group.CommittedOffsets;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.privacy.Shown;
 
-/** The answer for a key without a record: who may have missed its tombstone. */
+/** The answer for a key without a record: who may have missed its tombstone, or have its last value. */
 public final class ReaderWords {
   private static final int MOST_NAMED = 4;
+  private static final String KEEP_TOMBSTONES =
+      "Set delete.retention.ms above the longest time for which a reader may be down.";
 
   private ReaderWords() {}
 
@@ -25,15 +32,92 @@ public final class ReaderWords {
             .formatted(
                 Phrases.count(replicas, "replica", "replicas"),
                 isComplete ? "" : " (as far as the records could be read)");
-    Answer answer =
-        new Answer(withGaps.isEmpty() ? "no-record" : "tombstone-may-be-gone", Optional.empty());
     if (withGaps.isEmpty()) {
+      Answer answer = new Answer("no-record", Optional.empty());
       limits(diagnosis.topics(), answer);
       return answer.summary(none + ".");
     }
-    answer.summary(
-        none
-            + ", but a store or consumer still has the key if it stopped before the tombstone and came back after compaction.");
+    if (!diagnosis.mayHaveLostValues().isEmpty()) {
+      return ofDeletedRecords(diagnosis, none);
+    }
+    Answer answer =
+        new Answer("tombstone-may-be-gone", Optional.empty())
+            .summary(
+                none
+                    + ", but a store or consumer still has the key if it stopped before the tombstone and came back after compaction.");
+    removedTombstones(diagnosis, withGaps, answer);
+    limits(diagnosis.topics(), answer);
+    return advise(diagnosis, answer);
+  }
+
+  /** A store that is filled again from such a topic loses every key whose value has expired. */
+  private static Answer ofDeletedRecords(KeyDiagnosis diagnosis, String none) {
+    List<TopicFacts.Searched> cut = diagnosis.mayHaveLostValues();
+    List<TopicFacts> topics = diagnosis.topicsOf(cut);
+    Answer answer =
+        new Answer("value-may-be-gone", Optional.empty())
+            .summary(
+                none
+                    + ". Retention may have deleted its latest value, so a store that still has the key may have the last copy.")
+            .detail(
+                "Retention or DeleteRecords has deleted all records below %s, latest values too. The files do not show whether the key had a tombstone."
+                    .formatted(
+                        Words.some(
+                            cut.stream()
+                                .map(
+                                    each ->
+                                        "offset %d of %s"
+                                            .formatted(
+                                                each.startOffset(),
+                                                Shown.partition(each.partition())))
+                                .toList(),
+                            MOST_NAMED)));
+    List<TopicFacts> expiring = topics.stream().filter(ReaderWords::mayExpire).toList();
+    expiring.stream().limit(MOST_NAMED).map(ReaderWords::retention).forEach(answer::detail);
+    List<TopicFacts.Searched> compacted =
+        diagnosis.mayHaveLostTombstones().stream()
+            .filter(each -> each.lastExpiredGap() >= each.startOffset())
+            .toList();
+    if (!compacted.isEmpty()) {
+      removedTombstones(diagnosis, compacted, answer);
+    }
+    limits(diagnosis.topics(), answer);
+    answer
+        .advise(
+            "If a store or consumer still has the key, save its value, and do not wipe or restore that store: the topic cannot bring back the expired values of this key or of others.")
+        .advise(
+            "Ask the application's owner whether the key should exist. Then have the application write the saved value again, or delete the key again.");
+    if (!expiring.isEmpty()) {
+      answer.advise(
+          "If the latest values must stay, set cleanup.policy=compact, or raise retention.ms and retention.bytes.");
+    }
+    return compacted.isEmpty() ? answer : answer.advise(KEEP_TOMBSTONES);
+  }
+
+  private static boolean mayExpire(TopicFacts topic) {
+    return topic.config().isDeleted() || !topic.config().value(ConfigKey.CLEANUP_POLICY).isKnown();
+  }
+
+  private static String retention(TopicFacts topic) {
+    ReplicaConfig config = topic.config();
+    if (!config.value(ConfigKey.CLEANUP_POLICY).isKnown()) {
+      return "The cleanup.policy of %s is not known. Retention applies if it includes delete."
+          .formatted(Shown.topic(topic.name()));
+    }
+    return "Retention applies to %s, which has %s."
+        .formatted(
+            Shown.topic(topic.name()),
+            Words.and(
+                Stream.of(
+                        ConfigKey.CLEANUP_POLICY, ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES)
+                    .map(config::value)
+                    .filter(ConfigValue::isKnown)
+                    .map(Figures::setting)
+                    .toList()));
+  }
+
+  private static void removedTombstones(
+      KeyDiagnosis diagnosis, List<TopicFacts.Searched> withGaps, Answer answer) {
     for (TopicFacts.Searched each : withGaps.stream().limit(MOST_NAMED).toList()) {
       long offset = each.lastExpiredGap();
       answer.detail(
@@ -57,17 +141,11 @@ public final class ReaderWords {
         diagnosis.groups().isEmpty()
             ? "The groups' offsets were not read. Compare them with that offset: kafka-consumer-groups.sh --describe --all-groups"
             : "logdiff cannot name a group that has caught up since, or a reader that commits no offsets, such as a Kafka Streams store.");
-    limits(diagnosis.topics(), answer);
-    return advise(diagnosis, answer);
   }
 
   private static Answer advise(KeyDiagnosis diagnosis, Answer answer) {
     List<Boolean> areChangelogs =
-        diagnosis.topics().stream()
-            .filter(
-                topic ->
-                    topic.partitions().stream()
-                        .anyMatch(diagnosis.mayHaveLostTombstones()::contains))
+        diagnosis.topicsOf(diagnosis.mayHaveLostTombstones()).stream()
             .map(TopicFacts::isChangelog)
             .toList();
     if (areChangelogs.contains(true)) {
@@ -78,8 +156,7 @@ public final class ReaderWords {
       answer.advise(
           "If a consumer still has the key, let it read the topic from the beginning into an empty store. Resetting its offsets alone does not remove the key.");
     }
-    return answer.advise(
-        "Set delete.retention.ms above the longest time for which a reader may be down.");
+    return answer.advise(KEEP_TOMBSTONES);
   }
 
   /** As in {@code groups audit (at offset 3) and billing (at offset 7)}; empty for none. */
