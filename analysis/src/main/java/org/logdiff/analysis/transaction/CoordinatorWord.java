@@ -54,7 +54,7 @@ public interface CoordinatorWord {
     return Optional.empty();
   }
 
-  /** Whether a partition of {@code __transaction_state} that may have the producer is not given. */
+  /** Whether files of this source that may have the producer are known not to be given. */
   default boolean mayBeElsewhere(long producerId) {
     return false;
   }

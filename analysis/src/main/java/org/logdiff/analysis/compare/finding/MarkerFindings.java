@@ -71,7 +71,12 @@ public final class MarkerFindings {
 
   private final List<NotExamined> notes;
 
-  MarkerFindings(PartitionEvidence evidence, Diagnosis diagnosis, List<NotExamined> notes) {
+  MarkerFindings(
+      PartitionEvidence evidence,
+      Diagnosis diagnosis,
+      CoordinatorWord coordinator,
+      CoordinatorWord siblings,
+      List<NotExamined> notes) {
     PartitionEvidence.Details details = evidence.details().orElseThrow();
     this.notes = notes;
     context = evidence.context();
@@ -85,7 +90,9 @@ public final class MarkerFindings {
                     end -> end.part().firstOffset(),
                     end -> 1 << end.replica(),
                     (one, other) -> one | other));
-    kinds = new MarkerKinds(context, decisions, details.keysOfParts(), details.outages());
+    kinds =
+        new MarkerKinds(
+            context, decisions, details.keysOfParts(), details.outages(), coordinator, siblings);
     seen = new MarkerSteps(context, transactions, details.deletedSegments());
     effects = new MarkerEffects(context, transactions, decisions, details.keysOfParts());
     bugs =

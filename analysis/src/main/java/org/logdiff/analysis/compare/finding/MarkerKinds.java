@@ -44,11 +44,19 @@ final class MarkerKinds {
   private final MissedEndReadings missedEnds;
   private final KeysOfParts keys;
   private final Outages outages;
+  private final CoordinatorWord coordinator;
+  private final CoordinatorWord siblings;
 
   MarkerKinds(
-      PartitionContext context, OutcomeDecisions decisions, KeysOfParts keys, Outages outages) {
+      PartitionContext context,
+      OutcomeDecisions decisions,
+      KeysOfParts keys,
+      Outages outages,
+      CoordinatorWord coordinator,
+      CoordinatorWord siblings) {
     this.outages = outages;
-
+    this.coordinator = coordinator;
+    this.siblings = siblings;
     this.context = context;
     this.decisions = decisions;
     this.missedEnds = new MissedEndReadings(context, decisions);
@@ -215,14 +223,24 @@ final class MarkerKinds {
                   + also.orElse("nothing else is missing"),
               "section 6"));
     }
-    steps.add(
-        new Step(
-            Confidence.DERIVED,
-            "to learn which it was, add __transaction_state-* and the other partitions that producer "
-                + part.producerId()
-                + " writes to, including __consumer_offsets-*",
-            "section 6"));
+    steps.add(new Step(Confidence.DERIVED, whereToLook(part.producerId()), "section 6"));
     return steps;
+  }
+
+  private String whereToLook(long producerId) {
+    List<String> missing = new ArrayList<>();
+    if (coordinator.mayBeElsewhere(producerId)) {
+      missing.add("all brokers' __transaction_state-*");
+    }
+    if (siblings.mayBeElsewhere(producerId)) {
+      missing.add(
+          "any other partitions that producer "
+              + producerId
+              + " writes to, including __consumer_offsets-*");
+    }
+    return missing.isEmpty()
+        ? "the given files, with __transaction_state-* and the other partitions, no longer show which it was"
+        : "to learn which it was, add " + String.join(" and ", missing);
   }
 
   private static String mustBeMissingToo(List<String> tombstones, long count) {

@@ -91,7 +91,8 @@ public final class PartitionFindings {
     List<List<Finding>> all = new ArrayList<>(List.of(ofLogs(open)));
     if (diagnosis.isPresent()) {
       List<Finding> ofMarkers =
-          new MarkerFindings(evidence, diagnosis.get(), notes).findings(request);
+          new MarkerFindings(evidence, diagnosis.get(), coordinator, request.siblings(), notes)
+              .findings(request);
       all.add(
           losses(
               diagnosis.get(),

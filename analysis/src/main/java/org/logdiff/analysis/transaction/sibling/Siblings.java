@@ -95,6 +95,13 @@ public final class Siblings {
       public void prepare(List<Question> questions) {
         Siblings.this.prepare(asking, questions);
       }
+
+      @Override
+      public boolean mayBeElsewhere(long producerId) {
+        synchronized (Siblings.this) {
+          return !traces.hasOtherPartitionThan(asking);
+        }
+      }
     };
   }
 

@@ -85,6 +85,10 @@ final class Traces {
     this.logDirs = logDirs;
   }
 
+  boolean hasOtherPartitionThan(TopicPartition partition) {
+    return logs().stream().anyMatch(log -> !log.partition.equals(partition));
+  }
+
   /** What could not be read. */
   List<NotExamined> notes() {
     return List.copyOf(notes);
