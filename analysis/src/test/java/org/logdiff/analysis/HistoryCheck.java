@@ -62,6 +62,7 @@ final class HistoryCheck {
     List<Finding> findings =
         report.partitions().get(0).findings().stream()
             .filter(finding -> finding.kind() != FindingKind.STALLED_CLEANER)
+            .filter(finding -> !isTrulyUneven(aftermath, finding))
             .filter(finding -> !isTrulyOpenOnAll(aftermath, finding))
             .toList();
     List<Loss> losses = new ArrayList<>(aftermath.truth().losses());
@@ -365,6 +366,20 @@ final class HistoryCheck {
           default -> false;
         };
     return isOfKind && isPlace;
+  }
+
+  /** UnevenCompactionLawTest checks the policy and the counts. */
+  private static boolean isTrulyUneven(Aftermath aftermath, Finding finding) {
+    return finding.kind() == FindingKind.UNEVEN_COMPACTION
+        && aftermath.replicas().stream()
+                .filter(replica -> replica.covers(finding.offset()))
+                .map(
+                    replica ->
+                        replica.records().stream()
+                            .anyMatch(record -> record.offset() == finding.offset()))
+                .distinct()
+                .count()
+            == 2;
   }
 
   /** The model's transactions have no timeout. */

@@ -266,6 +266,15 @@ public record KindTable(
               NO_EVENT,
               Consequence.LOG_END_IS_UNREACHABLE,
               FollowUp.NONE);
+      case UNEVEN_COMPACTION ->
+          new KindTable(
+              Verdict.CONSISTENT,
+              KindMeaning.NONE,
+              Lack.NONE,
+              Divergence.NONE,
+              NO_EVENT,
+              Consequence.RECORDS_DEPEND_ON_LEADER,
+              FollowUp.NONE);
       case STALLED_CLEANER ->
           new KindTable(
               Verdict.CONSISTENT,

@@ -21,6 +21,7 @@ import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.compare.finding.PartitionFindings;
 import org.logdiff.analysis.compare.finding.StatementCheck;
 import org.logdiff.analysis.compare.finding.TriedAnswers;
+import org.logdiff.analysis.compare.finding.UnevenCompaction;
 import org.logdiff.analysis.compare.served.KeyComparison;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.Replica;
@@ -65,6 +66,7 @@ public final class PartitionComparison implements AutoCloseable {
    */
   public PartitionDraft run(List<String> refutation) throws IOException {
     PartitionDraft draft = judge(refutation);
+    draft.addFindings(new UnevenCompaction(evidence, draft.findings()).findings(request, walk));
     if (draft.findings().isEmpty()
         && evidence.details().isEmpty()
         && !evidence.suspects().differsBelowStableOffset()

@@ -119,6 +119,23 @@ public final class TopicConfiguration {
         .map(ConfigValue::asBoolean);
   }
 
+  /**
+   * Whether the evidence shows that the topic is not compacted now. Kafka's default counts only
+   * where the topic's own cleanup.policy was taken back, because a broker's file can say compact.
+   */
+  public boolean isShownUncompacted(Optional<Integer> nodeId) {
+    ReplicaConfig now = last(nodeId);
+    return !now.mayBeCompacted()
+        && (now.value(ConfigKey.CLEANUP_POLICY).isKnown() || wasSetToCompact(nodeId));
+  }
+
+  /** Whether a setting shows that the topic is compacted, or once was. */
+  public boolean wasSetToCompact(Optional<Integer> nodeId) {
+    return history(ConfigKey.CLEANUP_POLICY, nodeId).stream()
+        .map(InForce::value)
+        .anyMatch(policy -> policy.isKnown() && policy.asPolicies().contains("compact"));
+  }
+
   /** Whether the metadata reaches back to the topic's creation. */
   public boolean isKnownSinceCreation() {
     return sinceMs != FROM_EVER;

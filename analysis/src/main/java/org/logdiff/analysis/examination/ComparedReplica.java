@@ -57,6 +57,17 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
         .findFirst();
   }
 
+  /** The findings that others have records which compaction has removed from this replica. */
+  public List<Finding> recordsElsewhere() {
+    return partition.findings().stream()
+        .filter(finding -> finding.kind() == FindingKind.UNEVEN_COMPACTION)
+        .filter(
+            finding ->
+                finding.effects().stream()
+                    .anyMatch(effect -> effect.replicas().contains(replica.name())))
+        .toList();
+  }
+
   /** The offsets that look like compaction here, and that the other replicas show to be missing. */
   public List<Entry> missingOffsets() {
     return findings()

@@ -343,6 +343,7 @@ final class FindingActions {
       case TOPIC_ID_MISMATCH -> List.of(MOVE_DIRECTORY_OF_OTHER_TOPIC);
       case STALLED_CLEANER -> List.of(ofStalledCleaner(finding));
       case UNREACHABLE_LOG_END -> List.of(Note.APPEND_RECORD);
+      case UNEVEN_COMPACTION -> List.of(Note.EXPORT_UNCOMPACTED_RECORDS);
       case UNCLEAN_ELECTION -> List.of(Note.ASK_ABOUT_LOST_RECORDS);
       case MISPLACED_GROUP_OFFSETS -> List.of(Note.COMMIT_OFFSETS_AGAIN);
       case SEGMENT_LOST_ON_ALL_REPLICAS -> List.of(Note.RESTORE_SEGMENT_FROM_BACKUP);

@@ -81,7 +81,8 @@ public enum FindingKind {
   FILES_DISAGREE("files-disagree", Severity.WARNING),
   MISPLACED_GROUP_OFFSETS("misplaced-group-offsets", Severity.WARNING),
   SEGMENT_LOST_ON_ALL_REPLICAS("segment-lost-on-all-replicas", Severity.ERROR),
-  UNREACHABLE_LOG_END("unreachable-log-end", Severity.WARNING);
+  UNREACHABLE_LOG_END("unreachable-log-end", Severity.WARNING),
+  UNEVEN_COMPACTION("uneven-compaction", Severity.WARNING);
 
   private final String id;
   private final Severity severity;

@@ -4,12 +4,15 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.Reason;
+import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.plan.Origin;
 import org.logdiff.analysis.plan.Replacement;
 import org.logdiff.analysis.replica.EvidenceKind;
@@ -41,6 +44,11 @@ public final class Export implements Closeable {
   private final boolean isCommitted;
   private final long firstOffset;
 
+  /** Whether a later record of its key makes up for a record that another replica lacks. */
+  private final boolean isCompactedNow;
+
+  private final boolean isPolicyKnown;
+
   private List<Path> alternatives = List.of();
   private Outcomes outcomes;
   private long stableOffset = Long.MAX_VALUE;
@@ -49,6 +57,7 @@ public final class Export implements Closeable {
   private long deletedKeys;
   private long keyless;
   private long compactedElsewhere;
+  private long supersededElsewhere;
 
   private Export(
       ExportRequest request,
@@ -61,6 +70,13 @@ public final class Export implements Closeable {
     this.notes = notes;
     isCommitted = request.isolation() == IsolationLevel.READ_COMMITTED;
     firstOffset = Math.max(request.firstOffset(), given.replica().logStartOffset());
+    // A broker that was stopped has not seen the last change of cleanup.policy.
+    GivenReplica latest =
+        Stream.concat(Stream.of(given), others.stream().map(OtherReplica::given))
+            .max(Comparator.comparingLong(each -> each.metadata().lastRecordMs()))
+            .orElseThrow();
+    isCompactedNow = others.isEmpty() || !latest.isShownUncompacted();
+    isPolicyKnown = others.isEmpty() || latest.config().value(ConfigKey.CLEANUP_POLICY).isKnown();
   }
 
   /**
@@ -208,10 +224,12 @@ public final class Export implements Closeable {
       } else if (theirs == null
           && other.covers(record.offset())
           && other.given().mayBeCompacted()) {
-        if (record.hasKey() && isObsolete(record, other)) {
+        boolean isObsolete = record.hasKey() && isObsolete(record, other);
+        if (isObsolete && isCompactedNow) {
+          supersededElsewhere++;
           return false;
         }
-        isCompactedAway = true;
+        isCompactedAway |= !isObsolete;
       }
     }
     compactedElsewhere += isCompactedAway ? 1 : 0;
@@ -291,6 +309,16 @@ public final class Export implements Closeable {
               "damaged, but its checksum proves what it said",
               false,
               true));
+    }
+    if (supersededElsewhere > 0 && !isPolicyKnown) {
+      notes.add(
+          new NotExamined(
+              null,
+              supersededElsewhere
+                  + (supersededElsewhere == 1 ? " record" : " records")
+                  + " that compaction has removed from another replica",
+              "left out, because the topic may still be compacted. If it is not, add --config cleanup.policy=delete",
+              false));
     }
     notes.addAll(pass.walk().doubts(false));
     notes.addAll(given.segments().contradictions());

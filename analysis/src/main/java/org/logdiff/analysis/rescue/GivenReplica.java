@@ -27,6 +27,7 @@ import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.survey.CompletedTransactions;
@@ -249,6 +250,11 @@ final class GivenReplica implements Closeable {
     return compared;
   }
 
+  /** See {@link ComparedReplica#recordsElsewhere}. */
+  List<Finding> recordsElsewhere() {
+    return compared.map(ComparedReplica::recordsElsewhere).orElse(List.of());
+  }
+
   /** Why no records should be taken from this replica. */
   Optional<String> objection() {
     return compared
@@ -331,9 +337,17 @@ final class GivenReplica implements Closeable {
   }
 
   ReplicaConfig configOf(Optional<TopicHistory> history) {
+    return configuration(history).last(nodeId());
+  }
+
+  /** See {@link TopicConfiguration#isShownUncompacted}. */
+  boolean isShownUncompacted() {
+    return configuration(topicHistory()).isShownUncompacted(nodeId());
+  }
+
+  private TopicConfiguration configuration(Optional<TopicHistory> history) {
     boolean wasCleaned = found.source().logDir().hasCleaned(topic());
-    return TopicConfiguration.of(topic(), cluster.config(), metadata(), history, wasCleaned)
-        .last(nodeId());
+    return TopicConfiguration.of(topic(), cluster.config(), metadata(), history, wasCleaned);
   }
 
   boolean mayBeCompacted() {

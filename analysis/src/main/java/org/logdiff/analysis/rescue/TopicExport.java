@@ -15,6 +15,7 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -30,6 +31,7 @@ public final class TopicExport {
           .thenComparingLong(given -> given.replica().logEndOffset())
           .reversed()
           .thenComparing(given -> given.segments().missingIn(0, Long.MAX_VALUE).isPresent())
+          .thenComparingInt(given -> given.recordsElsewhere().size())
           .thenComparingLong(given -> given.replica().segments().get(0).baseOffset());
 
   private final EvidenceView view;
@@ -113,6 +115,7 @@ public final class TopicExport {
       opened.sort(Comparator.comparing(Opened::given, BEST_FIRST));
       if (opened.size() > 1) {
         compare(partition, opened);
+        opened.sort(Comparator.comparing(Opened::given, BEST_FIRST)); // with what that has found
       }
       best = withoutKnownLoss(opened);
       Optional<String> conflict =
@@ -127,6 +130,7 @@ public final class TopicExport {
                         + ". Compare the replicas with logdiff before you produce the records",
                     true));
       }
+      noteRecordsElsewhere(best);
       for (String why : unreadable) {
         best.notes().add(new NotExamined(null, "another replica, which may have more", why, true));
       }
@@ -146,6 +150,27 @@ public final class TopicExport {
       opened.remove(best);
       for (Opened other : opened) {
         other.given().close();
+      }
+    }
+  }
+
+  /** The replica with most records may be behind, or no replica may have them all. */
+  private void noteRecordsElsewhere(Opened best) {
+    for (Finding finding : best.given().recordsElsewhere()) {
+      OffsetRange offsets = finding.candidateOffsets().get(0);
+      if (!request.isLatestOnly()
+          && offsets.first() <= request.lastOffset()
+          && offsets.last() >= request.firstOffset()) {
+        best.notes()
+            .add(
+                new NotExamined(
+                    null,
+                    "the records that compaction has removed from the exported replica",
+                    finding.summary()
+                        + ". To export them, give only the directory of "
+                        + finding.replica()
+                        + ", and that of the exported replica after --not-on",
+                    true));
       }
     }
   }

@@ -5,6 +5,7 @@ import static org.logdiff.analysis.plan.Provision.PRODUCE_AGAIN;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.Target;
 
 /** The words for what is only to be looked at or found out. */
 record NoteWords(Subject subject) {
@@ -177,6 +178,22 @@ record NoteWords(Subject subject) {
           note(
               "If the records without a key in " + partitions + " matter, export them",
               "The cleaner removes them with its next pass. logdiff export reads them.");
+      case EXPORT_UNCOMPACTED_RECORDS ->
+          new AdviceBuilder(
+                  "Save the records of "
+                      + partitions
+                      + " from "
+                      + broker
+                      + " (logdiff export). Until then, do not rebuild or reassign "
+                      + subject.one("that replica", "those replicas"))
+              .say(
+                  "Read them from its log dir, or from the copy, before retention deletes them. For only the records that another replica lacks, add --not-on and a copy of that replica.",
+                  subject.targets().stream().map(NoteWords::exportOfReplica).toList())
+              .say(
+                  "Consumers also get these records while "
+                      + broker
+                      + " is the leader. The other replicas were compacted as the topic's setting asked, and need no repair for that.")
+              .risk("A record that is produced again comes after the newer records of its key.");
       case COMPACT_SCHEMAS_TOPIC ->
           new AdviceBuilder("Set cleanup.policy=compact on " + subject.topics())
               .say(
@@ -208,5 +225,18 @@ record NoteWords(Subject subject) {
     AdviceBuilder advice = new AdviceBuilder(title);
     List.of(sentences).forEach(advice::say);
     return advice.build();
+  }
+
+  /** Several replicas of a partition can be exported, so the file is named after the broker too. */
+  private static Command exportOfReplica(Target target) {
+    String broker =
+        target
+            .assessment()
+            .replica(target.findings().get(0).replica())
+            .map(replica -> replica.broker().nodeId())
+            .map(id -> "-broker" + id)
+            .orElse("");
+    return ClusterWords.export(target)
+        .and("--out " + Shell.path(target.partition() + broker + ".jsonl"));
   }
 }

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Consequence;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionReport;
@@ -23,9 +25,17 @@ public final class CoverageLines {
 
   /** A verdict that holds only because known findings were left out is not called consistent. */
   public static String verdict(Verdict verdict, List<PartitionReport> partitions) {
-    if (verdict != Verdict.CONSISTENT
-        || partitions.stream().allMatch(partition -> partition.findingsKnown() == 0)) {
+    if (verdict != Verdict.CONSISTENT) {
       return Phrases.name(verdict);
+    }
+    if (partitions.stream().allMatch(partition -> partition.findingsKnown() == 0)) {
+      // The word must not contradict the warning that follows it.
+      return partitions.stream()
+              .flatMap(partition -> partition.findings().stream())
+              .anyMatch(
+                  each -> KindTable.of(each).consequence() == Consequence.RECORDS_DEPEND_ON_LEADER)
+          ? "no errors"
+          : Phrases.name(verdict);
     }
     return partitions.stream().allMatch(partition -> partition.findings().isEmpty())
         ? "no new findings"

@@ -86,6 +86,8 @@ final class FindingsOfKind implements Cause {
                   + who
                   + " as a follower would destroy records that may have been committed.";
           case RECORDS_DIFFER -> "The replicas hold different records at the same offsets.";
+          case RECORDS_DEPEND_ON_LEADER ->
+              "Consumers get different records, depending on the leader.";
           case GROUPS_LOSE_OFFSETS ->
               "Consumer groups lose their offsets once the brokers have restarted.";
           case LOG_END_IS_UNREACHABLE -> "Consumers may never reach the log end.";
