@@ -90,6 +90,6 @@ class ImpactsInReportsTest {
     Path page = place.resolve("report.html");
     Path json = place.resolve("evidence.json");
     SlimRuns.Run run = SlimRuns.run(BROKERS, PARTITION, options, "--report", page, "--json", json);
-    return List.of(run.out(), Files.readString(page), Files.readString(json));
+    return List.of(run.out(), PageSource.read(page), Files.readString(json));
   }
 }

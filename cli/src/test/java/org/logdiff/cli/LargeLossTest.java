@@ -19,6 +19,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -67,6 +68,39 @@ class LargeLossTest {
     JsonNode whole = incident(1, "--threads", 4);
     assertEquals(whole.get("losses"), limited.get("losses"));
     assertEquals(whole.get("plan"), limited.get("plan"));
+  }
+
+  @Test
+  void theFirstLineNamesBothWrongBrokers() throws IOException {
+    append(3, 4 * LOST, "late");
+    for (int node = 1; node <= 3; node++) {
+      append(node, 4 * LOST + 2, "last");
+    }
+    Path page = results.resolve("page.html");
+    String text = run(1, cluster, "--report", page);
+    String html = Files.readString(page);
+    for (String headline :
+        List.of(
+            text.substring(0, text.indexOf("\n\n")),
+            html.substring(html.indexOf("<header"), html.indexOf("</header>")))) {
+      String words = headline.replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
+      assertTrue(words.contains("broker 2") && words.contains("broker 3"), words);
+    }
+  }
+
+  /** The deleted values fill the first third of the offsets. */
+  @Test
+  void theFigureMarksEveryKey() throws IOException {
+    Path page = results.resolve("page.html");
+    run(1, cluster, "--report", page);
+    assertEquals(
+        100.0 / 3,
+        Pattern.compile("class=\"accused\" x=\"[\\d.]+%\" width=\"([\\d.]+)%")
+            .matcher(Files.readString(page))
+            .results()
+            .mapToDouble(mark -> Double.parseDouble(mark.group(1)))
+            .sum(),
+        1);
   }
 
   @Test

@@ -35,7 +35,7 @@ class PageOptionsTest {
   void bothAreWrittenBesideTheText() throws IOException {
     TestConsole test = compare(1, "lost-tombstone", "--report", report, "--remedy-script", script);
     assertTrue(test.out().contains("error: lost-tombstone"), test.out());
-    String page = Files.readString(report);
+    String page = PageSource.read(report);
     assertTrue(page.startsWith("<!DOCTYPE html>"));
     assertTrue(page.contains("<h1>foo-0: INCONSISTENT. "));
     assertTrue(page.contains("<figure>"));
@@ -48,7 +48,7 @@ class PageOptionsTest {
   @Test
   void keysAndValuesIfTheyAreAskedFor() throws IOException {
     compare(1, "lost-tombstone", "--report", report, "--show-keys", "--show-values");
-    String page = Files.readString(report);
+    String page = PageSource.read(report);
     assertTrue(page.contains("&quot;user-17&quot; (7 bytes)"));
     assertFalse(page.contains("The header alone"));
   }
@@ -57,7 +57,7 @@ class PageOptionsTest {
   void aRedactedPageTellsNoTopicAndNoHashThatCanBeGuessed() throws IOException {
     Path salt = Files.writeString(folder.resolve("salt"), "a secret of this test");
     compare(1, "lost-abort-marker-tv2-killed", "--report", report, "--manifest");
-    String open = Files.readString(report);
+    String open = PageSource.read(report);
     compare(
         1,
         "lost-abort-marker-tv2-killed",
@@ -67,7 +67,7 @@ class PageOptionsTest {
         "--redact",
         salt,
         "--redact-topics");
-    String redacted = Files.readString(report);
+    String redacted = PageSource.read(report);
     assertTrue(open.matches("(?s).*\\bfoo\\b.*"));
     assertFalse(redacted.matches("(?s).*\\bfoo\\b.*"));
     List<String> hashes =
@@ -83,12 +83,12 @@ class PageOptionsTest {
   @Test
   void whatIsKnownIsCountedAndNotTold() throws IOException {
     compare(1, "lost-tombstone", "--report", report);
-    String page = Files.readString(report);
+    String page = PageSource.read(report);
     String fingerprint =
         page.replaceAll("(?s).*<dt>fingerprint</dt><dd>([0-9a-f]{24})</dd>.*", "$1");
     Path known = Files.writeString(folder.resolve("known"), fingerprint + "\n");
     compare(0, "lost-tombstone", "--report", report, "--remedy-script", script, "--known", known);
-    page = Files.readString(report);
+    page = PageSource.read(report);
     assertTrue(page.contains("1 known finding is not shown."));
     assertTrue(page.contains("No findings except 1 known one."));
     assertFalse(page.contains("<article"));

@@ -37,7 +37,7 @@ public final class UsagePage {
   public UsagePage(UsageReport report, KeyDisclosure keys, BrokerNames names, Appendable out) {
     this.report = report;
     words = new UsageWords(report, new Printable(true), keys);
-    html = new HtmlWriter(out, names);
+    html = new HtmlWriter(out, names).keepingWordsWhole();
   }
 
   public void render() throws IOException {

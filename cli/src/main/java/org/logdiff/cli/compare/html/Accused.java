@@ -1,57 +1,84 @@
 package org.logdiff.cli.compare.html;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.PartitionOutline;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Picture.Cell;
 
 /**
- * What a replica still has, or has otherwise, because of a finding that is laid to it: the value of
- * a deleted key, the data of an aborted transaction.
- *
- * @param byReplica ranges of offsets, ascending
+ * The columns of the figure in which a replica has a record that a finding calls wrong, such as the
+ * value of a deleted key or the data of an aborted transaction.
  */
-record Accused(Map<String, List<OffsetRange>> byReplica) {
-  private static final int MOST_RANGES = 50;
+final class Accused {
+  private final OffsetRange offsets;
+  private final long offsetsPerCell;
+  private final Map<String, BitSet> columns = new HashMap<>();
 
-  static Accused of(List<Finding> findings) {
-    Map<String, List<OffsetRange>> byReplica = new HashMap<>();
+  /**
+   * @param findings all of the partition. The keys of which one is the example count too
+   */
+  Accused(PartitionOutline outline, List<Finding> findings) {
+    offsets = outline.offsets();
+    offsetsPerCell = outline.offsetsPerCell();
     for (Finding finding : findings) {
-      Picture picture = finding.picture();
-      int column =
-          picture == null || finding.replica() == null
-              ? -1
-              : picture.replicas().indexOf(finding.replica());
-      if (column < 0) {
-        continue;
-      }
-      List<OffsetRange> ranges =
-          byReplica.computeIfAbsent(finding.replica(), replica -> new ArrayList<>());
-      for (Picture.Row row : picture.rows()) {
-        if (isOdd(row.cells(), column) && !ranges.contains(row.offsets())) {
-          ranges.add(row.offsets());
-        }
+      if (finding.replica() != null) {
+        add(finding, columns.computeIfAbsent(finding.replica(), replica -> new BitSet()));
       }
     }
-    byReplica.replaceAll((replica, ranges) -> ranges.stream().limit(MOST_RANGES).toList());
-    return new Accused(byReplica);
   }
 
-  private static boolean isOdd(List<Cell> cells, int column) {
-    Cell own = cells.get(column);
+  private void add(Finding finding, BitSet own) {
+    Picture picture = finding.picture();
+    int replica = picture == null ? -1 : picture.replicas().indexOf(finding.replica());
+    if (replica >= 0) {
+      picture.rows().stream()
+          .filter(row -> isOdd(row.cells(), replica))
+          .forEach(row -> mark(own, row.offsets().first(), row.offsets().last()));
+    }
+    for (FurtherKeys.Member member : FurtherKeys.of(finding)) {
+      mark(own, member.valueOffset(), member.valueOffset());
+    }
+  }
+
+  private static boolean isOdd(List<Cell> cells, int replica) {
+    Cell own = cells.get(replica);
     return own == Cell.DIFFERENT || own == Cell.PRESENT && new TreeSet<>(cells).size() > 1;
   }
 
+  private void mark(BitSet own, long first, long last) {
+    if (first <= offsets.last() && last >= offsets.first()) {
+      own.set(column(Math.max(first, offsets.first())), column(Math.min(last, offsets.last())) + 1);
+    }
+  }
+
+  private int column(long offset) {
+    return (int) ((offset - offsets.first()) / offsetsPerCell);
+  }
+
+  /** The offsets of each run of adjacent columns, ascending. */
   List<OffsetRange> of(String replica) {
-    return byReplica.getOrDefault(replica, List.of());
+    BitSet own = columns.getOrDefault(replica, new BitSet());
+    List<OffsetRange> ranges = new ArrayList<>();
+    for (int from = own.nextSetBit(0); from >= 0; ) {
+      int end = own.nextClearBit(from);
+      ranges.add(
+          new OffsetRange(
+              offsets.first() + from * offsetsPerCell,
+              offsets.first() + Math.min(offsets.count(), end * offsetsPerCell) - 1));
+      from = own.nextSetBit(end);
+    }
+    return ranges;
   }
 
   boolean isEmpty() {
-    return byReplica.values().stream().allMatch(List::isEmpty);
+    return columns.values().stream().allMatch(BitSet::isEmpty);
   }
 }

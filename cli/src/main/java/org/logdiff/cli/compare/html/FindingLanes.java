@@ -16,8 +16,10 @@ final class FindingLanes {
 
   private final HtmlWriter html;
   private final Scale scale;
+  private final Legend legend;
 
-  FindingLanes(HtmlWriter html, Scale scale) {
+  FindingLanes(HtmlWriter html, Scale scale, Legend legend) {
+    this.legend = legend;
     this.html = html;
     this.scale = scale;
   }
@@ -74,7 +76,7 @@ final class FindingLanes {
       html.empty(
           "rect",
           "class",
-          isRuledOut ? "candidate unlikely" : "candidate",
+          legend.use(isRuledOut ? Mark.UNLIKELY : Mark.CANDIDATE),
           "x",
           scale.left(range.first()),
           "width",

@@ -73,7 +73,7 @@ public final class HtmlReport {
   public void render(Result<ComparisonReport> result, List<SessionJson.Note> notes, Appendable out)
       throws IOException {
     ComparisonReport report = result.report();
-    HtmlWriter html = new HtmlWriter(out, brokerNames);
+    HtmlWriter html = new HtmlWriter(out, brokerNames).keepingWordsWhole();
     html.doctype();
     html.begin("html", "lang", "en");
     PageHead.write(

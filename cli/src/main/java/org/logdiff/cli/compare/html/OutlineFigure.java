@@ -5,16 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionOutline;
-import org.logdiff.analysis.report.PartitionOutline.Cell;
 import org.logdiff.analysis.report.PartitionOutline.ReplicaOutline;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
-import org.logdiff.analysis.report.TouchedTransaction.Outcome;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.text.Phrases;
 
@@ -36,7 +33,7 @@ final class OutlineFigure {
     this.shown = shown;
     this.outline = partition.outline();
     this.scale = new Scale(outline.offsets());
-    this.accused = Accused.of(shown.findings());
+    this.accused = new Accused(outline, partition.findings());
   }
 
   void draw() throws IOException {
@@ -49,7 +46,8 @@ final class OutlineFigure {
             .distinct()
             .limit(MOST_GUIDES)
             .toList();
-    ReplicaTrack track = new ReplicaTrack(html, outline, scale, marked);
+    Legend legend = new Legend();
+    ReplicaTrack track = new ReplicaTrack(html, outline, scale, marked, legend);
     Map<String, ReplicaSummary> summaries =
         partition.replicas().stream()
             .collect(Collectors.toMap(ReplicaSummary::name, Function.identity(), (a, b) -> a));
@@ -59,9 +57,9 @@ final class OutlineFigure {
       track.draw(replica, summary, accused.of(replica.name()));
     }
     axis();
-    new TransactionLanes(html, scale).draw(partition.transactions());
-    new FindingLanes(html, scale).draw(shown.findings(), shown.numbers());
-    legend();
+    new TransactionLanes(html, scale, legend).draw(partition.transactions());
+    new FindingLanes(html, scale, legend).draw(shown.findings(), shown.numbers());
+    caption(legend);
     html.endLine();
   }
 
@@ -134,7 +132,7 @@ final class OutlineFigure {
     html.endLine();
   }
 
-  private void legend() throws IOException {
+  private void caption(Legend legend) throws IOException {
     html.begin("figcaption");
     html.text(
         outline.offsetsPerCell() == 1
@@ -142,75 +140,7 @@ final class OutlineFigure {
             : "Each column stands for "
                 + outline.offsetsPerCell()
                 + " offsets. Its height is the share of them that still have a record.");
-    html.begin("ul", "class", "legend");
-    if (outline.replicas().stream().anyMatch(replica -> replica.segments().size() > 1)) {
-      entry("segment", "segment");
-    }
-    entry("segment active", "active segment");
-    if (outline.offsetsPerCell() > 1) {
-      entry("data", "records");
-    } else {
-      entry("data", outline.tellsTombstones() ? "record" : "record or tombstone", Cell::records);
-      entry("tombstone", "tombstone", Cell::tombstones);
-      entry("commit", "COMMIT marker", Cell::commits);
-      entry("abort", "ABORT marker", Cell::aborts);
-      entry("control", "other control record", Cell::otherControls);
-      entry("emptied", "empty batch", Cell::emptied);
-    }
-    entry("hidden", "unreadable", Cell::hidden);
-    if (partition.replicas().stream().anyMatch(replica -> replica.cleanedTo() != null)) {
-      entry("cleaned", "compacted up to here");
-    }
-    if (partition.replicas().stream().anyMatch(ReplicaTrack::isHeldUp)) {
-      entry("stable", "last stable offset");
-    }
-    if (!accused.isEmpty()) {
-      entry("accused", "differs from the other replicas");
-    }
-    entry("transaction committed", "committed", Outcome.COMMITTED);
-    entry("transaction aborted", "aborted", Outcome.ABORTED);
-    entry("transaction unproven", "ended, outcome unknown", Outcome.UNPROVEN);
-    entry("transaction open", "open", Outcome.OPEN);
-    html.end().endLine();
-  }
-
-  /** Only what is in the picture. */
-  private void entry(String shape, String name, ToLongFunction<Cell> number) throws IOException {
-    if (outline.replicas().stream()
-        .flatMap(replica -> replica.cells().stream())
-        .anyMatch(cell -> number.applyAsLong(cell) > 0)) {
-      entry(shape, name);
-    }
-  }
-
-  private void entry(String shape, String name, Outcome outcome) throws IOException {
-    if (partition.transactions().listed().stream().anyMatch(t -> t.outcome() == outcome)) {
-      entry(shape, name);
-    }
-  }
-
-  private void entry(String shape, String name) throws IOException {
-    html.begin("li");
-    html.begin("svg", "width", 16, "height", 14, "aria-hidden", "true");
-    int height =
-        switch (shape.split(" ")[0]) {
-          case "emptied", "transaction" -> 6;
-          case "cleaned" -> 4;
-          default -> 12;
-        };
-    if (shape.equals("stable")) {
-      html.empty("line", "class", shape, "x1", 8, "x2", 8, "y1", 0, "y2", 14);
-    } else {
-      html.empty("rect", "class", shape, "x", 1, "y", 13 - height, "width", 14, "height", height);
-    }
-    if (shape.equals("tombstone")) {
-      html.empty("line", "class", "cross", "x1", 1, "x2", 15, "y1", 1, "y2", 13);
-      html.empty("line", "class", "cross", "x1", 1, "x2", 15, "y1", 13, "y2", 1);
-    }
-    if (shape.equals("commit") || shape.equals("abort")) {
-      String letter = shape.equals("commit") ? "C" : "A";
-      html.element("text", letter, "class", "letter " + shape, "x", 8, "y", 11);
-    }
-    html.end().text(" " + name).end();
+    legend.write(html, outline);
+    html.endLine();
   }
 }

@@ -31,11 +31,14 @@ final class ReplicaTrack {
   private final PartitionOutline outline;
   private final Scale scale;
   private final List<Long> marked;
+  private final Legend legend;
 
   /**
    * @param marked offsets through which a line goes, across all tracks
    */
-  ReplicaTrack(HtmlWriter html, PartitionOutline outline, Scale scale, List<Long> marked) {
+  ReplicaTrack(
+      HtmlWriter html, PartitionOutline outline, Scale scale, List<Long> marked, Legend legend) {
+    this.legend = legend;
     this.html = html;
     this.outline = outline;
     this.scale = scale;
@@ -69,7 +72,7 @@ final class ReplicaTrack {
         "what " + replica.name() + " holds by offset");
     for (long offset : marked) {
       String x = Scale.percent(scale.middle(offset));
-      html.empty("line", "class", "guide", "x1", x, "x2", x, "y1", 0, "y2", HEIGHT);
+      html.empty("line", "class", legend.use(Mark.GUIDE), "x1", x, "x2", x, "y1", 0, "y2", HEIGHT);
     }
     for (SegmentOutline segment : replica.segments()) {
       segment(segment);
@@ -79,11 +82,22 @@ final class ReplicaTrack {
       cell(replica.cells().get(i), outline.offsets().first() + i * outline.offsetsPerCell());
     }
     for (OffsetRange range : accused) {
-      rect("accused", range.first(), range.last() + 1, CELL_HEIGHT);
+      rect(Mark.ACCUSED, range.first(), range.last() + 1, CELL_HEIGHT);
     }
     if (isHeldUp(summary)) {
       String x = scale.left(summary.lastStableOffset());
-      html.empty("line", "class", "stable", "x1", x, "x2", x, "y1", CELL_TOP - 3, "y2", HEIGHT);
+      html.empty(
+          "line",
+          "class",
+          legend.use(Mark.STABLE),
+          "x1",
+          x,
+          "x2",
+          x,
+          "y1",
+          CELL_TOP - 3,
+          "y2",
+          HEIGHT);
     }
     cleaned(summary);
     html.endLine();
@@ -96,7 +110,7 @@ final class ReplicaTrack {
     html.empty(
         "rect",
         "class",
-        segment.isActive() ? "segment active" : "segment",
+        legend.use(segment.isActive() ? Mark.ACTIVE_SEGMENT : Mark.SEGMENT),
         "x",
         scale.left(segment.baseOffset()),
         "width",
@@ -126,18 +140,18 @@ final class ReplicaTrack {
   private void cell(Cell cell, long first) throws IOException {
     long end = Math.min(outline.offsets().last() + 1, first + outline.offsetsPerCell());
     if (cell.hidden() > 0) {
-      rect("hidden", first, end, CELL_HEIGHT);
+      rect(Mark.HIDDEN, first, end, CELL_HEIGHT);
     } else if (outline.offsetsPerCell() > 1) {
       many(cell, first, end);
     } else if (cell.commits() + cell.aborts() + cell.otherControls() > 0) {
       marker(cell, first, end);
     } else if (cell.tombstones() > 0) {
-      rect("tombstone", first, end, CELL_HEIGHT);
+      rect(Mark.TOMBSTONE, first, end, CELL_HEIGHT);
       cross(first, end);
     } else if (cell.records() > 0) {
-      rect("data", first, end, CELL_HEIGHT);
+      rect(Mark.DATA, first, end, CELL_HEIGHT);
     } else if (cell.emptied() > 0) {
-      rect("emptied", first, end, CELL_HEIGHT / 3);
+      rect(Mark.EMPTIED, first, end, CELL_HEIGHT / 3);
     }
   }
 
@@ -145,13 +159,14 @@ final class ReplicaTrack {
   private void many(Cell cell, long first, long end) throws IOException {
     long present = Math.min(end - first, cell.present());
     if (present > 0) {
-      rect("data", first, end, Math.max(1, (int) (CELL_HEIGHT * present / (end - first))));
+      rect(Mark.DATA, first, end, Math.max(1, (int) (CELL_HEIGHT * present / (end - first))));
     }
   }
 
   private void marker(Cell cell, long first, long end) throws IOException {
-    String kind = cell.commits() > 0 ? "commit" : cell.aborts() > 0 ? "abort" : "control";
-    rect(kind, first, end, CELL_HEIGHT);
+    Mark mark = cell.commits() > 0 ? Mark.COMMIT : cell.aborts() > 0 ? Mark.ABORT : Mark.CONTROL;
+    String kind = mark.classes();
+    rect(mark, first, end, CELL_HEIGHT);
     if (outline.offsets().count() <= MOST_LETTERED) {
       html.element(
           "text",
@@ -172,11 +187,11 @@ final class ReplicaTrack {
     html.empty("line", "class", "cross", "x1", left, "x2", right, "y1", BASE, "y2", CELL_TOP);
   }
 
-  private void rect(String kind, long first, long end, int height) throws IOException {
+  private void rect(Mark mark, long first, long end, int height) throws IOException {
     html.empty(
         "rect",
         "class",
-        kind,
+        legend.use(mark),
         "x",
         scale.left(first),
         "width",
@@ -194,7 +209,7 @@ final class ReplicaTrack {
     html.empty(
         "rect",
         "class",
-        "cleaned",
+        legend.use(Mark.CLEANED),
         "x",
         "0%",
         "width",

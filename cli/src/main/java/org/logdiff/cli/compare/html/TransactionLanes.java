@@ -2,7 +2,6 @@ package org.logdiff.cli.compare.html;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import org.logdiff.analysis.report.TouchedTransaction;
 import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.cli.output.html.HtmlWriter;
@@ -15,8 +14,10 @@ final class TransactionLanes {
 
   private final HtmlWriter html;
   private final Scale scale;
+  private final Legend legend;
 
-  TransactionLanes(HtmlWriter html, Scale scale) {
+  TransactionLanes(HtmlWriter html, Scale scale, Legend legend) {
+    this.legend = legend;
     this.html = html;
     this.scale = scale;
   }
@@ -81,11 +82,17 @@ final class TransactionLanes {
         isAtRight ? "100%" : scale.left(first),
         "y",
         y - 3);
-    String outcome = transaction.outcome().name().toLowerCase(Locale.ROOT);
+    Mark mark =
+        switch (transaction.outcome()) {
+          case COMMITTED -> Mark.COMMITTED;
+          case ABORTED -> Mark.ABORTED;
+          case UNPROVEN -> Mark.UNPROVEN;
+          case OPEN -> Mark.OPEN;
+        };
     html.empty(
         "rect",
         "class",
-        "transaction " + outcome,
+        legend.use(mark),
         "x",
         scale.left(first),
         "width",
@@ -99,7 +106,18 @@ final class TransactionLanes {
       int middle = y + BAR_HEIGHT / 2;
       html.empty(
           "line", "class", "reach", "x1", scale.left(end), "x2", x, "y1", middle, "y2", middle);
-      html.empty("line", "class", "stop", "x1", x, "x2", x, "y1", y - 2, "y2", y + BAR_HEIGHT);
+      html.empty(
+          "line",
+          "class",
+          legend.use(Mark.END),
+          "x1",
+          x,
+          "x2",
+          x,
+          "y1",
+          y - 2,
+          "y2",
+          y + BAR_HEIGHT);
     }
   }
 }

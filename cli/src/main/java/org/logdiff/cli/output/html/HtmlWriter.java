@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.cli.console.Printable;
@@ -23,16 +24,31 @@ public final class HtmlWriter {
   /** What could end a style element, or begin something else in it. */
   private static final Pattern MARKUP = Pattern.compile("[<&]");
 
+  private static final Pattern WORD = Pattern.compile("\\S+");
+
+  /** A word of more characters may not fit into a line or a table's cell on a phone. */
+  private static final int LONGEST_UNBROKEN = 24;
+
   private final Appendable out;
   private final Printable printable = new Printable(true);
   private final BrokerMentions brokers;
   private final BrokerNames names;
   private final Deque<String> open = new ArrayDeque<>();
+  private boolean keepsWordsWhole;
 
   public HtmlWriter(Appendable out, BrokerNames names) {
     this.out = out;
     this.names = names;
     brokers = new BrokerMentions(names);
+  }
+
+  /**
+   * Keeps options, names and dates on one line. Browsers break a line after any hyphen, and no
+   * style turns that off for running text, so each such word gets an element of its own.
+   */
+  public HtmlWriter keepingWordsWhole() {
+    keepsWordsWhole = true;
+    return this;
   }
 
   public BrokerNames brokerNames() {
@@ -106,7 +122,21 @@ public final class HtmlWriter {
   }
 
   public HtmlWriter text(String text) throws IOException {
-    escape(printable.text(text));
+    String shown = printable.text(text);
+    int done = 0;
+    if (keepsWordsWhole && !open.contains("svg") && !open.contains("head")) {
+      for (Matcher word = WORD.matcher(shown); word.find(); ) {
+        boolean isLong = word.group().length() > LONGEST_UNBROKEN;
+        if (isLong || (word.group().length() > 1 && word.group().contains("-"))) {
+          escape(shown.substring(done, word.start()));
+          begin("span", "class", isLong ? "long" : "word");
+          escape(word.group());
+          end();
+          done = word.end();
+        }
+      }
+    }
+    escape(shown.substring(done));
     return this;
   }
 

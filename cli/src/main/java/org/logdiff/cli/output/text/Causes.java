@@ -60,7 +60,12 @@ public final class Causes {
 
   /** Of the most urgent cause, with a space before it; empty if it has none. */
   public String consequence() {
-    return causes.stream().findFirst().flatMap(Cause::consequence).map(" "::concat).orElse("");
+    if (causes.isEmpty()) {
+      return "";
+    }
+    Cause first = causes.get(0);
+    return first.consequence().map(" "::concat).orElse("")
+        + (first instanceof MissedRecords missed ? missed.otherBrokers(causes) : "");
   }
 
   boolean isInOnePartition() {

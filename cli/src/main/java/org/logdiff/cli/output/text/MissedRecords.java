@@ -37,6 +37,7 @@ final class MissedRecords implements Cause {
   private static final String ANY_MARKER_NAME = "transaction marker";
 
   private static final int SYMPTOMS_SHOWN = 3;
+  private static final int BROKERS_SHOWN = 3;
 
   private final List<PlacedFinding> findings;
   private final String broker;
@@ -105,6 +106,53 @@ final class MissedRecords implements Cause {
 
   @Override
   public Optional<String> consequence() {
+    return consequence(broker);
+  }
+
+  /**
+   * Sentences about the other wrong brokers, each with a space before it, for a first line that
+   * would otherwise name this broker as the only one.
+   */
+  String otherBrokers(List<Cause> causes) {
+    if (consequence("").equals(consequence())) {
+      return ""; // it names no broker
+    }
+    List<String> alike =
+        causes.stream()
+            .filter(MissedRecords.class::isInstance)
+            .map(MissedRecords.class::cast)
+            .filter(other -> !other.broker.equals(broker))
+            .filter(other -> other.consequence(broker).equals(consequence()))
+            .map(other -> other.broker)
+            .distinct()
+            .sorted()
+            .toList();
+    StringBuilder sentences =
+        new StringBuilder(
+            alike.isEmpty()
+                ? ""
+                : " The same applies to " + Words.some(alike, BROKERS_SHOWN) + ".");
+    List<Assessment> all =
+        assessmentsOf(causes.stream().flatMap(cause -> cause.findings().stream()).toList());
+    List<String> named = new ArrayList<>(alike);
+    named.add(broker);
+    for (ReplicaState state : List.of(ReplicaState.WRONG, ReplicaState.PROBABLY_WRONG)) {
+      List<String> names = names(all, state);
+      names.removeAll(named);
+      named.addAll(names);
+      if (!names.isEmpty()) {
+        sentences.append(
+            " %s%s %s too."
+                .formatted(
+                    Words.some(names, BROKERS_SHOWN),
+                    are(names),
+                    state == ReplicaState.WRONG ? "wrong" : "probably wrong"));
+      }
+    }
+    return sentences.toString();
+  }
+
+  private Optional<String> consequence(String broker) {
     String probably = isOnlyProbable ? "probably " : "";
     if (meaning != KindMeaning.MISSED) {
       return Optional.of(
@@ -471,6 +519,10 @@ final class MissedRecords implements Cause {
   }
 
   private List<Assessment> assessments() {
+    return assessmentsOf(findings);
+  }
+
+  private static List<Assessment> assessmentsOf(List<PlacedFinding> findings) {
     return findings.stream()
         .map(PlacedFinding::assessment)
         .filter(Objects::nonNull)

@@ -1,6 +1,8 @@
 package org.logdiff.cli.compare.html;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.logdiff.analysis.report.PartitionOutline;
+import org.logdiff.analysis.report.OffsetRange;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ class AccusedTest {
                 FindingKind.DISPUTED_VALUE, "0".repeat(24), null, "the replicas disagree")
             .picture(new Picture(List.of("broker 1", "broker 2"), List.of()))
             .build();
-    assertEquals(Map.of(), Accused.of(List.of(disputed)).byReplica());
+    PartitionOutline outline = new PartitionOutline(new OffsetRange(0, 9), 1, true, List.of());
+    assertTrue(new Accused(outline, List.of(disputed)).isEmpty());
   }
 }

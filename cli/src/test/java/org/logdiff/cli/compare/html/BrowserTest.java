@@ -87,6 +87,34 @@ class BrowserTest {
       })()
       """;
 
+  /** Words that lie on two lines, although they are short enough for a phone's line. */
+  private static final String BROKEN_WORDS =
+      """
+      (() => {
+        const found = [], range = document.createRange();
+        const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+        for (let count = 0; texts.nextNode() && count < 3000; count++) {
+          for (const word of texts.currentNode.data.matchAll(/(?<!\\S)[!-~]{2,24}(?!\\S)/g)) {
+            range.setStart(texts.currentNode, word.index);
+            range.setEnd(texts.currentNode, word.index + word[0].length);
+            if (new Set([...range.getClientRects()].filter(r => r.width > 0).map(r => r.top)).size > 1)
+              found.push(word[0] + ' in ' + texts.currentNode.parentNode.tagName);
+          }
+        }
+        return found.slice(0, 10).join('; ');
+      })()
+      """;
+
+  /** The classes of shapes that a figure has and its legend lacks. */
+  private static final String UNEXPLAINED_MARKS =
+      """
+      [...document.querySelectorAll('figure')].flatMap(figure => {
+        const marks = where => [...figure.querySelectorAll(where + ' :is(rect, line)')]
+            .map(shape => shape.getAttribute('class'));
+        return marks('svg.track').filter(m => m != 'baseline' && !marks('.legend').includes(m));
+      }).join('; ')
+      """;
+
   @TempDir static Path temporary;
   private Chromium browser;
   private final Map<String, Path> pages = new LinkedHashMap<>();
@@ -150,6 +178,8 @@ class BrowserTest {
     assertEquals("", browser.evaluate(OVERFLOWS).textValue());
     assertEquals("", browser.evaluate(OVERLAPS).textValue());
     assertEquals("", browser.evaluate(UPON_EACH_OTHER).textValue());
+    assertEquals("", browser.evaluate(BROKEN_WORDS).textValue());
+    assertEquals("", browser.evaluate(UNEXPLAINED_MARKS).textValue());
   }
 
   @ParameterizedTest

@@ -26,6 +26,7 @@ import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.Golden;
+import org.logdiff.cli.PageSource;
 import org.logdiff.cli.output.text.EffectLines;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.samples.Samples;
@@ -255,7 +256,8 @@ class HtmlReportTest {
   /** The picture and the timeline of a sample, element by element. */
   @Test
   void goldenPieces() throws Exception {
-    String page = Pages.of(Pages.ofSample("lost-abort-marker-tv2-killed", false), false);
+    String page =
+        PageSource.of(Pages.of(Pages.ofSample("lost-abort-marker-tv2-killed", false), false));
     String figure = page.substring(page.indexOf("<figure>"), page.indexOf("</figure>"));
     Golden.check("html/lost-abort-marker-figure.html", figure.replace("><", ">\n<") + "\n");
     String remedy = page.substring(page.indexOf("<h2>What to do"), page.indexOf("</section>"));

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.cli.PageSource;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.output.key.KeyDigest;
@@ -338,7 +339,7 @@ class DecodingCommandsTest {
         text,
         "Key: " + KEY + " (9 bytes, Avro, schema id 3)",
         "Key: " + KEY + " (4 bytes, Avro, schema GUID ");
-    String html = Files.readString(page).replace("&quot;", "\"");
+    String html = PageSource.read(page).replace("&quot;", "\"");
     assertHas(
         html,
         "Key: " + KEY + " (9 bytes",
@@ -418,7 +419,7 @@ class DecodingCommandsTest {
     for (String shown : List.of("--color=never", "--show-keys", "--show-values")) {
       String all =
           out(1, cluster, "-p", "orders-0", "--verbose", "--report", page, shown)
-              + Files.readString(page)
+              + PageSource.read(page)
               + out(0, "key", "/\"eu\"/", cluster, "-t", "orders", shown)
               + out(0, "inspect", cluster, "-p", "orders-0", "--grep", "DE", shown)
               + out(0, "inspect", cluster, "-p", "orders-0", "--long", shown)
