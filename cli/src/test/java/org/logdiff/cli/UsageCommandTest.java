@@ -311,6 +311,16 @@ class UsageCommandTest {
   }
 
   @Test
+  void compactionIsNotClearedWithoutReadingItsRecords() throws IOException {
+    ManyFindingsTest.write(scratch.resolve("small"), "foo-0", 3);
+    Object logDir = scratch.resolve("small/kafka2");
+    String compact = "--config=cleanup.policy=compact";
+    String said = LargeLossTest.run(0, "usage", logDir, compact).replaceAll("\\s+", " ");
+    assertTrue(said.contains("were not read, so it is unknown what compaction could free"), said);
+    assertFalse(LargeLossTest.run(0, "usage", logDir, compact, "--deep").contains("not read"));
+  }
+
+  @Test
   void eachLogDirIsNamedWithItsBytes() throws IOException {
     Path sample = Path.of("samples", "starts", "abandoned-future");
     String logDirs = sample.resolve("kafka2") + "," + sample.resolve("kafka2-disk2");
@@ -318,7 +328,8 @@ class UsageCommandTest {
       TestConsole test = TestConsole.pipe();
       Program.run(test.console, "usage", logDirs, form);
       assertTrue(
-          test.out().matches("(?s).*(kafka2-disk2 holds \\d|log_dir=\"[^\"]*kafka2-disk2\").*"),
+          PageSource.of(test.out())
+              .matches("(?s).*(kafka2-disk2 holds \\d|log_dir=\"[^\"]*kafka2-disk2\").*"),
           test.out());
     }
   }

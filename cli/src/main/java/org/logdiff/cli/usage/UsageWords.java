@@ -179,6 +179,7 @@ public final class UsageWords {
     }
     long due = report.sum(directory -> directory.expiry().map(Expiry::dueBytes).orElse(0L));
     String why;
+    String unread = "";
     if (report.reasons().stream().anyMatch(reason -> !reason.obstacle().kind().isOrdinary())) {
       why = "no change is known to free these bytes without deleting records that may be needed";
     } else if (report.sum(DirectoryUsage::excessBytes) > 0) {
@@ -190,13 +191,21 @@ public final class UsageWords {
     } else if (report.topics().stream().allMatch(Topic::isExcessKnown)) {
       why = "the topics' settings keep all of these records";
     } else {
-      why = "nothing has expired, and nothing unusual holds compaction back";
+      why =
+          "nothing has expired, and the settings and batch headers show no obstacle to compaction";
+      unread =
+          " The records of compacted topics were not "
+              + (report.isDeep() ? "all read" : "read")
+              + ", so it is unknown what compaction could free"
+              + (report.isDeep() ? "." : ": add --deep.");
     }
     return Optional.of(
         "There is no step, because "
             + (report.assumed().isEmpty() ? "" : "under the assumed settings ")
             + why
-            + ". For more room, enlarge the volume, move replicas to other disks or brokers, or lower the retention of a topic whose older records nobody needs.");
+            + "."
+            + unread
+            + " For more room, enlarge the volume, move replicas to other disks or brokers, or lower the retention of a topic whose older records nobody needs.");
   }
 
   /** As in "d0 holds 3 MiB (1 MiB could go): orders-0, ..."; empty if there is one log dir. */
