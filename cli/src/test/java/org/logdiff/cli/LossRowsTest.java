@@ -128,7 +128,7 @@ class LossRowsTest {
     Path page = folder.resolve("report.html");
     String text =
         run("lost-abort-marker-tv2-killed", option, "--verbose", "--report", page.toString());
-    return List.of(text, Files.readString(page).replace("&quot;", "\""));
+    return List.of(text, PageSource.read(page).replace("&quot;", "\""));
   }
 
   @Test
@@ -167,8 +167,8 @@ class LossRowsTest {
 
   @Test
   void nothingIsSaidOfGroupsWhereNoneHasCommitted() {
-    assertTrue(run("lost-tombstone").contains("No group's committed offset shows"));
     assertFalse(run("lost-group-offsets").contains("No group's committed offset shows"));
+    assertTrue(run("lost-tombstone").contains("even after a rebuild: group billing"));
   }
 
   @Test

@@ -44,6 +44,8 @@ public record GroupStanding(
     MAY_HAVE_READ,
     /** If it reads with read_committed, it stops at the replica's last stable offset. */
     HELD_UP,
+    /** It has passed a deleted value while that was right, but may never get the tombstone. */
+    MAY_MISS_TOMBSTONE,
     /** Its position lies before them: it can still be spared. */
     NOT_YET,
     /** It has passed them while another replica led. */

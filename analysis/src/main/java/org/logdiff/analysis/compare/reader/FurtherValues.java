@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.bulk.LazyList;
@@ -95,8 +96,12 @@ final class FurtherValues {
    * Each value is in the part of its gravest passage.
    *
    * @param notYet for the values that the group has not reached, or will reach again
+   * @param unreadTombstone asked about the example, whose tombstone stands for those of the others
    */
-  List<Part> partsOf(GroupPosition last, Passage notYet) {
+  List<Part> partsOf(
+      GroupPosition last,
+      Passage notYet,
+      Function<WrongRecords, Optional<UnreadTombstone>> unreadTombstone) {
     Passed passed = byGroup.getOrDefault(last.group(), new Passed());
     BitSet left = new BitSet();
     left.set(0, members.size());
@@ -111,10 +116,20 @@ final class FurtherValues {
             own.and(behind);
           }
           left.andNot(own);
+          if (standing == Standing.SPARED) {
+            unreadTombstone.apply(example).ifPresent(unread -> takeKept(own, unread, parts));
+          }
           add(own, passed.lowest.get(standing).getValue(), parts);
         });
     add(left, notYet, parts);
     return parts;
+  }
+
+  /** Moves the values that the group had passed before it missed the tombstones to a new part. */
+  private void takeKept(BitSet spared, UnreadTombstone unread, List<Part> parts) {
+    BitSet kept = spared.get(0, indexOf(unread.position().offset()));
+    spared.andNot(kept);
+    add(kept, unread.passage(), parts);
   }
 
   private void add(BitSet values, Passage passage, List<Part> parts) {

@@ -6,9 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,13 +40,22 @@ final class PartitionReaders implements Consumer<GroupPosition> {
   private final NavigableMap<Long, Integer> leaders = new TreeMap<>();
   private final NavigableMap<Long, List<WrongRecords>> wrong = new TreeMap<>();
   private final List<FurtherValues> further;
+  private final NavigableSet<Long> returnsMs;
   private final Map<String, Group> groups = new TreeMap<>();
 
   private static final class Group {
     final Map<String, Passage> byFingerprint = new HashMap<>();
+
+    /** By the time at which a wrong replica returned, the last commit before that. */
+    final Map<Long, GroupPosition> beforeReturn = new HashMap<>();
+
     GroupPosition last;
     GroupPosition aheadOfLog;
     boolean isDeleted;
+
+    Optional<UnreadTombstone> unreadTombstone(WrongRecords records) {
+      return UnreadTombstone.of(records, beforeReturn.get(records.returnedMs()), last);
+    }
 
     /** An acknowledgement tells the time; a share group's start offset only follows it later. */
     void note(WrongRecords records, Passage passage) {
@@ -78,6 +89,10 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                       .computeIfAbsent(records.firstOffset(), offset -> new ArrayList<>())
                       .add(records));
     }
+    returnsMs =
+        within(0, Long.MAX_VALUE)
+            .map(WrongRecords::returnedMs)
+            .collect(Collectors.toCollection(TreeSet::new));
     further =
         within(0, Long.MAX_VALUE)
             .filter(records -> FurtherKeys.count(records.finding()) > 1)
@@ -111,6 +126,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     }
     pass(group, before == null ? 0 : before.offset(), position.offset(), before, position);
     group.last = position;
+    returnsMs.tailSet(position.atMs(), false).forEach(ms -> group.beforeReturn.put(ms, position));
     if (ahead.why(position).isPresent()) {
       group.aheadOfLog = position;
     }
@@ -187,7 +203,11 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                             records.finding(), records, passage(group, records), List.of())),
             further.stream()
                 .filter(values -> values.replica().equals(replica))
-                .flatMap(values -> values.partsOf(group.last, notYet(group, replica)).stream()))
+                .flatMap(
+                    values ->
+                        values
+                            .partsOf(group.last, notYet(group, replica), group::unreadTombstone)
+                            .stream()))
         .filter(
             part ->
                 !group.isDeleted
@@ -237,7 +257,16 @@ final class PartitionReaders implements Consumer<GroupPosition> {
             && passage.standing() == Standing.SPARED
             && !passage.isAcknowledgement()
             && group.last.offset() <= records.firstOffset();
-    return passage == null || comesAgain ? notYet(group, records.finding().replica()) : passage;
+    if (passage == null || comesAgain) {
+      return notYet(group, records.finding().replica());
+    }
+    return passage.standing() != Standing.SPARED
+        ? passage
+        : group
+            .unreadTombstone(records)
+            .filter(unread -> unread.isAfter(records.firstOffset()))
+            .map(UnreadTombstone::passage)
+            .orElse(passage);
   }
 
   private static Passage notYet(Group group, String replica) {

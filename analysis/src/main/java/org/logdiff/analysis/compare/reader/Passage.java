@@ -27,6 +27,8 @@ import org.logdiff.analysis.witness.GroupPosition;
  *   <li>Else. The group: may have read.
  * </ul>
  *
+ * <p>A group that is spared can still keep a deleted key: see {@link UnreadTombstone}.
+ *
  * <p>If the replica was copied after the loss, each broker from which it can have inherited the
  * fault counts as it does: a group that read while such a broker led is not spared ({@code
  * CopySources}).
@@ -41,7 +43,7 @@ import org.logdiff.analysis.witness.GroupPosition;
  */
 record Passage(Standing standing, GroupPosition before, GroupPosition after, String why) {
   /** A consumer can hold fetched records for so long: the default of max.poll.interval.ms. */
-  private static final long FETCHED_AHEAD_MS = 300_000;
+  static final long FETCHED_AHEAD_MS = 300_000;
 
   /**
    * @param leaders node ids by the time from which they led; nothing is known before the first

@@ -126,6 +126,18 @@ record WrongRecords(
     return Objects.requireNonNullElse(entry.untilMs(), entry.fromMs());
   }
 
+  /**
+   * When the replica returned and its leader no longer had the missing record, by the controller's
+   * clock; {@link Long#MAX_VALUE} if that is unknown or still to come.
+   */
+  long returnedMs() {
+    return finding.timeline().stream()
+        .filter(TimelineEntry::isAbsence)
+        .mapToLong(absence -> Objects.requireNonNullElse(absence.untilMs(), Long.MAX_VALUE))
+        .max()
+        .orElse(Long.MAX_VALUE);
+  }
+
   /** The value of another key of the same loss. */
   WrongRecords at(long offset) {
     return new WrongRecords(

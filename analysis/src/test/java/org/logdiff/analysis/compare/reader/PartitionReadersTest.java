@@ -171,18 +171,7 @@ class PartitionReadersTest {
                 + "wait 9000000 | leader 2 | wait 9000000 | y");
     List<PartitionEvent> events = new ArrayList<>();
     PartitionReport listed = compared(history, events);
-    List<PartitionReport> both = new ArrayList<>(List.of(listed));
-    ComparedHistory.report(
-        history.replay(),
-        logDirs -> {
-          NotedHistory.noted(history).apply(logDirs);
-          ComparisonRequest.Builder request = ComparisonRequest.builder();
-          logDirs.forEach(request::broker);
-          both.addAll(
-              Comparison.result(request.build(), Progress.NONE).report().partitions().stream()
-                  .filter(each -> each.topic().equals("foo"))
-                  .toList());
-        });
+    List<PartitionReport> both = List.of(listed, byExamples(history));
     long secondLeadsMs =
         events.stream().filter(each -> each.leader() == 2).findFirst().orElseThrow().timestampMs();
     List<List<String>> standings = new ArrayList<>();
@@ -282,6 +271,57 @@ class PartitionReadersTest {
     assertEquals(List.of(GroupStanding.Standing.SPARED), standings(readers));
   }
 
+  /** The values are at 0 to 99 and their tombstones at 100 to 199. Broker 2 never leads. */
+  @ParameterizedTest
+  @CsvSource({
+    // the position during the outage, the position after it, the standings
+    "100, 100, MAY_MISS_TOMBSTONE",
+    "100, 202, MAY_MISS_TOMBSTONE",
+    "50, 50, MAY_MISS_TOMBSTONE NOT_YET",
+    "50, 202, MAY_MISS_TOMBSTONE SPARED",
+    "0, 202, SPARED",
+    "201, 202, SPARED"
+  })
+  void aGroupThatReadTheValueAndNotTheTombstoneIsNotSpared(long during, long after, String wanted) {
+    UnaryOperator<String> ofEach =
+        value ->
+            IntStream.range(0, 100)
+                .mapToObj(key -> "k" + key + "=" + value)
+                .collect(Collectors.joining(" "));
+    History history =
+        History.history(
+            ofEach.apply("1")
+                + " | wait 900000 | away 2 | "
+                + ofEach.apply("-")
+                + " | a | wait 900000 | clean 1 3 | back 2 | b");
+    List<PartitionEvent> events = new ArrayList<>();
+    for (PartitionReport report : List.of(compared(history, events), byExamples(history))) {
+      long backMs = events.get(events.size() - 1).timestampMs();
+      Commits readers = new Commits(report, events);
+      readers.accept(position(0, -1, events.get(0).timestampMs() + 400_000));
+      readers.accept(position(during, -1, backMs - 600_000));
+      readers.accept(position(after, -1, backMs + 600_000));
+      assertEquals(
+          wanted, standings(readers).stream().map(Enum::name).collect(Collectors.joining(" ")));
+    }
+  }
+
+  /** The report in which a few findings stand for all others of their loss. */
+  private static PartitionReport byExamples(History history) {
+    List<PartitionReport> reports = new ArrayList<>();
+    ComparedHistory.report(
+        history.replay(),
+        logDirs -> {
+          NotedHistory.noted(history).apply(logDirs);
+          ComparisonRequest.Builder request = ComparisonRequest.builder();
+          logDirs.forEach(request::broker);
+          Comparison.result(request.build(), Progress.NONE).report().partitions().stream()
+              .filter(each -> each.topic().equals("foo"))
+              .forEach(reports::add);
+        });
+    return reports.get(0);
+  }
+
   @Test
   void aShortRestartIsNotWhenTheFaultBegan() {
     PartitionReport report =
@@ -343,7 +383,7 @@ class PartitionReadersTest {
   void nobodyHasReadFromAReplicaThatIsStoppedSinceBeforeTheFault() throws IOException {
     assertEquals(
         List.of(GroupStanding.Standing.SPARED),
-        with("tombstone-gone-before-catch-up", 3, -1).background().readers().stream()
+        with("tombstone-gone-before-catch-up", 1000, -1).background().readers().stream()
             .map(GroupStanding::standing)
             .toList());
   }

@@ -27,6 +27,7 @@ public final class ReaderLines {
           case HAS_READ -> "Has read from " + reader.replica();
           case MAY_HAVE_READ -> "May have read from " + reader.replica();
           case HELD_UP -> "Stuck, if read_committed";
+          case MAY_MISS_TOMBSTONE -> "May keep the deleted key";
           case NOT_YET -> "Has not reached these offsets";
           case SPARED -> "Not affected";
         }
@@ -69,6 +70,7 @@ public final class ReaderLines {
                       case AHEAD_OF_LOG -> "Has read records that are now lost: ";
                       case HAS_READ -> "Already read wrong data: ";
                       case MAY_HAVE_READ -> "May have read wrong data: ";
+                      case MAY_MISS_TOMBSTONE -> "May keep deleted keys, even after a rebuild: ";
                       default -> "At risk of getting stuck, if it uses read_committed: ";
                     }
                     + (each.getValue().size() == 1 ? "group " : "groups ")
