@@ -29,12 +29,16 @@ choose_rows() {
     stop "no value is confirmed yet, so nothing was deleted. Have the application's owner change keep to delete in $list, for each value that should be gone. Then run this again."
   fi
   keys >"$work/candidates"
+  # The list is ASCII. An editor may add a byte order mark, the zero bytes of UTF-16 or carriage
+  # returns, and a mail may quote the lines.
+  LC_ALL=C tr -d '\000\273\277\357\376\377' <"$list" >"$work/saved" || stop "$list cannot be read."
+  LC_ALL=C awk '{ sub(/\r$/, ""); gsub(/\r/, "\n"); print }' "$work/saved" >"$work/list"
   LC_ALL=C awk -F '\t' '
     FILENAME == ARGV[1] { row["delete " $1 " " $2 " " $3 " \"" $5 "\""] = $0; next }
-    { sub(/[ \t\r]+$/, "") }
+    { sub(/^[ \t>]+/, ""); sub(/[ \t]+$/, "") }
     /^(#|keep |$)/ { next }
     !($0 in row) { print FNR; exit 1 }
-    !seen[$0]++ { print row[$0] }' "$work/candidates" - <"$list" >"$work/rows" ||
+    !seen[$0]++ { print row[$0] }' "$work/candidates" "$work/list" >"$work/rows" ||
     stop "line $(tail -n 1 "$work/rows") of $list is not a candidate of this script. Change only the first word of a line, or remove the file to get a new list."
   [ -s "$work/rows" ] || stop "no line of $list begins with delete, so nothing was deleted."
   established RECORDS_ARE_NOT_NEEDED
