@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.brokerlog.CollectedLines;
 import org.logdiff.analysis.brokerlog.UsualLogFolders;
 import org.logdiff.analysis.compare.cluster.Witnesses;
@@ -34,6 +35,8 @@ import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.replica.UnreadFiles;
+import org.logdiff.analysis.replica.identity.IdentitiesOnDisk;
+import org.logdiff.analysis.replica.identity.ReplicaIdentities;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.replica.request.Scope;
@@ -66,6 +69,7 @@ public final class ClusterComparison {
   private final Witnesses witnesses;
   private final NamedBrokers named;
   private final boolean isAnyLogDirClosed;
+  private final List<NotExamined> ofOtherClusters = new ArrayList<>();
 
   /**
    * What came of one partition.
@@ -131,10 +135,15 @@ public final class ClusterComparison {
     sources = resolver.resolve();
     isAnyLogDirClosed = unread.closedDirectories().anyMatch(path -> mayBeLogDir(path, request));
     named = new NamedBrokers(request.statement(), resolver, sources.values());
-    GivenConfig given =
-        CollectedLines.addedTo(request.config().brokerLogs(), view, resolver.logDirs())
-            .map(request.config()::withBrokerLogs)
-            .orElse(request.config());
+    ReplicaIdentities identities = IdentitiesOnDisk.ofArguments(view, request.directories());
+    GivenConfig checked =
+        request.ignoresIds()
+            ? request.config().ignoringIds()
+            : request.config().checkedAgainst(identities);
+    checked.foreign().forEach(each -> ofOtherClusters.add(each.note()));
+    Optional<BrokerLogs> logs =
+        CollectedLines.addedTo(checked.brokerLogs(), view, resolver.logDirs());
+    GivenConfig given = logs.map(checked::withBrokerLogs).orElse(checked);
     this.request =
         request
             .withStatement(named.usable())
@@ -198,7 +207,9 @@ public final class ClusterComparison {
 
   /** What of it is left aside. */
   public List<NotExamined> notes() {
-    return Stream.concat(resolver.notes().stream(), named.notes().stream()).toList();
+    return Stream.of(ofOtherClusters, resolver.notes(), named.notes())
+        .flatMap(List::stream)
+        .toList();
   }
 
   /**

@@ -93,8 +93,12 @@ interface Brokers extends AutoCloseable {
   /** Empty if the broker does not report them. */
   Optional<List<FetchedReplica.Producer>> producers(int node, Partition partition) throws Refusal;
 
-  /** From the active controller; only if this is a connection to the controllers. */
-  MetadataRecords fetchMetadata(long offset, int lastEpoch) throws Refusal;
+  /**
+   * From the active controller; only if this is a connection to the controllers.
+   *
+   * @param clusterId a controller of another cluster refuses; null if it is unknown
+   */
+  MetadataRecords fetchMetadata(String clusterId, long offset, int lastEpoch) throws Refusal;
 
   SnapshotPart fetchSnapshot(EpochEnd snapshot, long position) throws Refusal;
 

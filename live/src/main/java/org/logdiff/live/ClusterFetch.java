@@ -604,6 +604,7 @@ public final class ClusterFetch implements AutoCloseable {
                 MetadataLogFetch.run(
                     view,
                     controllers.get(),
+                    listing.clusterId(),
                     evidence,
                     plan.selection(),
                     (bytes, logBytes) -> {

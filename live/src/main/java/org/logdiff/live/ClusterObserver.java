@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.config.ForeignDescription;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.ObservedPeriod;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -70,7 +71,7 @@ public final class ClusterObserver implements AutoCloseable {
     addFurtherViews(first, described, running);
     List<String> unmatched = ClusterTransactions.unmatched(selection, described.values());
     Map<String, Observation.TopicSettings> settings =
-        new TopicSettingsReader(brokers, running.keySet(), given)
+        new TopicSettingsReader(brokers, running.keySet(), fitting(given, first))
             .read(
                 described.keySet().stream()
                     .filter(name -> selection.takes(name) || further.contains(name.topic()))
@@ -102,6 +103,22 @@ public final class ClusterObserver implements AutoCloseable {
         bySelection.get(false),
         settings,
         unmatched);
+  }
+
+  /**
+   * Without the descriptions of recreated topics, whose settings then count as unknown.
+   *
+   * @throws IOException if a whole file describes another cluster
+   */
+  private static GivenConfig fitting(GivenConfig given, Brokers.Cluster cluster)
+      throws IOException {
+    GivenConfig checked = given.checkedAgainst(new ListedIdentities(cluster));
+    for (ForeignDescription each : checked.foreign()) {
+      if (each.isWrongFile()) {
+        throw new IOException("a file of --config does not fit this cluster: " + each.reason());
+      }
+    }
+    return checked;
   }
 
   /**

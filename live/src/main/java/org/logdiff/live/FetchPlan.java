@@ -1,6 +1,7 @@
 package org.logdiff.live;
 
 import java.io.IOException;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
@@ -13,6 +14,7 @@ import org.logdiff.format.TopicPartition;
  * @param replicas which replicas of each selected partition
  * @param withCoordinators whether their internal topics are fetched too
  * @param samplesSizes whether the sizes that the brokers do not report are estimated from samples
+ * @param clusterIds of the log dirs that were given beside the cluster; none if any cluster will do
  */
 public record FetchPlan(
     PartitionSelection selection,
@@ -20,18 +22,24 @@ public record FetchPlan(
     Replicas replicas,
     boolean withCoordinators,
     Pace pace,
-    boolean samplesSizes) {
+    boolean samplesSizes,
+    Set<String> clusterIds) {
   public FetchPlan(
       PartitionSelection selection,
       Predicate<TopicPartition> isWanted,
       Replicas replicas,
       boolean withCoordinators,
       Pace pace) {
-    this(selection, isWanted, replicas, withCoordinators, pace, false);
+    this(selection, isWanted, replicas, withCoordinators, pace, false, Set.of());
   }
 
   public FetchPlan withSampledSizes() {
-    return new FetchPlan(selection, isWanted, replicas, withCoordinators, pace, true);
+    return new FetchPlan(selection, isWanted, replicas, withCoordinators, pace, true, clusterIds);
+  }
+
+  /** The same, but the brokers must report one of these cluster ids. */
+  public FetchPlan inCluster(Set<String> ids) {
+    return new FetchPlan(selection, isWanted, replicas, withCoordinators, pace, samplesSizes, ids);
   }
 
   /** Chooses by node id. */

@@ -468,7 +468,11 @@ final class KafkaWire implements Brokers {
           case UNSUPPORTED_VERSION -> Refusal.Kind.UNSUPPORTED;
           default -> NOT_SERVED.contains(error) ? Refusal.Kind.NOT_SERVED : Refusal.Kind.OTHER;
         };
-    return new Refusal(kind, "answered " + error.name());
+    return new Refusal(
+        kind,
+        error == Errors.INCONSISTENT_CLUSTER_ID
+            ? "belongs to another cluster than the brokers"
+            : "answered " + error.name());
   }
 
   private static <T> T only(Collection<T> answers) throws Refusal {
@@ -900,13 +904,15 @@ final class KafkaWire implements Brokers {
   }
 
   @Override
-  public synchronized MetadataRecords fetchMetadata(long offset, int lastEpoch) throws Refusal {
+  public synchronized MetadataRecords fetchMetadata(String clusterId, long offset, int lastEpoch)
+      throws Refusal {
     return askAny(
         peer -> {
-          FetchResponseData.PartitionData answer = fetchMetadata(peer, offset, lastEpoch);
+          FetchResponseData.PartitionData answer =
+              fetchMetadata(peer, clusterId, offset, lastEpoch);
           if (answer.currentLeader().leaderEpoch() > controllerEpoch) {
             controllerEpoch = answer.currentLeader().leaderEpoch();
-            answer = fetchMetadata(peer, offset, lastEpoch);
+            answer = fetchMetadata(peer, clusterId, offset, lastEpoch);
           }
           check(answer.errorCode());
           if (answer.divergingEpoch().epoch() >= 0) {
@@ -922,9 +928,11 @@ final class KafkaWire implements Brokers {
         });
   }
 
-  private FetchResponseData.PartitionData fetchMetadata(Peer peer, long offset, int lastEpoch)
-      throws Refusal {
+  private FetchResponseData.PartitionData fetchMetadata(
+      Peer peer, String clusterId, long offset, int lastEpoch) throws Refusal {
     FetchRequestData request = fetchRequest(METADATA_LOG, Uuid.METADATA_TOPIC_ID, offset);
+    // KafkaRaftClient.handleFetchRequest compares it with its own (Kafka 3.9.1).
+    request.setClusterId(clusterId);
     request
         .topics()
         .get(0)

@@ -29,16 +29,22 @@ final class MetadataLogFetch {
 
   private final EvidenceView view;
   private final Brokers controllers;
+  private final String clusterId;
   private final Path directory;
   private final List<Path> files = new ArrayList<>();
   private final ReplicaFetch.Meter meter;
   private long totalBytes;
 
   private MetadataLogFetch(
-      EvidenceView view, Brokers controllers, Path directory, ReplicaFetch.Meter meter) {
+      EvidenceView view,
+      Brokers controllers,
+      String clusterId,
+      Path directory,
+      ReplicaFetch.Meter meter) {
     this.view = view;
     this.meter = meter;
     this.controllers = controllers;
+    this.clusterId = clusterId;
     this.directory = directory;
   }
 
@@ -46,15 +52,16 @@ final class MetadataLogFetch {
   static Path run(
       EvidenceView view,
       Brokers controllers,
+      String clusterId,
       EvidenceDirectory evidence,
       PartitionSelection selection,
       ReplicaFetch.Meter meter)
       throws IOException {
-    Brokers.MetadataRecords first = controllers.fetchMetadata(0, 0);
+    Brokers.MetadataRecords first = controllers.fetchMetadata(clusterId, 0, 0);
     Path node = evidence.controller(first.controllerId());
     MetadataLogFetch fetch =
         new MetadataLogFetch(
-            view, controllers, Files.createDirectories(node.resolve(DIRECTORY)), meter);
+            view, controllers, clusterId, Files.createDirectories(node.resolve(DIRECTORY)), meter);
     try {
       fetch.copy(first);
       fetch.removeSecrets(selection);
@@ -70,7 +77,7 @@ final class MetadataLogFetch {
     Brokers.EpochEnd end = first.snapshot().orElse(new Brokers.EpochEnd(0, 0));
     if (first.snapshot().isPresent()) {
       copySnapshot(end);
-      response = controllers.fetchMetadata(end.endOffset(), end.epoch());
+      response = controllers.fetchMetadata(clusterId, end.endOffset(), end.epoch());
     }
     // This log is never compacted, so its end may be fixed beforehand.
     long highWatermark = response.highWatermark();
@@ -90,7 +97,7 @@ final class MetadataLogFetch {
         if (Files.size(file) >= FILE_BYTES) {
           file = newFile(LogFileName.of(LogFileName.Kind.LOG, end.endOffset()).toString());
         }
-        response = controllers.fetchMetadata(end.endOffset(), end.epoch());
+        response = controllers.fetchMetadata(clusterId, end.endOffset(), end.epoch());
       }
     }
     if (highWatermark < 0) {

@@ -23,6 +23,7 @@ import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.MarkedNames;
+import org.logdiff.format.privacy.Shown;
 
 /** Finds the partitions that a plan asks for, and their sizes. It stores no record. */
 final class PartitionLister {
@@ -55,6 +56,7 @@ final class PartitionLister {
     } catch (Refusal e) {
       throw ClusterFetch.undescribed(e);
     }
+    requireCluster();
     long listedAtMs = System.currentTimeMillis();
     noteUnmatchedNames();
     PartitionSelection selection = plan.selection();
@@ -106,6 +108,19 @@ final class PartitionLister {
             ? Optional.empty()
             : Optional.of(
                 whyNoSizes == null ? "the brokers have not reported all sizes" : whyNoSizes));
+  }
+
+  private void requireCluster() throws IOException {
+    if (cluster.id() != null
+        && !plan.clusterIds().isEmpty()
+        && !plan.clusterIds().contains(cluster.id())) {
+      throw new IOException(
+          "--bootstrap-server leads to cluster "
+              + Shown.foreign(cluster.id())
+              + ", but the log dirs belong to cluster "
+              + Shown.foreign(String.join(", ", plan.clusterIds()))
+              + ". Nothing was fetched; check the address");
+    }
   }
 
   /** All topics are only described if the plan needs them, or to suggest a similar name. */

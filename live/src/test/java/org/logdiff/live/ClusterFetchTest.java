@@ -116,6 +116,43 @@ class ClusterFetchTest {
   }
 
   @Test
+  void nothingIsFetchedFromAnotherClusterThanThatOfTheLogDirs() {
+    write("a=1");
+    FetchPlan plan =
+        new FetchPlan(PartitionSelection.ALL, any -> true, FetchPlan.Replicas.ALL, true, any -> {});
+    PartitionLister lister =
+        new PartitionLister(brokers, plan.inCluster(Set.of("other")), new Omissions(false));
+    assertEquals(
+        "--bootstrap-server leads to cluster model, but the log dirs belong to cluster other. Nothing was fetched; check the address",
+        assertThrows(IOException.class, () -> lister.list(true, any -> false)).getMessage());
+  }
+
+  @Test
+  void theControllerIsAskedForTheMetadataLogOfTheBrokersCluster() throws IOException {
+    write("a=1");
+    ModelBrokers controllers =
+        new ModelBrokers() {
+          @Override
+          public MetadataRecords fetchMetadata(String wantedId, long offset, int lastEpoch)
+              throws Refusal {
+            throw new Refusal(Refusal.Kind.OTHER, "is not of cluster " + wantedId);
+          }
+        };
+    fetch =
+        new ClusterFetch(
+            EvidenceView.shared(),
+            brokers,
+            Optional.of(controllers),
+            new FetchPlan(
+                PartitionSelection.ALL, any -> true, FetchPlan.Replicas.ALL, false, any -> {}),
+            folder,
+            ScratchSpace.of(folder, ScratchSpace.Rule.TEMPORARY),
+            FetchProgress.NONE);
+    fetch.run();
+    assertTrue(fetch.notes().toString().contains("is not of cluster model"));
+  }
+
+  @Test
   void aTopicThatIsDeletedDuringTheFetchIsNamedAsGone() throws IOException {
     write("a=1", "b=2", "c=3");
     brokers.add(new TopicPartition("bar", 0), 1, new ModelReplica()).write("a", "1");

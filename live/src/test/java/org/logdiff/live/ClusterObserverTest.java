@@ -1,6 +1,8 @@
 package org.logdiff.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.Collection;
@@ -51,6 +53,17 @@ class ClusterObserverTest implements BulkQuestions {
   void aTopicIsDeletedOnlyIfAllAnswersAgree() throws IOException {
     assertEquals(
         Set.of("deleted"), observer.deletedAmong(Map.of("deleted", "a", "new", "b"), observe()));
+  }
+
+  @Test
+  void settingsOfAnotherClusterAreRefused() throws Exception {
+    GivenConfig given =
+        GivenConfig.of(
+            List.of(), List.of("CLUSTER_ID=8TfzolkUQDan_lhIXWTE6Q\ncleanup.policy=delete"));
+    assertTrue(
+        assertThrows(IOException.class, () -> observer.observe(Scope.ALL, Set.of(), given))
+            .getMessage()
+            .contains("It describes another cluster"));
   }
 
   @Test

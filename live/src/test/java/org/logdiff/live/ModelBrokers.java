@@ -199,7 +199,7 @@ class ModelBrokers implements Brokers {
   }
 
   @Override
-  public MetadataRecords fetchMetadata(long offset, int lastEpoch) throws Refusal {
+  public MetadataRecords fetchMetadata(String wantedId, long offset, int lastEpoch) throws Refusal {
     throw new Refusal(Refusal.Kind.NOT_AUTHORIZED, "answered CLUSTER_AUTHORIZATION_FAILED");
   }
 

@@ -1,7 +1,6 @@
 package org.logdiff.analysis.config;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.config.ConfigScope.Level;
 import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.replica.request.NearestNames;
-import org.logdiff.format.TopicPartition;
 
 /**
  * Configuration in a text of any kind that people have at hand: {@code server.properties}, what
@@ -23,7 +21,7 @@ import org.logdiff.format.TopicPartition;
  * environment of a container, two columns of a spreadsheet. One text may describe many topics and
  * brokers. Only names that change something here are kept.
  *
- * <p>Source of the tools' lines: {@code TopicCommand} and {@code ConfigCommand}, Kafka 3.9.1.
+ * <p>Source of the lines of kafka-configs.sh: {@code ConfigCommand}, Kafka 3.9.1.
  */
 final class ConfigText {
   private static final Pattern NAMED =
@@ -34,17 +32,14 @@ final class ConfigText {
   private static final Pattern NEXT_PAIR =
       Pattern.compile(",\\s*(?=[\"']?[a-z][a-z0-9.]*[\"']?\\s*[=:])");
 
-  private static final Pattern TOPIC = Pattern.compile("Topic:\\s*([A-Za-z0-9._-]+)\\s(.*)");
-
-  private static final Pattern PARTITION =
-      Pattern.compile(
-          "\\s*Partition:\\s*(\\d{1,9})\\s+Leader:\\s*(none|-1|\\d{1,9})\\s+Replicas:\\s*([\\d,]*)\\s+Isr:[ ]*([\\d,]*)(?:.*?\\sElr:[ ]*([\\d,]*))?.*");
-
   /**
    * What kafka-configs.sh begins an entity with; the older one has its settings in the same line.
    */
   private static final Pattern ENTITY =
-      Pattern.compile("(?:\\w+ )?[Cc]onfigs for ([a-z-]+?)s?[ :]'?(.*?)'? (?:are|is)\\b:?(.*)");
+      Pattern.compile("\\b[Cc]onfigs for ([a-z-]+?)s?[ :]'?(.*?)'? (?:are|is)\\b:?(.*)");
+
+  /** How kafka-configs.sh begins the line of one setting. */
+  private static final Pattern CONFIGURED = Pattern.compile("[-\\s\"'`]*[\\w.-]+\\s*=");
 
   private static final Pattern KAFKA_TOPIC =
       Pattern.compile("\\bkind[\"']?\\s*:\\s*[\"']?KafkaTopic\\b");
@@ -60,11 +55,17 @@ final class ConfigText {
           "zookeeper.connect",
           NodeFile.VOTERS);
 
+  /** As the images of Apache, Confluent and Bitnami have it in a container's environment. */
+  private static final List<String> CLUSTER_ID_NAMES =
+      List.of("cluster.id", "cluster_id", "kraft.cluster.id");
+
   private static final Pattern ENVIRONMENT =
       Pattern.compile("(?:KAFKA|CONNECT)_(?:CFG_)?([A-Z0-9_]+)");
 
   private final Map<ConfigScope, Map<String, String>> settings = new LinkedHashMap<>();
-  private final Map<TopicPartition, DescribedPartition> partitions = new LinkedHashMap<>();
+  private final TopicListing listing =
+      new TopicListing((topic, text) -> pairs(text, of(ConfigScope.topic(topic))));
+  private final Map<String, String> topicIds = new LinkedHashMap<>();
   private final Set<String> notes = new LinkedHashSet<>();
 
   /** What stands below no heading of a tool, by name. */
@@ -74,6 +75,9 @@ final class ConfigText {
   private Map<String, String> entity = loose;
 
   private boolean isOfKafkaTopics;
+
+  /** Null if the text has none. */
+  private String clusterId;
 
   private ConfigText() {}
 
@@ -85,12 +89,18 @@ final class ConfigText {
   static ConfigText read(String text) throws InvalidConfigException {
     ConfigText read = new ConfigText();
     if (KAFKA_TOPIC.matcher(text).find()) {
-      read.settings.putAll(KafkaResources.read(text));
+      KafkaResources resources = KafkaResources.read(text);
+      read.settings.putAll(resources.settings());
+      read.topicIds.putAll(resources.topicIds());
+      read.clusterId = resources.clusterId();
       read.isOfKafkaTopics = true;
     } else {
-      for (String line : joined(text)) {
-        read.line(line);
+      List<String> lines = joined(text);
+      for (int i = 0; i < lines.size(); i++) {
+        read.line(i + 1, lines.get(i));
       }
+      read.topicIds.putAll(read.listing.topicIds());
+      read.listing.note().ifPresent(read.notes::add);
       read.placeLoose();
     }
     read.settings.forEach(
@@ -101,7 +111,7 @@ final class ConfigText {
                     setting ->
                         !read.counts(scope, setting.getKey())
                             || setting.getValue().equals("null")));
-    if (read.settings.isEmpty() && read.partitions.isEmpty()) {
+    if (read.settings.isEmpty() && read.listing.partitions().isEmpty()) {
       throw new InvalidConfigException(
           "has no setting that logdiff uses, such as cleanup.policy=compact"
               + read.notes.stream().map(note -> "; " + note).collect(Collectors.joining()));
@@ -109,18 +119,17 @@ final class ConfigText {
     return read;
   }
 
-  /** By name. A scope without settings is a topic or a broker that is known to set nothing. */
-  Map<ConfigScope, Map<String, String>> settings() {
-    return settings;
-  }
-
-  /** Whether the text consists of Strimzi's resources. */
-  boolean isOfKafkaTopics() {
-    return isOfKafkaTopics;
-  }
-
-  Map<TopicPartition, DescribedPartition> partitions() {
-    return partitions;
+  GivenText content() {
+    Map<String, Map<Integer, DescribedPartition>> partitions = new LinkedHashMap<>();
+    listing
+        .partitions()
+        .forEach(
+            (name, described) ->
+                partitions
+                    .computeIfAbsent(name.topic(), any -> new LinkedHashMap<>())
+                    .put(name.partition(), described));
+    return new GivenText(
+        settings, partitions, topicIds, listing.partitionCounts(), clusterId, isOfKafkaTopics);
   }
 
   /** The names that were ignored although they look as if they were meant to count. */
@@ -128,13 +137,17 @@ final class ConfigText {
     return notes;
   }
 
-  /** Lines; one that ends with a backslash goes on in the next, as in a properties file. */
+  /**
+   * Lines; one that ends with a backslash goes on in the next, as in a properties file. An empty
+   * line takes its place, so that the others keep their numbers.
+   */
   private static List<String> joined(String text) {
     List<String> lines = new ArrayList<>();
     StringBuilder open = new StringBuilder();
     for (String line : text.split("\\R")) {
       if (line.endsWith("\\")) {
         open.append(line, 0, line.length() - 1);
+        lines.add("");
       } else {
         lines.add(open + line.strip());
         open.setLength(0);
@@ -144,15 +157,17 @@ final class ConfigText {
     return lines;
   }
 
-  private void line(String line) throws InvalidConfigException {
-    if (line.isBlank() || "#!".indexOf(line.charAt(0)) >= 0 || line.startsWith("//")) {
+  private void line(int number, String line) throws InvalidConfigException {
+    if (line.isBlank()
+        || "#!".indexOf(line.charAt(0)) >= 0
+        || line.startsWith("//")
+        || listing.takes(number, line)) {
       return;
     }
-    Matcher topic = TOPIC.matcher(line);
     Matcher heading = ENTITY.matcher(line);
-    if (topic.matches()) {
-      topicLine(topic.group(1), topic.group(2));
-    } else if (heading.matches()) {
+    if (line.contains(" sensitive=") && !CONFIGURED.matcher(line).lookingAt()) {
+      listing.addUnreadLine(number);
+    } else if (heading.find()) {
       entity = entity(heading.group(1), heading.group(2));
       pairs(heading.group(3), entity);
     } else {
@@ -170,38 +185,6 @@ final class ConfigText {
     }
     String name = name(pair.group(1));
     return ConfigKey.named(name).filter(key -> !key.topicNames().contains(name)).isPresent();
-  }
-
-  private void topicLine(String topic, String rest) throws InvalidConfigException {
-    Matcher partition = PARTITION.matcher(rest);
-    int configs = rest.indexOf("Configs:");
-    if (partition.matches()) {
-      partitions.put(
-          new TopicPartition(topic, Integer.parseInt(partition.group(1))),
-          new DescribedPartition(
-              partition.group(2).equals("none") ? -1 : Integer.parseInt(partition.group(2)),
-              nodeIds(partition.group(3)),
-              nodeIds(partition.group(4)),
-              partition.group(5) == null ? List.of() : nodeIds(partition.group(5)),
-              null));
-    } else if (configs >= 0) {
-      pairs(
-          rest.substring(configs + "Configs:".length()).replaceFirst("\\s+MarkedForDeletion.*", ""),
-          of(ConfigScope.topic(topic)));
-    } else {
-      notes.add("a line about topic " + topic + " is truncated or not recognised, and was ignored");
-    }
-  }
-
-  private static List<Integer> nodeIds(String list) throws InvalidConfigException {
-    try {
-      return Arrays.stream(list.split(","))
-          .filter(id -> !id.isEmpty())
-          .map(Integer::valueOf)
-          .toList();
-    } catch (NumberFormatException e) {
-      throw new InvalidConfigException(list + " is not a list of broker ids");
-    }
   }
 
   private Map<String, String> entity(String type, String name) {
@@ -233,6 +216,12 @@ final class ConfigText {
    * In a broker's own file all is the broker's. Elsewhere a topic's name is meant for every topic.
    */
   private void placeLoose() {
+    clusterId =
+        CLUSTER_ID_NAMES.stream()
+            .map(name -> GivenValue.plain(loose.getOrDefault(name, "")))
+            .filter(id -> id.matches("[\\w-]{22}"))
+            .findFirst()
+            .orElse(null);
     String nodeId = loose.getOrDefault("node.id", loose.getOrDefault("broker.id", ""));
     ConfigScope file = new ConfigScope(Level.BROKER_FILE, nodeId.matches("\\d+") ? nodeId : "");
     boolean isBrokerFile = OF_BROKER_FILE.stream().anyMatch(loose::containsKey);

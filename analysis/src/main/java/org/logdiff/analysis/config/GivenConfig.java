@@ -16,12 +16,14 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.config.ConfigScope.Level;
 import org.logdiff.analysis.config.node.NodeFile;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.fetched.ObservedHistory;
+import org.logdiff.analysis.replica.identity.ReplicaIdentities;
 import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.analysis.witness.TopicConfigSynonyms;
 import org.logdiff.format.Internal;
@@ -60,6 +62,11 @@ public final class GivenConfig implements Serializable {
   private boolean areBrokersOfStrimzi;
 
   private final ArrayList<String> notes = new ArrayList<>();
+
+  /** The texts that can still be compared with replicas, in the order in which they were given. */
+  private final ArrayList<GivenText> texts = new ArrayList<>();
+
+  private final ArrayList<ForeignDescription> foreign = new ArrayList<>();
 
   /** The topics of {@code TOPIC:K=V} that nobody has asked for yet; copies share the set. */
   private Set<String> unusedTopics = new ConcurrentSkipListSet<>();
@@ -124,7 +131,9 @@ public final class GivenConfig implements Serializable {
               .put(value.setAs(), value.text());
         });
     for (String text : texts) {
-      given.add(ConfigText.read(text));
+      ConfigText read = ConfigText.read(text);
+      given.add(read.content());
+      given.notes.addAll(read.notes());
     }
     return given;
   }
@@ -167,6 +176,7 @@ public final class GivenConfig implements Serializable {
       return this;
     }
     GivenConfig all = copy();
+    all.texts.clear();
     if (observed != null) {
       all.observed =
           partition ->
@@ -216,7 +226,63 @@ public final class GivenConfig implements Serializable {
     all.unusedTopics = unusedTopics;
     all.ofStrimzi.addAll(ofStrimzi);
     all.brokerLogs = brokerLogs;
+    all.texts.addAll(texts);
+    all.foreign.addAll(foreign);
     return all;
+  }
+
+  /**
+   * The same without the descriptions of other clusters and topics, which {@link #foreign} names.
+   */
+  @Internal
+  @SuppressWarnings("exports")
+  public GivenConfig checkedAgainst(ReplicaIdentities replicas) {
+    List<GivenText> fitting = new ArrayList<>();
+    List<ForeignDescription> found = new ArrayList<>();
+    for (GivenText text : texts) {
+      List<ForeignDescription> own = DescriptionCheck.of(fitting.size(), text, replicas);
+      found.addAll(own);
+      fitting.add(
+          own.stream().anyMatch(ForeignDescription::isWholeText)
+              ? GivenText.EMPTY
+              : text.without(
+                  own.stream().map(ForeignDescription::topic).collect(Collectors.toSet())));
+    }
+    return found.isEmpty() ? this : withTexts(fitting, found);
+  }
+
+  private GivenConfig withTexts(List<GivenText> others, List<ForeignDescription> leftOut) {
+    GivenConfig all = copy();
+    all.observed = observed;
+    texts.forEach(text -> all.settings.keySet().removeAll(text.settings().keySet()));
+    all.partitions.clear();
+    all.ofStrimzi.clear();
+    all.firstFile = null;
+    all.texts.clear();
+    all.notes.clear();
+    try {
+      for (GivenText text : others) {
+        all.add(text);
+      }
+    } catch (InvalidConfigException e) {
+      throw new IllegalStateException("these values were read before", e);
+    }
+    all.foreign.addAll(leftOut);
+    return all;
+  }
+
+  /** The same for {@code --ignore-ids}: {@link #checkedAgainst} leaves nothing out. */
+  @Internal
+  public GivenConfig ignoringIds() {
+    GivenConfig all = copy();
+    all.observed = observed;
+    all.texts.clear();
+    return all;
+  }
+
+  @Internal
+  public List<ForeignDescription> foreign() {
+    return List.copyOf(foreign);
   }
 
   /** The same with the brokers' text logs. */
@@ -272,7 +338,8 @@ public final class GivenConfig implements Serializable {
     return settings.computeIfAbsent(scope, s -> new TreeMap<>());
   }
 
-  private void add(ConfigText text) throws InvalidConfigException {
+  private void add(GivenText text) throws InvalidConfigException {
+    texts.add(text);
     for (Map.Entry<ConfigScope, Map<String, String>> scope : text.settings().entrySet()) {
       Map<String, String> values = of(scope.getKey());
       if (firstFile == null && scope.getKey().level() == Level.BROKER_FILE) {
@@ -292,8 +359,12 @@ public final class GivenConfig implements Serializable {
       }
     }
     text.partitions()
-        .forEach((name, partition) -> partitions.putIfAbsent(name.toString(), partition));
-    notes.addAll(text.notes());
+        .forEach(
+            (topic, all) ->
+                all.forEach(
+                    (number, partition) ->
+                        partitions.putIfAbsent(
+                            new TopicPartition(topic, number).toString(), partition)));
     if (text.isOfKafkaTopics()) {
       ofStrimzi.addAll(text.settings().keySet());
     }

@@ -26,11 +26,12 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 final class KafkaResources {
 
   private final Map<ConfigScope, Map<String, String>> settings = new LinkedHashMap<>();
+  private final Map<String, String> topicIds = new LinkedHashMap<>();
+  private String clusterId;
 
   private KafkaResources() {}
 
-  /** All settings by name, for each topic and for the brokers. */
-  static Map<ConfigScope, Map<String, String>> read(String text) throws InvalidConfigException {
+  static KafkaResources read(String text) throws InvalidConfigException {
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(text.length() + 1);
     KafkaResources resources = new KafkaResources();
@@ -55,7 +56,22 @@ final class KafkaResources {
                   : "")
               + "; give what kubectl get kafkatopics -o yaml prints");
     }
-    return resources.settings;
+    return resources;
+  }
+
+  /** All settings by name, for each topic and for the brokers. */
+  Map<ConfigScope, Map<String, String>> settings() {
+    return settings;
+  }
+
+  /** By topic, from {@code status.topicId}. */
+  Map<String, String> topicIds() {
+    return topicIds;
+  }
+
+  /** From {@code status.clusterId}; null if no resource has it. */
+  String clusterId() {
+    return clusterId;
   }
 
   private void resource(Node resource) throws InvalidConfigException {
@@ -66,7 +82,9 @@ final class KafkaResources {
               .or(() -> text(resource, "metadata", "name"))
               .orElseThrow(() -> new InvalidConfigException("holds a KafkaTopic without a name"));
       config(ConfigScope.topic(name), at(resource, "spec", "config"));
+      text(resource, "status", "topicId").ifPresent(id -> topicIds.put(name, id));
     } else if (kind.equals("Kafka")) {
+      clusterId = text(resource, "status", "clusterId").orElse(clusterId);
       config(
           ConfigScope.all(ConfigScope.Level.BROKER_FILE), at(resource, "spec", "kafka", "config"));
     }

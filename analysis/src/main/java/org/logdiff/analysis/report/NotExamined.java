@@ -46,7 +46,9 @@ public record NotExamined(
     /** The directory is one that Kafka has renamed to -future, -stray or -delete. */
     SET_ASIDE_DIRECTORY,
     /** A replica was given, and the file system did not let logdiff read all of it. */
-    UNREADABLE_REPLICA
+    UNREADABLE_REPLICA,
+    /** A replica or other evidence was given and not used. The first screen says so. */
+    LEFT_OUT_INPUT
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */

@@ -115,6 +115,48 @@ class ConfigTextTest {
             .text());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Topic: foo Partition: 1 Leader: 1 Replicas: 1,2",
+        "Topic: foo Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,",
+        "Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2",
+        "Thema: foo, Teil 1",
+        "foo: retention.ms=5 sensitive=false"
+      })
+  void aLineOfADescriptionThatCannotBeReadIsNamed(String line) throws Exception {
+    String partition = "Topic: foo Partition: %d Leader: 1 Replicas: 1, 2 Isr:\t1, 2\n";
+    GivenConfig given =
+        GivenConfig.of(
+            List.of(), List.of(partition.formatted(0) + line + "\n" + partition.formatted(2)));
+    assertEquals(
+        List.of(
+            "line 2 of the description could not be read, and was ignored; give the tool's output as it was printed"),
+        given.notes());
+    assertEquals(
+        List.of(List.of(1, 2), List.of(1, 2)),
+        given.describedPartitions().stream()
+            .map(each -> given.described(each).orElseThrow().isr())
+            .toList());
+  }
+
+  @Test
+  void theRestOfAWrappedHeadingIsNotTakenForEveryTopic() {
+    String text =
+        "Topic: foo Configs: segment.ms=5,\nretention.ms=5\nTopic: foo Partition: 0 Leader: 1 Replicas: 1 Isr: 1";
+    assertEquals(
+        "line 2 interrupts the description of topic foo; save the output of kafka-topics.sh again, without wrapping its lines",
+        assertThrows(InvalidConfigException.class, () -> given(text)).getMessage());
+  }
+
+  @Test
+  void oneTextCannotDescribeTwoTopicsOfOneName() {
+    assertThrows(
+        InvalidConfigException.class,
+        () -> given("Topic: foo TopicId: one Configs: \nTopic: foo TopicId: two Configs: "));
+  }
+
   @Test
   void nothingThatMatters() {
     assertEquals(

@@ -164,7 +164,7 @@ public final class CheckCommand extends ConsoleCommand {
         selection.partitions(),
         selection.topicGlobs(),
         quick ? CheckLevel.QUICK : deep ? CheckLevel.DEEP : CheckLevel.NORMAL,
-        config.given(spec.commandLine()),
+        config.given(spec.commandLine(), console.view(), brokers(paths)),
         threads,
         redact.redacts());
   }

@@ -317,7 +317,7 @@ public final class CleanCommand extends ConsoleCommand {
           (at == null ? Instant.now() : at).toEpochMilli(),
           passes,
           profile(),
-          config.given(spec.commandLine()),
+          config.given(spec.commandLine(), console.view(), brokers(arguments)),
           records ? limit : 0,
           explained == null ? OptionalLong.empty() : OptionalLong.of(explained),
           supposesPass);

@@ -132,7 +132,13 @@ public final class CollectCommand extends ConsoleCommand {
             !noSiblings,
             withSha256,
             brokerLogs.addedTo(
-                config.given(spec.commandLine()), spec.commandLine(), false, console::complain),
+                config.given(
+                    spec.commandLine(),
+                    console.view(),
+                    isLive ? List.of() : List.of(paths(directory))),
+                spec.commandLine(),
+                false,
+                console::complain),
             capacity.threads(spec.commandLine()),
             Math.min(LARGEST_BUFFER_BYTES, Runtime.getRuntime().maxMemory() / 4));
     if (isLive) {

@@ -467,7 +467,7 @@ public final class CompareCommand extends ConsoleCommand {
         pages.wantsReport(),
         redact.redacts(),
         brokerLogs.addedTo(
-            config.given(spec.commandLine()),
+            config.given(spec.commandLine(), console.view(), brokers(directories)),
             spec.commandLine(),
             redact.redacts(),
             console::complain),

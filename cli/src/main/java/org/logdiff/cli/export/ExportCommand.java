@@ -403,7 +403,7 @@ public final class ExportCommand extends ConsoleCommand {
         brokers(notOn),
         producerId == null ? OptionalLong.empty() : OptionalLong.of(producerId),
         withDeleted,
-        config.given(spec.commandLine()),
+        config.given(spec.commandLine(), console.view(), brokers(directories)),
         console.brokerNames());
   }
 

@@ -18,6 +18,9 @@ public final class InputText {
   private static final byte[] ZIP = {'P', 'K', 3, 4};
   private static final byte[] RTF = {'{', '\\', 'r', 't', 'f'};
 
+  /** What a mail or a chat puts before each line that it quotes. */
+  private static final String QUOTATION = "(?m)^(?:[ \\t]*+>){1,20}+ ?";
+
   private InputText() {}
 
   /**
@@ -33,7 +36,10 @@ public final class InputText {
     return decoded(bytes);
   }
 
-  /** Lines end with a line feed; quotes and blanks are those of a keyboard. */
+  /**
+   * Lines end with a line feed, and none is quoted with ">". Quotes and blanks are those of a
+   * keyboard.
+   */
   static String decoded(byte[] bytes) throws IOException {
     String text = text(bytes);
     if (text.indexOf('\0') >= 0) {
@@ -43,6 +49,7 @@ public final class InputText {
     return Normalizer.normalize(text, Normalizer.Form.NFKC)
         .replace(String.valueOf(BYTE_ORDER_MARK), "")
         .replaceAll("\r\n?|[\u0085\u2028\u2029]", "\n")
+        .replaceAll(QUOTATION, "")
         .replaceAll("[\u200b\u200e\u200f\u2060]", "")
         .replaceAll("[\u201c\u201d\u201e\u00ab\u00bb]", "\"")
         .replaceAll("[\u2018\u2019\u201a]", "'");

@@ -190,7 +190,7 @@ public final class KeyCommand extends ConsoleCommand {
         new KeyInquiry(
             console.view(),
             console.brokerNames(),
-            config.given(spec.commandLine()),
+            config.given(spec.commandLine(), console.view(), brokers),
             forms,
             System.currentTimeMillis());
     try {

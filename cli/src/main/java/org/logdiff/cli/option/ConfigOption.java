@@ -7,13 +7,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.logdiff.analysis.config.ForeignDescription;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.InvalidConfigException;
+import org.logdiff.analysis.replica.identity.IdentitiesOnDisk;
 import org.logdiff.cli.file.InputText;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
 /** Configuration that no log dir has: the same for every command that judges by it. */
 public final class ConfigOption {
@@ -51,7 +55,43 @@ public final class ConfigOption {
   }
 
   /**
-   * What was given.
+   * What was given, as far as it fits the replicas in some directories.
+   *
+   * @throws ParameterException as below, or if the ids in a file are not those of the replicas
+   */
+  public GivenConfig given(CommandLine command, EvidenceView view, List<List<Path>> directories) {
+    ParseResult parsed = command.getParseResult();
+    if (parsed.hasMatchedOption("--ignore-ids")) {
+      return given(command).ignoringIds();
+    }
+    GivenConfig checked =
+        given(command).checkedAgainst(IdentitiesOnDisk.ofArguments(view, directories));
+    List<String> files = config.stream().filter(ConfigOption::isFile).toList();
+    for (ForeignDescription each : checked.foreign()) {
+      String message =
+          parsed.hasMatchedOption("--redact")
+              ? "--config: a description does not fit the replicas; a run without --redact says why"
+              : "--config " + files.get(each.text()) + ": " + each.reason();
+      if (each.isWrongFile()) {
+        throw new ParameterException(
+            command,
+            message
+                + ". Describe the cluster that these log dirs belong to, or leave the file out");
+      }
+      command
+          .getErr()
+          .println(
+              "logdiff: "
+                  + message
+                  + (each.isWholeText()
+                      ? ". The file was ignored"
+                      : ". The description of that topic was ignored"));
+    }
+    return checked;
+  }
+
+  /**
+   * What was given, for a command that gets its replicas later.
    *
    * @throws ParameterException if something of it is no setting, or a file cannot be read
    */

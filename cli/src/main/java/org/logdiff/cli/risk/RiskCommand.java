@@ -351,7 +351,7 @@ public final class RiskCommand extends ConsoleCommand {
     PartitionSelection selection = partitions.given(spec.commandLine());
     GivenConfig given =
         brokerLogs.addedTo(
-            config.given(spec.commandLine()),
+            config.given(spec.commandLine(), console.view(), brokers(directories)),
             spec.commandLine(),
             redact.redacts(),
             console::complain);

@@ -229,7 +229,10 @@ public final class SalvageCommand extends ConsoleCommand {
         id,
         stated,
         withDeleted,
-        config.given(spec.commandLine()),
+        config.given(
+            spec.commandLine(),
+            console.view(),
+            Stream.concat(given.stream(), brokers(beside).stream()).toList()),
         System.currentTimeMillis(),
         console.brokerNames());
   }

@@ -144,7 +144,7 @@ public final class StartCommand extends ConsoleCommand {
             brokers(directories),
             brokers(beside),
             brokerLogs.addedTo(
-                config.given(spec.commandLine()),
+                config.given(spec.commandLine(), console.view(), Stream.concat(brokers(directories).stream(), brokers(beside).stream()).toList()),
                 spec.commandLine(),
                 redact.redacts(),
                 console::complain),

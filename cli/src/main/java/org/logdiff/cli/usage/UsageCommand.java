@@ -122,7 +122,10 @@ public final class UsageCommand extends ConsoleCommand {
             brokers(directories),
             brokers(beside),
             partitions.given(spec.commandLine()),
-            config.given(spec.commandLine()),
+            config.given(
+                spec.commandLine(),
+                console.view(),
+                Stream.concat(brokers(directories).stream(), brokers(beside).stream()).toList()),
             at == null ? OptionalLong.empty() : OptionalLong.of(at.toEpochMilli()),
             System.currentTimeMillis(),
             deep,

@@ -1,49 +1,66 @@
 package org.logdiff.analysis.compare.coverage;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.EpochEntry;
+import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
+import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
 
 /**
- * Leaves aside what a broker that is away still holds though the cluster has it there no longer. It
- * never leads or catches up: when that broker is back, it renames the directory and deletes it. So
- * it is no replica, and nothing is wrong with it.
- *
- * <table>
- *   <caption>What is left aside, if the cluster's metadata or a description knows</caption>
- *   <tr><td>the topic of that name has another topic id, and some other directory has that one</td>
- *   <td>a replica of a topic that was deleted</td></tr>
- *   <tr><td>the partition is assigned to other nodes</td><td>a replica that was moved away</td></tr>
- * </table>
+ * Leaves out a replica that the cluster no longer has on its broker: one of a deleted topic, or one
+ * that was moved while the broker was down. Such a replica never leads or catches up, because the
+ * broker deletes it when it starts. The verdict stays open unless the metadata log or the running
+ * cluster proves that, by the table in docs/reference/coverage.md.
  */
 public final class PlacedReplicas {
+  private static final String WAY_OUT =
+      ". If the broker should no longer have this replica, leave out its directory. To compare it anyway, add --ignore-ids";
+
   private final TopicPartition partition;
+  private final ClusterMetadataLog metadata;
   private final Optional<TopicHistory> topic;
+  private final List<PartitionEvent> events;
+  private final boolean isOfRunningCluster;
   private final List<Integer> assigned;
   private final List<NotExamined> notes;
 
   /**
-   * @param topic the latest of that name, by the cluster's metadata
-   * @param notes takes what is left aside
+   * @param notes takes what is left out
    */
   public PlacedReplicas(
       TopicPartition partition,
-      Optional<TopicHistory> topic,
+      ClusterMetadataLog metadata,
       GivenConfig given,
       List<NotExamined> notes) {
-    this.assigned = Placement.of(partition, topic, given).replicas();
     this.partition = partition;
-    this.topic = topic.filter(t -> t.removed().isEmpty());
+    this.metadata = metadata;
     this.notes = notes;
+    topic = metadata.topic(partition.topic()).filter(latest -> latest.removed().isEmpty());
+    events =
+        topic
+            .map(latest -> latest.partitions().get(partition.partition()))
+            .map(PartitionHistory::events)
+            .orElse(List.of());
+    assigned = Placement.of(partition, events, given).replicas();
+    isOfRunningCluster = given.described(partition).map(DescribedPartition::atMs).isPresent();
   }
 
   /**
@@ -51,7 +68,8 @@ public final class PlacedReplicas {
    *
    * @param topicIds by source; one that has none in its files is missing
    */
-  public List<ReplicaSource> of(List<ReplicaSource> sources, Map<ReplicaSource, String> topicIds) {
+  public List<ReplicaSource> of(List<ReplicaSource> sources, Map<ReplicaSource, String> topicIds)
+      throws IOException {
     String current = topic.map(latest -> latest.topicId().toString()).orElse("");
     if (topic.isPresent() && !topicIds.containsValue(current)) {
       return sources;
@@ -60,18 +78,15 @@ public final class PlacedReplicas {
     for (ReplicaSource source : sources) {
       String topicId = topicIds.getOrDefault(source, current);
       if (topic.isPresent() && !topicId.equals(current)) {
-        leaveAside(
+        leaveOut(
             source,
-            "belongs to a deleted topic: its topic id is "
+            "it belongs to a deleted topic: its topic id is "
                 + topicId
-                + ", the current one is "
-                + current);
+                + ", and the current one is "
+                + current,
+            doubtAboutDeletion(source, topicId));
       } else if (isElsewhere(source)) {
-        leaveAside(
-            source,
-            "the partition is now assigned to "
-                + nodes()
-                + "; to compare this replica anyway, pass a copy of its directory as an argument");
+        leaveOut(source, assignment(), doubtAboutMove(source));
       } else {
         placed.add(source);
       }
@@ -84,12 +99,61 @@ public final class PlacedReplicas {
         && source.logDir().nodeId().filter(id -> !assigned.contains(id)).isPresent();
   }
 
-  private String nodes() {
-    return (assigned.size() == 1 ? "broker " : "brokers ")
-        + assigned.stream().sorted().map(Object::toString).collect(Collectors.joining(", "));
+  private String assignment() {
+    return (!events.isEmpty()
+            ? "the metadata log"
+            : isOfRunningCluster ? "the running cluster" : "the description in --config")
+        + " assigns the partition to "
+        + (assigned.size() == 1 ? "broker " : "brokers ")
+        + Words.and(assigned.stream().sorted().map(Object::toString).toList());
   }
 
-  private void leaveAside(ReplicaSource source, String why) {
-    notes.add(new NotExamined(source.name(), Shown.partition(partition), why, false));
+  private Optional<String> doubtAboutDeletion(ReplicaSource source, String topicId) {
+    boolean isOfThisCluster =
+        source.logDir().meta().flatMap(MetaProperties::clusterId).isPresent()
+            || KafkaUuid.parse(topicId).flatMap(metadata::topic).isPresent();
+    return isOfThisCluster
+        ? doubtAboutMetadataLog()
+        : Optional.of("without a cluster id in meta.properties, it may be from another cluster");
+  }
+
+  private Optional<String> doubtAboutMove(ReplicaSource source) throws IOException {
+    if (events.isEmpty()) {
+      return isOfRunningCluster
+          ? Optional.empty()
+          : Optional.of("the description may be older than the replica");
+    }
+    return latestEpoch(source) > events.get(events.size() - 1).leaderEpoch()
+        ? Optional.of("the replica has a later leader epoch than the metadata log")
+        : doubtAboutMetadataLog();
+  }
+
+  private Optional<String> doubtAboutMetadataLog() {
+    return metadata.isReadToTheEnd()
+        ? Optional.empty()
+        : Optional.of("the metadata log could not be read to its end");
+  }
+
+  /** By its leader-epoch-checkpoint; -1 without one. */
+  private static int latestEpoch(ReplicaSource source) throws IOException {
+    EvidenceView view = source.logDir().view();
+    Path file = source.directory().resolve(LeaderEpochCheckpoint.FILE_NAME);
+    return view.describe(file) == null
+        ? -1
+        : LeaderEpochCheckpoint.read(view, file).value().stream()
+            .flatMap(checkpoint -> checkpoint.entries().stream())
+            .mapToInt(EpochEntry::epoch)
+            .max()
+            .orElse(-1);
+  }
+
+  private void leaveOut(ReplicaSource source, String why, Optional<String> doubt) {
+    notes.add(
+        new NotExamined(
+                source.name(),
+                Shown.partition(partition),
+                why + doubt.map(clause -> ", but " + clause + WAY_OUT).orElse(""),
+                doubt.isPresent())
+            .withCause(NotExamined.Cause.LEFT_OUT_INPUT));
   }
 }

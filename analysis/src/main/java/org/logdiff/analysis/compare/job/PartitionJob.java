@@ -146,10 +146,7 @@ public final class PartitionJob {
           work.request().ignoresIds()
               ? sources
               : new PlacedReplicas(
-                      partition,
-                      work.witnesses().latestTopic(partition),
-                      work.request().config(),
-                      notes)
+                      partition, work.witnesses().metadata(), work.request().config(), notes)
                   .of(sources, ids);
       if (placed.size() < 2) {
         tellOfOne(placed);

@@ -237,7 +237,7 @@ class RequestResolverTest {
   void aReplicaOfADeletedTopicIsLeftAside() throws IOException {
     becomesAnotherTopic(two);
     leavesAside(
-        "belongs to a deleted topic: its topic id is AAAAAAAAAAAAAAAAAAAAFw, the current one is "
+        "it belongs to a deleted topic: its topic id is AAAAAAAAAAAAAAAAAAAAFw, and the current one is "
             + topicIdOf(one));
   }
 
@@ -246,21 +246,22 @@ class RequestResolverTest {
   void aReplicaThatTheClusterHasElsewhereIsLeftAside() throws IOException {
     Path meta = two.resolve("meta.properties");
     Files.writeString(meta, Files.readString(meta).replace("node.id=2", "node.id=9"));
-    leavesAside(
-        "the partition is now assigned to brokers 1, 2, 3; to compare this replica anyway, pass a copy of its directory as an argument");
+    leavesAside("the metadata log assigns the partition to brokers 1, 2 and 3");
   }
 
   private void leavesAside(String why) {
+    NotExamined note =
+        new NotExamined("kafka2", "foo-0", why, false).withCause(NotExamined.Cause.LEFT_OUT_INPUT);
     ComparisonReport report = compare(one, two, three);
     assertEquals(List.of(), report.failures());
     PartitionReport compared = partition(report);
     assertEquals(
         List.of("kafka1", "kafka3"), compared.replicas().stream().map(r -> r.name()).toList());
     assertEquals(List.of(), compared.findings(), "what is wrong with kafka2 concerns nobody");
-    assertTrue(compared.notExamined().contains(new NotExamined("kafka2", "foo-0", why, false)));
+    assertTrue(compared.notExamined().contains(note));
     ComparisonReport ofTwo = compare(one, two);
     assertTrue(ofTwo.partitions().stream().noneMatch(p -> p.partition().equals("foo-0")));
-    assertTrue(ofTwo.notExamined().contains(new NotExamined("kafka2", "foo-0", why, false)));
+    assertTrue(ofTwo.notExamined().contains(note));
     assertEquals(List.of(), ofTwo.failures());
     ComparisonReport named =
         Comparison.run(request(each(one, two), List.of("foo-0"), List.of()), Progress.NONE);

@@ -40,6 +40,7 @@ import org.logdiff.live.Scope;
 import org.logdiff.live.ScratchSpace;
 import org.logdiff.live.StreamedComparison;
 import picocli.CommandLine;
+import java.util.Set;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -105,7 +106,7 @@ public final class FetchedEvidence implements AutoCloseable {
         partition -> true,
         (partition, node, leader) -> !given.has(node, partition),
         false,
-        pace(view));
+        pace(view)).inCluster(given.clusterIds());
   }
 
   /** The other replicas of the compacted partitions that stopped brokers have. */
@@ -126,7 +127,7 @@ public final class FetchedEvidence implements AutoCloseable {
         isWanted,
         (partition, node, leader) -> !given.has(node, partition),
         options.wantsCoordinators(),
-        pace(view));
+        pace(view)).inCluster(given.clusterIds());
   }
 
   /**
@@ -213,12 +214,13 @@ public final class FetchedEvidence implements AutoCloseable {
             isGiven("--quiet") ? FetchReporter.Mode.QUIET : shown,
             text,
             System::nanoTime);
+    FetchPlan checked = isGiven("--ignore-ids") ? plan.inCluster(Set.of()) : plan;
     fetch =
         ClusterFetch.of(
             console.view(),
             options.brokers(command),
             options.controllers(command),
-            options.wantsEstimate() ? plan.withSampledSizes() : plan,
+            options.wantsEstimate() ? checked.withSampledSizes() : checked,
             root,
             scratch,
             reporter);

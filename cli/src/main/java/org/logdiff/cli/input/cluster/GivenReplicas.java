@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.logdiff.analysis.replica.identity.IdentitiesOnDisk;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.format.TopicPartition;
@@ -14,9 +15,11 @@ import org.logdiff.format.disk.EvidenceView;
 /** Which replicas lie in the directories that were given beside a running cluster. */
 final class GivenReplicas {
   private final Map<TopicPartition, Set<Integer>> nodes = new HashMap<>();
+  private final Set<String> clusterIds;
 
   /** What is wrong with the directories is reported by the command that reads them. */
   GivenReplicas(EvidenceView view, List<List<Path>> directories) {
+    clusterIds = IdentitiesOnDisk.ofArguments(view, directories).clusterIds();
     new RequestResolver(view, directories, BrokerNames.STORED)
         .held()
         .forEach(
@@ -26,6 +29,10 @@ final class GivenReplicas {
                   source ->
                       source.logDir().meta().ifPresent(meta -> meta.nodeId().ifPresent(own::add)));
             });
+  }
+
+  Set<String> clusterIds() {
+    return clusterIds;
   }
 
   boolean has(int node, TopicPartition partition) {

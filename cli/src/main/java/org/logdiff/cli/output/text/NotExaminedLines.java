@@ -17,6 +17,7 @@ import org.logdiff.analysis.report.Words;
  */
 public final class NotExaminedLines {
   private static final int NAMES_SHOWN = 2;
+  private static final int REASONS_SHOWN = 3;
 
   /** Items with one reason. */
   private static final class Alike {
@@ -37,6 +38,7 @@ public final class NotExaminedLines {
   }
 
   private final Map<String, Alike> open = new LinkedHashMap<>();
+  private final Map<String, Alike> leftOut = new LinkedHashMap<>();
   private final Map<String, Alike> skipped = new LinkedHashMap<>();
   private final Map<String, Alike> remarks = new LinkedHashMap<>();
 
@@ -64,11 +66,9 @@ public final class NotExaminedLines {
    */
   public NotExaminedLines add(String partition, List<NotExamined> gaps) {
     for (NotExamined gap : gaps) {
-      Alike alike =
-          (gap.leavesVerdictOpen() ? open : gap.isRemark() ? remarks : skipped)
-              .computeIfAbsent(gap.why(), why -> new Alike());
+      Alike alike = kindOf(gap).computeIfAbsent(gap.why(), why -> new Alike());
       alike.items.add(gap.what());
-      if (partition != null) {
+      if (partition != null && !partition.equals(gap.what())) {
         alike.partitions.add(partition);
       }
       if (gap.replica() != null) {
@@ -76,6 +76,25 @@ public final class NotExaminedLines {
       }
     }
     return this;
+  }
+
+  private Map<String, Alike> kindOf(NotExamined gap) {
+    if (gap.leavesVerdictOpen()) {
+      return open;
+    }
+    return gap.has(NotExamined.Cause.LEFT_OUT_INPUT) ? leftOut : gap.isRemark() ? remarks : skipped;
+  }
+
+  /** The replicas and other evidence that were given and not used, as sentences. */
+  List<String> leftOut() {
+    List<String> sentences = new ArrayList<>();
+    lines("Left out: ", leftOut).stream()
+        .limit(REASONS_SHOWN)
+        .forEach(line -> sentences.add(line + "."));
+    if (leftOut.size() > REASONS_SHOWN) {
+      sentences.add("More was left out: see --verbose.");
+    }
+    return sentences;
   }
 
   /** What the user asked for with --bootstrap-controller and did not get, as sentences. */
@@ -89,8 +108,8 @@ public final class NotExaminedLines {
         .toList();
   }
 
-  /** The same without those. */
-  NotExaminedLines withoutControllerRefusals() {
+  /** The same without those, and without the {@link #leftOut} ones. */
+  NotExaminedLines withoutUnusedInput() {
     NotExaminedLines others = new NotExaminedLines();
     others.open.putAll(open);
     others.skipped.putAll(skipped);

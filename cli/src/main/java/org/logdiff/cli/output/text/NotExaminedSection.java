@@ -54,6 +54,9 @@ public final class NotExaminedSection {
     if (open.size() > MOST_OPEN) {
       page.item(2, "- ", "and " + (open.size() - MOST_OPEN) + " more: see --verbose");
     }
+    for (String line : detail == Detail.QUIET ? List.<String>of() : gaps.leftOut()) {
+      page.paragraph(2, line);
+    }
     if (detail == Detail.QUIET || gaps.others().isEmpty()) {
       return;
     }

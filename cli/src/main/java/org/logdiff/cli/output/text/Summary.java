@@ -22,8 +22,11 @@ public record Summary(
     List<String> failures,
     NotExaminedLines notExamined) {
   public Summary {
-    coverage = Stream.concat(notExamined.controllerRefusals().stream(), coverage.stream()).toList();
-    notExamined = notExamined.withoutControllerRefusals();
+    coverage =
+        Stream.of(notExamined.leftOut(), notExamined.controllerRefusals(), coverage)
+            .flatMap(List::stream)
+            .toList();
+    notExamined = notExamined.withoutUnusedInput();
   }
 
   /**
