@@ -39,7 +39,9 @@ enum Knowledge {
   /** The logs since the write, and true statements of the operator. */
   LOGS_AND_STATEMENTS,
   /** The whole server.log of each broker, and no state-change.log. */
-  SERVER_LOGS;
+  SERVER_LOGS,
+  /** The whole logs, but with some lines in words that logdiff does not know. */
+  LOGS_IN_UNKNOWN_WORDS;
 
   /** The others are meant for lives of months. */
   static final Set<Knowledge> OF_SHORT_LIVES =

@@ -236,6 +236,7 @@ final class RealLife {
           new WrittenLogs(life, seed).since(disputedWriteMs());
       case LOGS_AS_ASKED, LOGS_AND_RETENTION ->
           new WrittenLogs(life, seed).since(lastStartOfEachBeforeMs(disputedWriteMs()));
+      case LOGS_IN_UNKNOWN_WORDS -> new WrittenLogs(life, seed).inUnknownWords();
       case SERVER_LOGS -> new WrittenLogs(life, seed).withoutStateChanges();
       default -> Map.of();
     };

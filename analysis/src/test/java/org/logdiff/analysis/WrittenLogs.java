@@ -35,6 +35,18 @@ final class WrittenLogs {
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss,SSS").withZone(ZoneOffset.UTC);
   private static final String PARTITION = ReplicaWriter.PARTITION.toString();
 
+  /** Known words, and what another release or distribution might log in their place. */
+  private static final List<List<String>> REWORDINGS =
+      List.of(
+          List.of("entityPath: topics/", "resource TOPIC "),
+          List.of(" with new configuration :", ", whose settings are now"),
+          List.of("delete.retention.ms -> ", "delete.retention.ms: "),
+          List.of(" with properties ", " and its settings "),
+          List.of("ISR updated to ", "The ISR is now "),
+          List.of(" starts at leader epoch ", " enters leader epoch "),
+          List.of("Skipped the become-", "No become-"),
+          List.of("was marked as RECOVERING", "has a recovering leader"));
+
   private record Line(long atMs, String message) {}
 
   private final boolean isOnZooKeeper;
@@ -284,6 +296,25 @@ final class WrittenLogs {
 
   Map<String, String> withoutStateChanges() {
     return files((node, line) -> !line.message.startsWith("[Broker id="));
+  }
+
+  /** As after an upgrade at some time, to a release that has reworded some messages. */
+  Map<String, String> inUnknownWords() {
+    List<Long> times =
+        lines.values().stream().flatMap(List::stream).map(Line::atMs).sorted().toList();
+    long fromMs = times.get(random.nextInt(times.size()));
+    for (List<String> words : REWORDINGS) {
+      if (random.nextBoolean()) {
+        for (List<Line> own : lines.values()) {
+          own.replaceAll(
+              line ->
+                  line.atMs < fromMs
+                      ? line
+                      : new Line(line.atMs, line.message.replace(words.get(0), words.get(1))));
+        }
+      }
+    }
+    return whole();
   }
 
   /** Of the brokers and the controller. */

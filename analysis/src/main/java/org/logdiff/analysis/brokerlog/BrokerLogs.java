@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,6 +24,7 @@ import org.logdiff.format.TopicPartition;
  */
 public final class BrokerLogs {
   static final String STARTS = " starts";
+  static final String CLUSTER_IDS = " cluster ids";
   static final String BROKER_SETTINGS = " broker settings";
 
   /** Of one partition, the latest are used. A partition's ISR changes a few times in a week. */
@@ -163,6 +165,13 @@ public final class BrokerLogs {
     return brokerSettings;
   }
 
+  /** The first line in which a broker has started in a cluster with none of these ids. */
+  public Optional<LogLine> startInOtherCluster(Set<String> clusterIds) throws IOException {
+    return about(CLUSTER_IDS).stream()
+        .filter(line -> !clusterIds.contains(line.message().text("clusterId").orElseThrow()))
+        .findFirst();
+  }
+
   /** The passes of the cleaners over a partition, in order. */
   public List<LogLine> passes(TopicPartition partition) throws IOException {
     return about(passesOf(partition.toString()));
@@ -182,7 +191,8 @@ public final class BrokerLogs {
                           subject,
                           passesOf(subject),
                           settingsOf(partition.topic()),
-                          BROKER_SETTINGS)));
+                          BROKER_SETTINGS,
+                          CLUSTER_IDS)));
     }
     for (String subject : subjects) {
       about(subject).forEach(action);

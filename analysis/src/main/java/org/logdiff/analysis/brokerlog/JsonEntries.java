@@ -37,6 +37,12 @@ final class JsonEntries {
     final List<Text> texts = new ArrayList<>();
     final List<LogTime> times = new ArrayList<>();
     String component;
+
+    /** Of lines that matter even in unknown words; null for other loggers. */
+    String logger;
+
+    /** The message, if nothing in its own text shows that it matters. */
+    Text otherMessage;
   }
 
   private final JsonParser parser;
@@ -99,11 +105,15 @@ final class JsonEntries {
   }
 
   private void take(String field, String value, Entry entry) throws IOException {
-    if (LogMessage.mayBeIn(value)) {
+    if (UnknownWording.isLogger(value)) {
+      entry.logger = value;
+    } else if (LogMessage.mayBeIn(value)) {
       entry.texts.add(new Text(number.getAsLong(), value));
       if (entry.texts.size() == MOST_TEXTS) {
         passOn(entry);
       }
+    } else if (field.equals("message") || field.equals("msg")) {
+      entry.otherMessage = new Text(number.getAsLong(), value);
     } else if (field.equals("component") || field.equals("kafka.log.component")) {
       // Filebeat's Kafka module moves the message's prefix there. A pod's label has no node id.
       entry.component = value.matches(".* .*\\d") ? value : entry.component;
@@ -123,6 +133,11 @@ final class JsonEntries {
 
   /** An entry can have a message twice: alone, and within the original line. */
   private void passOn(Entry entry) throws IOException {
+    if (entry.texts.isEmpty()
+        && entry.otherMessage != null
+        && (entry.logger != null || entry.component != null)) {
+      entry.texts.add(entry.otherMessage);
+    }
     List<String> passed = new ArrayList<>();
     entry.texts.sort(Comparator.comparingInt(each -> -each.text.length()));
     for (Text each : entry.texts) {
@@ -130,7 +145,9 @@ final class JsonEntries {
         passed.add(each.text);
         sink.take(
             each.number,
-            entry.component == null ? each.text : "[" + entry.component + "] " + each.text,
+            (entry.component == null ? "" : "[" + entry.component + "] ")
+                + each.text
+                + (entry.logger == null ? "" : " (" + entry.logger + ")"),
             entry.times);
       }
     }

@@ -47,6 +47,9 @@ final class Layouts {
   private long inOtherWords;
   private long brokenJsonLine;
 
+  /** How many texts were found, in lines and within their JSON. */
+  private long texts;
+
   Layouts(Messages sink) {
     this.sink = sink;
   }
@@ -86,6 +89,7 @@ final class Layouts {
       throws IOException {
     long before = recognised;
     long unmatched = inOtherWords;
+    long ordinal = ++texts;
     Matcher document = DOCUMENT.matcher(text);
     Matcher object = OBJECT.matcher(text);
     int start = document.lookingAt() ? document.start(1) : object.find() ? object.start() : -1;
@@ -101,23 +105,48 @@ final class Layouts {
       }
     }
     if (recognised == before && inOtherWords == unmatched) {
-      readPlain(number, text, around);
+      boolean isOnlyWrapper = texts > ordinal && !LogMessage.mayBeIn(text.substring(0, start));
+      readPlain(number, text, around, isOnlyWrapper);
     }
   }
 
-  /** Collectors put their times in front, so the last time before the message is the broker's. */
-  private void readPlain(long number, String text, List<LogTime> around) throws IOException {
+  /**
+   * @param isOnlyWrapper whether the text is JSON, and its messages have been looked at
+   */
+  private void readPlain(long number, String text, List<LogTime> around, boolean isOnlyWrapper)
+      throws IOException {
     List<LogMessage> messages = LogMessage.allIn(text);
     if (messages.isEmpty()) {
       inOtherWords += text.contains(LinePattern.LEADER_STARTS.marker()) ? 1 : 0;
+      List<LogMessage> unread = isOnlyWrapper ? List.of() : UnknownWording.in(text);
+      if (!unread.isEmpty()) {
+        pass(number, text, UnknownWording.start(text), unread, around);
+      }
       return;
     }
     LogMessage first = messages.get(0);
-    String prefix = text.substring(0, first.start());
+    if (first.hasUnreadableSettings()) {
+      messages = UnknownWording.ofSettings(text, first.text("topic").orElseThrow());
+    }
+    boolean hasTime = pass(number, text, first.start(), messages, around);
+    recognised++;
+    withoutTime += !hasTime && !first.pattern().isOfSettingsList() ? 1 : 0;
+  }
+
+  /**
+   * Collectors put their times in front, so the last time before the message is the broker's.
+   *
+   * @param start of the message in the text
+   * @return whether the line has a time
+   */
+  private boolean pass(
+      long number, String text, int start, List<LogMessage> messages, List<LogTime> around)
+      throws IOException {
+    String prefix = text.substring(0, start);
     List<LogTime> inFront = LogTime.allIn(prefix);
     List<LogTime> all = both(around, inFront);
-    if (all.isEmpty() && !first.pattern().isOfSettingsList()) {
-      all = LogTime.allIn(text.substring(first.start()).replaceFirst("startTimeMs: \\d+", ""));
+    if (all.isEmpty() && !messages.get(0).pattern().isOfSettingsList()) {
+      all = LogTime.allIn(text.substring(start).replaceFirst("startTimeMs: \\d+", ""));
     }
     LogTime time =
         inFront.isEmpty()
@@ -132,8 +161,7 @@ final class Layouts {
         sink.take(whole.get());
       }
     }
-    recognised++;
-    withoutTime += time == null && !first.pattern().isOfSettingsList() ? 1 : 0;
+    return time != null;
   }
 
   private static List<LogTime> both(List<LogTime> some, List<LogTime> others) {

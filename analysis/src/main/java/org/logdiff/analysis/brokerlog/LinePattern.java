@@ -73,10 +73,13 @@ public enum LinePattern {
   TOPIC_UPDATED(
       " with new configuration ",
       "(?:\\[\\w+ \\w* ?id={#node}\\] )?Updating topic (?<topic>[\\w.-]+) with new configuration :(?<settings>.*)"),
-  /** {@code ZkConfigManager}, on ZooKeeper. */
+  /**
+   * {@code ZkConfigManager}, on ZooKeeper. It logs an entityType for a notification of version 1,
+   * which CMAK writes.
+   */
   TOPIC_OVERRIDDEN(
-      "Processing override for entityPath: topics",
-      "{broker?}Processing override for entityPath: topics/(?<topic>[\\w.-]+) with config:(?<settings>.*)"),
+      "Processing override for entity",
+      "{broker?}Processing override for entity(?:Path: topics/|Type: topics, entity: )(?<topic>[\\w.-]+) with config:(?<settings>.*)"),
   /** {@code Cleaner.buildOffsetMap}. */
   CLEANER_PASS(
       "Building offset map for log ",
@@ -94,6 +97,24 @@ public enum LinePattern {
   SETTINGS_BEGIN("KafkaConfig values:", "\\bKafkaConfig values:"),
 
   SETTINGS_NODE("broker.id = ", "(?<!\\.)broker\\.id = (?<brokerId>-?\\d{1,9})"),
+
+  /** {@code KafkaServer.startup}, on ZooKeeper. Clients log another form, about any cluster. */
+  CLUSTER_FOUND("Cluster ID = ", "{broker?}Cluster ID = {clusterId}"),
+
+  /** {@code BrokerLifecycleManager}, on KRaft. */
+  CLUSTER_JOINED(
+      " is now STARTING", "{broker?}of broker \\d+ in cluster {clusterId} is now STARTING"),
+
+  /** No broker logs this or the next two. {@link UnknownWording} puts them in place of a line. */
+  UNREAD_STATE(
+      UnknownWording.MARKER, "{broker?}" + UnknownWording.MARKER + "the state of {partition}"),
+
+  UNREAD_SETTINGS(
+      UnknownWording.MARKER,
+      "{broker?}" + UnknownWording.MARKER + "the settings of (?<topic>[\\w.-]+)"),
+
+  UNREAD_BROKER_RETENTION(
+      UnknownWording.MARKER, "{broker?}" + UnknownWording.MARKER + "the broker's retention"),
 
   /** {@code AppInfoParser}. The time of this line shows the time zone of the log. */
   PROCESS_STARTS("Kafka startTimeMs: ", "{broker?}Kafka startTimeMs: {#startTimeMs}");
@@ -113,6 +134,7 @@ public enum LinePattern {
                 .replace(
                     "{previous}",
                     "(?:(?:Some\\(|Optional\\[)(?<previousLeader>-?\\d{1,9})[)\\]]|[\\w.-]{1,30})")
+                .replace("{clusterId}", "(?<clusterId>[\\w-]{22})(?![\\w-])")
                 .replace("{partition}", "(?<partition>[\\w.-]+-\\d+)")
                 .replace("{topicId}", "(?:Some\\(|Optional\\[)?(?<topicId>[\\w.-]+)[)\\]]?")
                 .replaceAll("\\{#(node|leader|\\w+Epoch)\\}", "(?<$1>-?\\\\d{1,9}+)(?!\\\\d)")

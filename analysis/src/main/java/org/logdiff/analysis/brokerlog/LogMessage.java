@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 /** The recognised part of a line, and its fields. */
 public final class LogMessage {
   private static final Pattern RETENTION =
-      Pattern.compile("(?:^|[ {(,])delete\\.retention\\.ms(?:=| -> )\"?(\\d{1,18})");
+      Pattern.compile("(?:^|[ {(,])delete\\.retention\\.ms(?:=| -> )\"?(\\d{1,18}+)(?!\\w|\\.\\d)");
+  private static final Pattern WHOLE_MAP =
+      Pattern.compile(" ?(?:\\{[^}]*+\\}|\\w*Map\\([^()]*+\\))");
   private static final Pattern BROKER_ID = Pattern.compile("brokerId=(\\d{1,9})");
   private static final Pattern NUMBER = Pattern.compile("(\\d{1,9})");
   private static final Pattern FIELD = Pattern.compile("(\\w+)=(\\[[^\\]]*\\]|-?\\w{1,18})");
@@ -46,7 +48,7 @@ public final class LogMessage {
         return true;
       }
     }
-    return false;
+    return UnknownWording.mayBeIn(line);
   }
 
   public static Optional<LogMessage> in(String line) {
@@ -132,8 +134,11 @@ public final class LogMessage {
 
   /** The key under which {@link BrokerLogs} keeps it. */
   String subject() {
-    if (pattern == LinePattern.BROKER_RETENTION) {
+    if (pattern == LinePattern.BROKER_RETENTION || pattern == LinePattern.UNREAD_BROKER_RETENTION) {
       return BrokerLogs.BROKER_SETTINGS;
+    }
+    if (fields.containsKey("clusterId")) {
+      return BrokerLogs.CLUSTER_IDS;
     }
     return fields.containsKey("topic")
         ? BrokerLogs.settingsOf(fields.get("topic"))
@@ -185,6 +190,25 @@ public final class LogMessage {
    */
   public boolean listsBrokerDefaults() {
     return text("settings").filter(all -> RARELY_SET.stream().allMatch(all::contains)).isPresent();
+  }
+
+  /**
+   * Whether a list of a topic's settings may set delete.retention.ms in a way that cannot be read:
+   * in another notation, or after the place where the line was cut off.
+   */
+  boolean hasUnreadableSettings() {
+    String settings = fields.get("settings");
+    if (settings == null || deleteRetentionMs().isPresent()) {
+      return false;
+    }
+    return settings.contains("delete.retention.ms")
+        || (pattern == LinePattern.LOG_CREATED && !settings.contains("}"))
+        || (pattern == LinePattern.TOPIC_OVERRIDDEN && !WHOLE_MAP.matcher(settings).lookingAt());
+  }
+
+  /** Whether it stands for a line in unknown words. */
+  public boolean isUnread() {
+    return pattern.marker().equals(UnknownWording.MARKER);
   }
 
   /** Empty if the topic does not set it. */

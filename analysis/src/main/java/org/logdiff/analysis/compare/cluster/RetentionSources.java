@@ -72,6 +72,9 @@ final class RetentionSources {
               ? List.of(logged(each))
               : within(ofBrokers, each.fromMs(), each.untilMs()));
     }
+    Optional<ConfigValue> stated = configuration.statedForTopic(DELETE_RETENTION_MS);
+    long presentMs = configuration.last(Optional.empty()).longValue(DELETE_RETENTION_MS);
+    all.addAll(within(unknown(topic, stated, presentMs), EVER, recordedSinceMs));
     long knownSinceMs = Math.min(topic.knownSinceMs(), recordedSinceMs);
     if (mayLackLines || topic.isEmpty()) {
       all.addAll(within(beforeFirstLine(topic, ofBrokers), EVER, knownSinceMs));
@@ -165,7 +168,25 @@ final class RetentionSources {
     periods.add(
         new Period(
             EVER, own.map(LoggedRetention::knownSinceMs).orElse(FOR_EVER), lowestMs, source));
+    all.ifPresent(
+        lines ->
+            Stream.of(node, -1)
+                .forEach(each -> periods.addAll(unknown(lines.of(each), stated, lowestMs))));
     return periods.stream().map(each -> each.on(node)).toList();
+  }
+
+  /** After a line that could not be read, only the operator can say how low the value was. */
+  private static List<Period> unknown(
+      LoggedRetention lines, Optional<ConfigValue> stated, long likelyMs) {
+    return lines.unknown().stream()
+        .map(
+            each ->
+                new Period(
+                    each.fromMs(),
+                    each.untilMs(),
+                    stated.map(ConfigValue::asLong).orElse(likelyMs),
+                    stated.isPresent() ? Source.OPERATOR : Source.ASSUMPTION)) // d, f
+        .toList();
   }
 
   private static Period logged(LoggedRetention.Period period) {

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.Leadership;
@@ -29,6 +30,7 @@ import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.invariant.StoppedBrokers;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.identity.IdentitiesOnDisk;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.ProducerProtocols;
@@ -50,6 +52,7 @@ import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * The internal topics in the given log dirs, read once and only when somebody asks. Serves several
@@ -73,6 +76,8 @@ public final class Witnesses {
   private TransactionCoordinatorLog coordinator;
   private ClusterMetadataLog metadata;
   private StoppedBrokers stopped;
+  private boolean areLogsChecked;
+  private Optional<String> whyForeign = Optional.empty();
 
   /** The topic that was asked for last. A topic's partitions are compared one after another. */
   private String configuredTopic;
@@ -163,7 +168,10 @@ public final class Witnesses {
             id ->
                 TopicConfiguration.of(
                     partition.topic(),
-                    withFetched.computeIfAbsent(given, own -> own.with(fetched)),
+                    withFetched.computeIfAbsent(
+                        given,
+                        own ->
+                            own.checkedAgainst(IdentitiesOnDisk.of(view, logDirs)).with(fetched)),
                     metadata(),
                     topicOf(partition, id),
                     cleanedTopics.contains(partition.topic())));
@@ -346,6 +354,11 @@ public final class Witnesses {
       notes.addAll(metadata.notes());
     }
     given.brokerLogs().ifPresent(logs -> notes.addAll(logs.notes()));
+    whyForeign.ifPresent(
+        why ->
+            notes.add(
+                new NotExamined(null, "--broker-logs", why, false)
+                    .withCause(NotExamined.Cause.LEFT_OUT_INPUT)));
     return notes;
   }
 
@@ -379,6 +392,26 @@ public final class Witnesses {
         .orElse(List.of());
   }
 
+  /** Most lines name no cluster, so the lines of two clusters cannot be told apart. */
+  private synchronized boolean areLogsForeign() throws IOException {
+    if (!areLogsChecked) {
+      Set<String> ids = IdentitiesOnDisk.of(view, logDirs).clusterIds();
+      Optional<LogLine> start =
+          ids.isEmpty() ? Optional.empty() : given.brokerLogs().get().startInOtherCluster(ids);
+      whyForeign =
+          start.map(
+              line ->
+                  line.place()
+                      + " shows a broker of cluster "
+                      + Shown.foreign(line.message().text("clusterId").orElseThrow())
+                      + ", but the log dirs belong to cluster "
+                      + Shown.foreign(String.join(", ", ids))
+                      + ". Give only the logs of that cluster");
+      areLogsChecked = true;
+    }
+    return whyForeign.isPresent();
+  }
+
   /**
    * Adds what the brokers' text logs show, if any were given.
    *
@@ -392,6 +425,10 @@ public final class Witnesses {
       Consumer<String> coverage)
       throws IOException {
     if (given.brokerLogs().isEmpty()) {
+      return cluster;
+    }
+    if (areLogsForeign()) {
+      coverage.accept("were not used, because they are from another cluster");
       return cluster;
     }
     int latestEpoch =

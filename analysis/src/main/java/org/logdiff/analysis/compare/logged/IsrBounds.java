@@ -54,12 +54,15 @@ public final class IsrBounds {
   private final boolean hasOnlyFirstGroup;
   private final long[] endOffsets;
   private final boolean isOpenEnded;
+  private final boolean hasUnreadEnd;
   private long highWatermark;
 
   /**
    * @param states those whose leader is known
    * @param startOfEpoch by the segments: where a leader epoch, or else the next one, begins
    * @param given the nodes whose replicas are compared
+   * @param hasUnreadEnd whether a line that could not be read may show a change after the last
+   *     state
    */
   IsrBounds(
       List<LoggedState> states,
@@ -67,7 +70,8 @@ public final class IsrBounds {
       Set<Integer> given,
       Clocks clocks,
       Returns returns,
-      LoggedElections elections) {
+      LoggedElections elections,
+      boolean hasUnreadEnd) {
     this.returns = returns;
     this.startOfEpoch = startOfEpoch;
     List<List<Integer>> replicas = replicas(states);
@@ -98,6 +102,7 @@ public final class IsrBounds {
     }
     LoggedState last = states.get(states.size() - 1);
     isOpenEnded = last.noted == null;
+    this.hasUnreadEnd = hasUnreadEnd && isOpenEnded;
     if (isOpenEnded) {
       addInGap(last, last.leader, moment, union(replicas.get(states.size() - 1), given));
     }
@@ -345,8 +350,16 @@ public final class IsrBounds {
     return isOpenEnded;
   }
 
-  /** Whether the segments have a later leader epoch than the lines. */
+  /** Whether a later leader epoch in the segments, or an unread line, shows a further change. */
   public boolean endsEarly() {
+    return hasUnreadEnd || hasLaterEpoch();
+  }
+
+  boolean hasUnreadEnd() {
+    return hasUnreadEnd;
+  }
+
+  boolean hasLaterEpoch() {
     return startOfEpoch.applyAsLong(points.get(points.size() - 1).state.leaderEpoch + 1)
         != Long.MAX_VALUE;
   }

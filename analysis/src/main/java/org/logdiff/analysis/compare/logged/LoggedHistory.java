@@ -2,12 +2,16 @@ package org.logdiff.analysis.compare.logged;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.brokerlog.LogLine;
@@ -38,6 +42,7 @@ public final class LoggedHistory {
   private final LoggedRetention brokerRetention;
   private final List<PartitionEvent> events;
   private final Passes passes;
+  private final Optional<LogLine> unreadAtEnd;
 
   /** Reads the cleaners' lines, which only a finding needs. */
   public interface Passes {
@@ -59,6 +64,7 @@ public final class LoggedHistory {
             .mapToInt(replica -> replica.leaderEpochs().latest().orElse(0))
             .max()
             .orElse(0);
+    unreadAtEnd = unreadAtEnd(lines, whole);
     Returns returns = new Returns(lines);
     elections = new LoggedElections(all);
     clocks = new Clocks(all, returns.all());
@@ -69,13 +75,36 @@ public final class LoggedHistory {
             nodes(replicas),
             clocks,
             returns,
-            elections);
+            elections,
+            unreadAtEnd.isPresent());
     retention =
         new LoggedRetention(settings, line -> clocks.of(line).filter(any -> isr.hasOneClock()));
     brokerRetention =
         new LoggedRetention(
             brokerSettings, line -> clocks.of(line).filter(any -> isr.hasOneClock()));
     events = isr.states();
+  }
+
+  /**
+   * The first unread line that no state in its broker's log follows. For the other unread lines,
+   * the partition epochs show whether a change is missing.
+   */
+  private static Optional<LogLine> unreadAtEnd(List<LogLine> lines, List<LoggedState> states) {
+    Map<Integer, LogLine> lastRead = new HashMap<>();
+    states.stream()
+        .flatMap(state -> state.lines.stream())
+        .forEach(line -> lastRead.merge(line.node(), line, BinaryOperator.maxBy(LogLine.IN_ORDER)));
+    return lines.stream()
+        .filter(line -> line.message().isUnread())
+        .filter(line -> !isBefore(line, lastRead.get(line.node())))
+        .findFirst();
+  }
+
+  private static boolean isBefore(LogLine line, LogLine other) {
+    return other != null
+        && line.time() != null
+        && other.time() != null
+        && line.time().ms() < other.time().ms();
   }
 
   private static Set<Integer> nodes(List<Replica> replicas) {
@@ -205,7 +234,19 @@ public final class LoggedHistory {
         + (gaps.isEmpty()
             ? " without a gap" + (isr.isOpenEnded() ? ", and no change after " + place(last()) : "")
             : ", and lack " + Words.some(gaps, GAPS_SHOWN))
-        + aboutTimes(logs);
+        + aboutTimes(logs)
+        + aboutUnreadSettings();
+  }
+
+  private String aboutUnreadSettings() {
+    return Stream.concat(retention.unknown().stream(), brokerRetention.unknown().stream())
+        .findFirst()
+        .map(
+            each ->
+                ". They do not show delete.retention.ms after "
+                    + each.line().place()
+                    + ", because that line is about settings and could not be read")
+        .orElse("");
   }
 
   private String aboutTimes(BrokerLogs logs) {
@@ -240,12 +281,17 @@ public final class LoggedHistory {
         gaps.add("changes between " + place(whole.get(i - 1)) + " and " + place(whole.get(i)));
       }
     }
-    if (isr.endsEarly() || last().isr == null) {
+    if (isr.hasLaterEpoch() || last().isr == null) {
       gaps.add(
           "the changes after "
               + place(whole.get(whole.size() - 1))
               + ", up to leader epoch "
               + Math.max(latestEpoch, last().leaderEpoch));
+    } else if (isr.hasUnreadEnd()) {
+      gaps.add(
+          "the changes from "
+              + unreadAtEnd.orElseThrow().place()
+              + " on, because that line could not be read");
     }
     if (gaps.isEmpty() && elections.knownAfterEpoch() > 0) {
       gaps.add(

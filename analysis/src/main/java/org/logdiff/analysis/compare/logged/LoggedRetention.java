@@ -22,27 +22,63 @@ public final class LoggedRetention {
    */
   public record Period(long fromMs, long untilMs, OptionalLong valueMs) {}
 
+  /** A time in which the value is unknown, because of a line that could not be read. */
+  public record Unknown(long fromMs, long untilMs, LogLine line) {}
+
+  private final List<LogLine> all;
+
+  /** Those that could be read. */
   private final List<LogLine> lines;
+
   private final Function<LogLine, Optional<Clocks.Moment>> clock;
   private final TreeMap<Long, List<LogLine>> dated = new TreeMap<>();
   private final List<LogLine> undated = new ArrayList<>();
 
-  LoggedRetention(List<LogLine> lines, Function<LogLine, Optional<Clocks.Moment>> clock) {
-    this.lines = lines;
+  LoggedRetention(List<LogLine> all, Function<LogLine, Optional<Clocks.Moment>> clock) {
+    this.all = all;
+    lines = all.stream().filter(line -> !line.message().isUnread()).toList();
     this.clock = clock;
     for (LogLine line : lines) {
-      clock
-          .apply(line)
-          .filter(moment -> moment.group() == 0)
-          .map(moment -> dated.computeIfAbsent(moment.ms(), any -> new ArrayList<>()))
+      timeMs(line)
+          .map(ms -> dated.computeIfAbsent(ms, any -> new ArrayList<>()))
           .orElse(undated)
           .add(line);
     }
   }
 
+  private Optional<Long> timeMs(LogLine line) {
+    return clock.apply(line).filter(moment -> moment.group() == 0).map(Clocks.Moment::ms);
+  }
+
+  /**
+   * An unread line counts until its broker lists the settings again, or another broker that has had
+   * time to apply the change. One without a time counts at all times.
+   */
+  public List<Unknown> unknown() {
+    return all.stream()
+        .filter(line -> line.message().isUnread())
+        .map(
+            line ->
+                timeMs(line)
+                    .map(ms -> new Unknown(ms - MOST_DELAY_MS, knownAgainMs(line, ms), line))
+                    .orElse(new Unknown(Long.MIN_VALUE, Long.MAX_VALUE, line)))
+        .toList();
+  }
+
+  private long knownAgainMs(LogLine unread, long ms) {
+    for (Map.Entry<Long, List<LogLine>> later : dated.tailMap(ms, false).entrySet()) {
+      if (later.getKey() > ms + MOST_DELAY_MS
+          || later.getValue().stream()
+              .anyMatch(line -> line.node() >= 0 && line.node() == unread.node())) {
+        return later.getKey() + MOST_DELAY_MS;
+      }
+    }
+    return Long.MAX_VALUE;
+  }
+
   /** By the lines of one node; for -1, by those whose node is unknown. */
   public LoggedRetention of(int node) {
-    return new LoggedRetention(lines.stream().filter(line -> line.node() == node).toList(), clock);
+    return new LoggedRetention(all.stream().filter(line -> line.node() == node).toList(), clock);
   }
 
   public boolean isEmpty() {

@@ -45,7 +45,11 @@ final class OwnLines {
       }
       epoch.ifPresent(value -> epochs.put(line.node(), value));
     }
-    if (foreign != null && createdMs < timeOf(foreign)) {
+    // A follower's line has no topic id, so a creation alone does not show whose it is.
+    if (foreign != null
+        && (createdMs < timeOf(foreign)
+            || lines.stream()
+                .noneMatch(line -> line.message().text("topicId").equals(Optional.of(topicId))))) {
       throw new UnusableLogs(foreign.place() + " is about a topic with another id");
     }
     List<LogLine> own = new ArrayList<>();
