@@ -97,7 +97,8 @@ final class ExportCommand extends SessionCommand {
                           session().console(),
                           whole.getKey().request(),
                           result.report(),
-                          PageCleaners.originals(result.report(), result.report()), session().settings().keys(),
+                          PageCleaners.originals(result.report(), result.report()),
+                          session().settings().keys(),
                           session().settings().atMs()))
                   .render(result, notes, out);
             } else if (isSummary) {
