@@ -199,7 +199,11 @@ class OtherClusterTest {
   void aQuotedDescriptionGivesTheSameAnswer(String prefix) throws IOException {
     String text = description("foo", idOf("foo"), "1,2,3").replace("Leader: 1", "Leader: 2");
     String plain = run(1, BROKEN.directory(), "-p", "foo-0", "--config", file(text));
-    String quoted = "\uFEFF" + text.replaceAll("(?m)^", prefix).replace("\n", "\r\n");
+    String quoted =
+        "\uFEFF"
+            + text.replaceAll("(?m)^", prefix)
+                .replace("\n", "\r\n")
+                .replace("Leader", "\033[1mLeader\033[m");
 
     assertEquals(plain, run(1, BROKEN.directory(), "-p", "foo-0", "--config", file(quoted)));
   }

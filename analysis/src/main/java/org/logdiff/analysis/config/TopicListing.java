@@ -20,7 +20,7 @@ import org.logdiff.format.TopicPartition;
  * Source: {@code TopicCommand}, Kafka 3.9.1.
  */
 final class TopicListing {
-  private static final String NODES = "((?:\\d{1,9}(?:, ?\\d{1,9}){0,99}+)?+)(?![\\d,])";
+  private static final String NODES = "((?:\\d{1,9}(?: ?, ?\\d{1,9}){0,99}+)?+)(?!\\d| ?,)";
   private static final Pattern TOPIC = Pattern.compile("\\bTopic:\\s*([A-Za-z0-9._-]+)\\s(.*)");
   private static final Pattern PARTITION =
       Pattern.compile(
@@ -135,7 +135,7 @@ final class TopicListing {
   }
 
   private static List<Integer> nodeIds(String list) {
-    return Arrays.stream(list.split(", ?"))
+    return Arrays.stream(list.split(" ?, ?"))
         .filter(id -> !id.isEmpty())
         .map(Integer::valueOf)
         .toList();

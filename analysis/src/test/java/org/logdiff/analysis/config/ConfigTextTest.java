@@ -126,7 +126,7 @@ class ConfigTextTest {
         "foo: retention.ms=5 sensitive=false"
       })
   void aLineOfADescriptionThatCannotBeReadIsNamed(String line) throws Exception {
-    String partition = "Topic: foo Partition: %d Leader: 1 Replicas: 1, 2 Isr:\t1, 2\n";
+    String partition = "Topic: foo Partition: %d Leader: 1 Replicas: 1, 2 Isr:\t1 , 2\n";
     GivenConfig given =
         GivenConfig.of(
             List.of(), List.of(partition.formatted(0) + line + "\n" + partition.formatted(2)));

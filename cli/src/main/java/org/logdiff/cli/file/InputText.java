@@ -18,6 +18,9 @@ public final class InputText {
   private static final byte[] ZIP = {'P', 'K', 3, 4};
   private static final byte[] RTF = {'{', '\\', 'r', 't', 'f'};
 
+  /** A copy of a terminal's output has these, and so has that of grep --color=always. */
+  private static final String COLOUR_CODE = "\\e\\[[\\d;]{0,40}[mK]";
+
   /** What a mail or a chat puts before each line that it quotes. */
   private static final String QUOTATION = "(?m)^(?:[ \\t]*+>){1,20}+ ?";
 
@@ -49,6 +52,7 @@ public final class InputText {
     return Normalizer.normalize(text, Normalizer.Form.NFKC)
         .replace(String.valueOf(BYTE_ORDER_MARK), "")
         .replaceAll("\r\n?|[\u0085\u2028\u2029]", "\n")
+        .replaceAll(COLOUR_CODE, "")
         .replaceAll(QUOTATION, "")
         .replaceAll("[\u200b\u200e\u200f\u2060]", "")
         .replaceAll("[\u201c\u201d\u201e\u00ab\u00bb]", "\"")
