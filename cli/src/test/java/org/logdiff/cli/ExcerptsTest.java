@@ -20,7 +20,7 @@ class ExcerptsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "README.md, '  What to do, in order (--plan adds names, checks and commands)', lost-tombstone.txt",
+    "README.md, '  What to do, in order (--plan adds the checks and commands)', lost-tombstone.txt",
   })
   void anExcerptIsInTheTranscript(Path document, String with, String transcript)
       throws IOException {
