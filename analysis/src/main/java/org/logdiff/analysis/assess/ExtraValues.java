@@ -6,17 +6,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.DifferingKeys;
+import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
-import org.logdiff.analysis.report.Reading;
 import org.logdiff.format.Bytes;
 
 /**
@@ -34,9 +36,9 @@ public record ExtraValues(
    * A key that has a value on a holder, and none on any source.
    *
    * @param holder the name of a replica with the value
-   * @param rivals the causes by which the key should exist
+   * @param rivals the events by which the key should exist
    */
-  public record Example(KeyEvidence key, String holder, long offset, Set<FindingKind> rivals) {}
+  public record Example(KeyEvidence key, String holder, long offset, Set<LifeEvent> rivals) {}
 
   /** For a partition without a correct replica; empty if a row does not hold. */
   static Optional<ExtraValues> of(PartitionFacts facts, List<AssessedReplica> replicas) {
@@ -146,11 +148,13 @@ public record ExtraValues(
     return examples;
   }
 
-  private static Set<FindingKind> rivals(List<Finding> findings, List<String> holders) {
+  private static Set<LifeEvent> rivals(List<Finding> findings, List<String> holders) {
     return findings.stream()
         .flatMap(finding -> finding.readings().stream())
         .filter(cause -> cause.replica() != null && !holders.contains(cause.replica()))
-        .map(Reading::kind)
+        .flatMap(cause -> cause.faults().stream())
+        .map(Fault::event)
+        .filter(Objects::nonNull)
         .collect(Collectors.toSet());
   }
 }

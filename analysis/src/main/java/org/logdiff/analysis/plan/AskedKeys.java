@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.ExtraValues;
-import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
 
 /**
  * Chooses the few keys of which the owners are asked whether they should exist. One key that should
@@ -45,7 +45,7 @@ public final class AskedKeys {
     }
   }
 
-  private record Trait(Novelty novelty, String name, FindingKind rival) {}
+  private record Trait(Novelty novelty, String name, LifeEvent rival) {}
 
   private final List<Key> chosen = new ArrayList<>();
   private final Set<Trait> covered = new HashSet<>();
