@@ -143,7 +143,8 @@ class LossLawTest {
       assertEquals(
           List.of(true, false, false, true),
           reports.stream()
-              .map(report -> report.partitions().get(0).findings())
+              .map(report -> Assessment.of(PartitionFacts.of(report.partitions().get(0))))
+              .map(Assessment::deletedKeys)
               .map(findings -> findings.stream().allMatch(FurtherKeys::isEachChecked))
               .toList());
     }

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  *     holds for lost markers
  * @param isFirstRead whether a partition with a fault will be read and compared again. Only its
  *     findings are needed then
- * @param checksEachKey whether each key of a loss is diagnosed by itself, as it must be before a
- *     script deletes it
+ * @param checksEachKey whether each key of a lost tombstone is diagnosed by itself, as it must be
+ *     before a script deletes it
  */
 public record LossOptions(
     Supplier<Scratch> scratch,

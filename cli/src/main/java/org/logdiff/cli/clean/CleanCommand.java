@@ -1,28 +1,26 @@
 package org.logdiff.cli.clean;
 
-import org.logdiff.analysis.HeldReplicas.HeldReplica;
-import org.logdiff.analysis.report.KeyEvidence;
-import org.logdiff.cli.output.text.KeyLine;
-import org.logdiff.cli.option.OutputOptions;
-import java.util.TreeSet;
-import java.util.SortedSet;
-import java.util.HashMap;
-import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.logdiff.analysis.CleaningReplay;
 import org.logdiff.analysis.CleaningRequest;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
+import org.logdiff.analysis.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.cleaner.CleanerProfile;
 import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.cleaner.PassResult;
 import org.logdiff.analysis.cleaner.table.TableRequest;
 import org.logdiff.analysis.replica.intake.Intake;
+import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
@@ -33,11 +31,12 @@ import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
-import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OnePartitionOptions;
+import org.logdiff.cli.option.OutputOptions;
 import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.output.json.JsonDocument;
+import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Phrases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -142,7 +141,8 @@ public final class CleanCommand extends ConsoleCommand {
   @Option(
       names = "--key",
       paramLabel = "KEY",
-      description = "Show what becomes of this key's records. Give its text, 0x and hex digits, a report's sha256:..., or /REGEX/. With one broker, this explains the latest record.")
+      description =
+          "Show what becomes of this key's records. Give its text, 0x and hex digits, a report's sha256:..., or /REGEX/. With one broker, this explains the latest record.")
   private String key;
 
   @Option(
@@ -203,7 +203,8 @@ public final class CleanCommand extends ConsoleCommand {
     }
   }
 
-  private int sideBySide(List<List<Path>> brokers, CleaningRequest request, Detail detail, KeyChoice keys) {
+  private int sideBySide(
+      List<List<Path>> brokers, CleaningRequest request, Detail detail, KeyChoice keys) {
     for (String option : List.of("--out", "--passes", "--release")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw problem(
@@ -224,7 +225,8 @@ public final class CleanCommand extends ConsoleCommand {
             .withDirectories(brokers)
             .withItemized(false)
             .withBrokerNames(console.brokerNames());
-    TableRequest rows = new TableRequest(request.atMs(), supposesPass, Optional.empty(), request.listed());
+    TableRequest rows =
+        new TableRequest(request.atMs(), supposesPass, Optional.empty(), request.listed());
     return new SideBySide(console, output, tool(), detail, keys)
         .run(comparison, explained == null ? rows : rows.only(List.of(explained)))
         .code();
@@ -296,7 +298,12 @@ public final class CleanCommand extends ConsoleCommand {
     Map<Long, String> names = new HashMap<>();
     new RecordKeys(console, report.replica().stream().map(each -> each.directory()).toList())
         .at(offsets)
-        .forEach((offset, bytes) -> names.put(offset, line.inShort(report.partition().orElseThrow(), new KeyEvidence(bytes), List.of())));
+        .forEach(
+            (offset, bytes) ->
+                names.put(
+                    offset,
+                    line.inShort(
+                        report.partition().orElseThrow(), new KeyEvidence(bytes), List.of())));
     return names;
   }
 

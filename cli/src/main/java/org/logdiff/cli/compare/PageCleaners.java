@@ -1,8 +1,5 @@
 package org.logdiff.cli.compare;
 
-import org.logdiff.cli.console.Printable;
-import org.logdiff.cli.output.text.KeyLine;
-import org.logdiff.cli.output.key.KeyDisclosure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,8 +16,11 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.compare.html.CleanerSection;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.output.cleaner.CleanerGrid;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.KeyLine;
 
 /** Reads the cleaners' tables for an HTML page. */
 public final class PageCleaners {
@@ -40,7 +40,8 @@ public final class PageCleaners {
       ComparisonRequest request,
       ComparisonReport shown,
       Function<String, PartitionReport> compared,
-KeyDisclosure keys,      long atMs) {
+      KeyDisclosure keys,
+      long atMs) {
     List<PartitionReport> withLoss =
         shown.partitions().stream()
             .filter(CleanerTables::hasLoss)
@@ -62,7 +63,9 @@ KeyDisclosure keys,      long atMs) {
       }
       try (ProgressLine progress = console.progress()) {
         grids.add(
-            CleanerGrid.of(tables.of(original, partition, TableRequest.examples(atMs), progress), new KeyLine(new Printable(true), keys)));
+            CleanerGrid.of(
+                tables.of(original, partition, TableRequest.examples(atMs), progress),
+                new KeyLine(new Printable(true), keys)));
       } catch (IOException e) {
         // The reason has a path, which a redacted page must not show.
         console.advise("logdiff: the page lacks a table of the cleaners: " + Unreadable.why(e));

@@ -1,8 +1,5 @@
 package org.logdiff.cli.shell;
 
-import org.logdiff.cli.clean.RecordKeys;
-import org.logdiff.cli.output.text.KeyLine;
-import org.logdiff.cli.output.cleaner.CleanerGrid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,8 +21,11 @@ import org.logdiff.analysis.config.InvalidConfigException;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.clean.CleanedDirectories;
+import org.logdiff.cli.clean.RecordKeys;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.option.BrokerArgument;
+import org.logdiff.cli.output.cleaner.CleanerGrid;
+import org.logdiff.cli.output.text.KeyLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -102,15 +102,15 @@ final class WhyCommand extends ShowingCommand {
     TableRequest rows = TableRequest.examples(session().settings().atMs()).only(List.of(asked));
     CleanerTable table;
     try (ProgressLine progress = session().console().progress()) {
-      table =
-          tables.of(
-              listed,
-              listed,
-              rows,
-              progress);
+      table = tables.of(listed, listed, rows, progress);
     }
-    text.table(CleanerGrid.of(table, new KeyLine(session().console().printable(), session().settings().keys()),
- new RecordKeys(session().console(), replicas.stream().map(HeldReplica::directory).toList()).at(rows.offsets().orElseThrow())));
+    text.table(
+        CleanerGrid.of(
+            table,
+            new KeyLine(session().console().printable(), session().settings().keys()),
+            new RecordKeys(
+                    session().console(), replicas.stream().map(HeldReplica::directory).toList())
+                .at(rows.offsets().orElseThrow())));
     return true;
   }
 

@@ -150,7 +150,7 @@ final class FurtherFindings {
     return groups.relevantRecords(key).get(form.record).offset();
   }
 
-  /** Whether each key must be diagnosed by itself. */
+  /** Whether each key that a script can delete must be diagnosed by itself. */
   boolean checksEachKey() {
     return isKept && request.listing().options().checksEachKey();
   }
@@ -164,10 +164,16 @@ final class FurtherFindings {
    * forms.
    *
    * @param examples all of the loss, with the first
+   * @param isChecked whether each key was diagnosed by itself
    * @return false if a key whose findings were made has other forms. The loss is then divided
    *     wrongly, and nothing that is stored may be used
    */
-  boolean store(List<Form> forms, int first, Set<Integer> examples, Supplier<IntStream> keys)
+  boolean store(
+      List<Form> forms,
+      int first,
+      Set<Integer> examples,
+      boolean isChecked,
+      Supplier<IntStream> keys)
       throws IOException {
     if (!isKept || forms.isEmpty()) {
       return true;
@@ -178,14 +184,14 @@ final class FurtherFindings {
       }
     }
     for (int index = 0; index < forms.size(); index++) {
-      if (!store(forms, index, first, keys.get())) {
+      if (!store(forms, index, first, isChecked, keys.get())) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean store(List<Form> forms, int index, int example, IntStream keys)
+  private boolean store(List<Form> forms, int index, int example, boolean isChecked, IntStream keys)
       throws IOException {
     Form form = forms.get(index);
     ScanRequest.Listing listing = request.listing();
@@ -222,8 +228,7 @@ final class FurtherFindings {
     }
     byExample.put(
         fingerprint(form, example),
-        new FurtherKeys(
-            LazyList.map(rows.toList(), row -> row.asMember(form, stored)), checksEachKey()));
+        new FurtherKeys(LazyList.map(rows.toList(), row -> row.asMember(form, stored)), isChecked));
     return true;
   }
 

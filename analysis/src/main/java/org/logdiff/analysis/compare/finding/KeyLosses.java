@@ -56,10 +56,21 @@ final class KeyLosses {
   /** The positions of the groups whose keys have more than one of {@link KeyGroups#offsetsOf}. */
   private final BitSet withSeveralOffsets = new BitSet();
 
-  /** Whether each key is diagnosed by itself, and not only those that a bisection chooses. */
+  /** Whether a key has refuted the bisection, so that the findings of each key are made. */
   private boolean asksEachKey;
 
   private boolean doAllFit;
+
+  /** Null until the keys of some group are diagnosed one by one. */
+  private KeyProgress progress;
+
+  /**
+   * The possible causes of a key, without the offsets and producers that they name. They decide
+   * whether the key may be deleted.
+   *
+   * @param isDeletion whether a finding will say that a replica lacks the key's tombstone
+   */
+  private record Causes(List<List<Object>> byDifference, boolean isDeletion) {}
 
   KeyLosses(KeyGroups groups, StorySearch search, ScanRequest request, FurtherFindings further)
       throws IOException {
@@ -71,9 +82,8 @@ final class KeyLosses {
       groups.all().forEach(group -> examples.put(groups.keyAt(group.first()), 1));
       return;
     }
-    asksEachKey = further.checksEachKey();
-    if (!divide() && !asksEachKey) {
-      // One key has refuted the bisection, so no other key is taken on trust either.
+    divide();
+    if (!doAllFit) {
       asksEachKey = true;
       divide();
     }
@@ -82,33 +92,70 @@ final class KeyLosses {
     }
   }
 
-  /** False if a key has turned out not to have the findings of its loss. */
-  private boolean divide() throws IOException {
+  /** Clears {@link #doAllFit} if a key turns out not to have the findings of its loss. */
+  private void divide() throws IOException {
     examples.clear();
     further.clear();
     doAllFit = true;
+    progress = null;
     try (LongTable sorted = new LongTable(request.memory(), 1)) {
       IntUnaryOperator keyAt = position -> sorted.getInt(position, 0);
-      Map<List<Object>, List<KeyGroups.Range>> byCauses = new LinkedHashMap<>();
-      KeyProgress progress = progress("finding the causes of each key");
+      Map<Causes, List<KeyGroups.Range>> byCauses = new LinkedHashMap<>();
       for (KeyGroups.Range group : groups.all()) {
         addByLastRecord(group, sorted);
-        boolean hasOneOffset = groups.offsetsOf(groups.keyAt(group.first())).length == 1;
-        withSeveralOffsets.set(group.first(), group.last() + 1, !hasOneOffset);
-        Bisection.divide(
-            group,
-            search.needsEachKey() ? 1 : widestStep(group),
-            offsets(hasOneOffset, keyAt),
-            position -> causesOf(counted(keyAt.applyAsInt(position), progress)),
-            byCauses);
+        divideByCauses(group, keyAt)
+            .forEach(
+                (causes, ranges) ->
+                    byCauses.computeIfAbsent(causes, any -> new ArrayList<>()).addAll(ranges));
       }
-      byCauses.remove(List.of());
-      KeyProgress ofFindings = progress("checking the findings of each key");
-      for (List<KeyGroups.Range> ranges : byCauses.values()) {
-        divideByFindings(ranges, keyAt, ofFindings);
+      for (Map.Entry<Causes, List<KeyGroups.Range>> same : byCauses.entrySet()) {
+        if (!same.getKey().byDifference().isEmpty()) {
+          divideByFindings(same.getValue(), keyAt, isChecked(same.getKey()));
+        }
       }
     }
-    return doAllFit;
+  }
+
+  private Map<Causes, List<KeyGroups.Range>> divideByCauses(
+      KeyGroups.Range group, IntUnaryOperator keyAt) throws IOException {
+    boolean hasOneOffset = groups.offsetsOf(groups.keyAt(group.first())).length == 1;
+    withSeveralOffsets.set(group.first(), group.last() + 1, !hasOneOffset);
+    Map<Causes, List<KeyGroups.Range>> byCauses = new LinkedHashMap<>();
+    if (!asksEachKey && !search.needsEachKey()) {
+      Bisection.divide(
+          group,
+          widestStep(group),
+          offsets(hasOneOffset, keyAt),
+          position -> causesOf(keyAt.applyAsInt(position)),
+          byCauses);
+      if (byCauses.keySet().stream().noneMatch(this::isChecked)) {
+        return byCauses;
+      }
+      byCauses.clear();
+    }
+    Bisection.divide(
+        group,
+        1,
+        Bisection.Offsets.IN_ORDER,
+        position -> {
+          countCheckedKey();
+          return causesOf(keyAt.applyAsInt(position));
+        },
+        byCauses);
+    return byCauses;
+  }
+
+  /** Whether each key of these causes is diagnosed by itself, because a script may delete it. */
+  private boolean isChecked(Causes causes) {
+    return causes.isDeletion() && further.checksEachKey();
+  }
+
+  private void countCheckedKey() {
+    if (progress == null) {
+      progress =
+          new KeyProgress(request, "checking each key", groups.histories().suspects().size());
+    }
+    progress.advance(1);
   }
 
   /**
@@ -144,20 +191,6 @@ final class KeyLosses {
         : position -> groups.offsetsOf(keyAt.applyAsInt(position));
   }
 
-  /** Null for a bisection, which is quick and asks about an unknown number of keys. */
-  private KeyProgress progress(String step) {
-    return asksEachKey
-        ? new KeyProgress(request, step, groups.histories().suspects().size())
-        : null;
-  }
-
-  private static int counted(int key, KeyProgress progress) {
-    if (progress != null) {
-      progress.advance(1);
-    }
-    return key;
-  }
-
   /**
    * Those of all examples, by offset. Each of thousands of markers can have examples, so most are
    * made when they are read.
@@ -187,10 +220,14 @@ final class KeyLosses {
     return examples.get(example.difference().key().history.number);
   }
 
-  /** The possible causes of a key, without the offsets and producers that they name. */
-  private List<Object> causesOf(int key) throws IOException {
-    List<Object> causes = new ArrayList<>();
+  private Causes causesOf(int key) throws IOException {
+    List<List<Object>> causes = new ArrayList<>();
+    boolean isDeletion = false;
     for (Explanation each : search.of(key)) {
+      isDeletion |=
+          each.best().cause() instanceof Story.Deletion
+              && !each.isDisputed()
+              && ValueFindings.sharedCauses(each).isEmpty();
       Difference difference = each.difference();
       causes.add(
           List.of(
@@ -206,7 +243,7 @@ final class KeyLosses {
                   .toList(),
               ValueFindings.sharedCauses(each)));
     }
-    return causes;
+    return new Causes(causes, isDeletion);
   }
 
   private static Object kindOf(Story.Cause cause) {
@@ -224,8 +261,7 @@ final class KeyLosses {
 
   /** Keys with the same causes can have been lost in different outages. */
   private void divideByFindings(
-      List<KeyGroups.Range> ranges, IntUnaryOperator keyAt, KeyProgress progress)
-      throws IOException {
+      List<KeyGroups.Range> ranges, IntUnaryOperator keyAt, boolean isChecked) throws IOException {
     try (LongTable byLastRecord = byLastRecord(positions(ranges).map(keyAt))) {
       KeyGroups.Range all = new KeyGroups.Range(0, byLastRecord.size() - 1);
       Map<List<FurtherFindings.Form>, List<KeyGroups.Range>> byForms = new LinkedHashMap<>();
@@ -235,11 +271,13 @@ final class KeyLosses {
           offsets(
               positions(ranges).noneMatch(withSeveralOffsets::get),
               row -> byLastRecord.getInt(row, 1)),
-          row -> further.formsOf(counted(byLastRecord.getInt(row, 1), progress)),
+          row -> further.formsOf(byLastRecord.getInt(row, 1)),
           byForms);
       for (Map.Entry<List<FurtherFindings.Form>, List<KeyGroups.Range>> loss : byForms.entrySet()) {
         divideByChoice(
-            loss.getKey(), positions(loss.getValue()).map(row -> byLastRecord.getInt(row, 1)));
+            loss.getKey(),
+            positions(loss.getValue()).map(row -> byLastRecord.getInt(row, 1)),
+            isChecked);
       }
     }
   }
@@ -249,14 +287,15 @@ final class KeyLosses {
         .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()));
   }
 
-  private void divideByChoice(List<FurtherFindings.Form> forms, IntStream keys) throws IOException {
+  private void divideByChoice(List<FurtherFindings.Form> forms, IntStream keys, boolean isChecked)
+      throws IOException {
     Map<Long, LongTable> byChoice = new LinkedHashMap<>();
     Function<Long, LongTable> newLoss = any -> new LongTable(request.memory(), 1);
     try {
       keys.forEach(
           key -> byChoice.computeIfAbsent(further.setApart(forms, key), newLoss).addRow(key));
       for (LongTable loss : byChoice.values()) {
-        chooseExamples(forms, loss);
+        chooseExamples(forms, loss, isChecked);
       }
     } finally {
       byChoice.values().forEach(LongTable::close);
@@ -269,7 +308,8 @@ final class KeyLosses {
    *
    * @param keys in the order of their last records
    */
-  private void chooseExamples(List<FurtherFindings.Form> forms, LongTable keys) throws IOException {
+  private void chooseExamples(List<FurtherFindings.Form> forms, LongTable keys, boolean isChecked)
+      throws IOException {
     int first = keys.getInt(0, 0);
     Set<Integer> chosen = new HashSet<>(List.of(first, keys.getInt(keys.size() - 1, 0)));
     keys.sort();
@@ -291,6 +331,7 @@ final class KeyLosses {
                   forms,
                   first,
                   chosen,
+                  isChecked,
                   () ->
                       IntStream.range(0, keys.size())
                           .map(row -> keys.getInt(row, 0))

@@ -1,12 +1,12 @@
 package org.logdiff.cli.key.cause;
 
-import org.logdiff.analysis.config.ReplicaConfig;
-import org.logdiff.analysis.config.ConfigValue;
-import org.logdiff.analysis.config.ConfigKey;
-import java.util.stream.Stream;
-import org.logdiff.analysis.cleaner.obstacle.Figures;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.config.ReplicaConfig;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.TopicFacts;
 import org.logdiff.analysis.report.Words;
@@ -14,7 +14,9 @@ import org.logdiff.analysis.witness.group.CommittedOffsets;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.privacy.Shown;
 
-/** The answer for a key without a record: who may have missed its tombstone, or have its last value. */
+/**
+ * The answer for a key without a record: who may have missed its tombstone, or have its last value.
+ */
 public final class ReaderWords {
   private static final int MOST_NAMED = 4;
   private static final String KEEP_TOMBSTONES =

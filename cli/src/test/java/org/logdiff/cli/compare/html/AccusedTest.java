@@ -1,15 +1,14 @@
 package org.logdiff.cli.compare.html;
 
-import org.logdiff.analysis.report.PartitionOutline;
-import org.logdiff.analysis.report.OffsetRange;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.PartitionOutline;
 import org.logdiff.analysis.report.Picture;
 
 class AccusedTest {
