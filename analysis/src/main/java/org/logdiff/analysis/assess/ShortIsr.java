@@ -22,9 +22,10 @@ import org.logdiff.format.TopicPartition;
  * @param isr node ids; empty if the partition has no leader
  * @param awaited the node ids of the other replicas
  * @param minIsr the effective min.insync.replicas; null if the evidence does not show it
+ * @param asOfMs when the ISR was last known to be so; null if that is unknown
  */
 public record ShortIsr(
-    Integer statePartition, List<Integer> isr, List<Integer> awaited, Integer minIsr) {
+    Integer statePartition, List<Integer> isr, List<Integer> awaited, Integer minIsr, Long asOfMs) {
 
   /** Of the partition of an open transaction. Empty if its ISR is large enough, or unknown. */
   public static Optional<ShortIsr> of(
@@ -49,13 +50,14 @@ public record ShortIsr(
     // A value that only the brokers' properties files have is a reason for doubt if the usual 2
     // would block.
     return isr.size() < (minIsr == null ? 2 : minIsr)
-        ? Optional.of(new ShortIsr(null, isr.stream().sorted().toList(), awaited, minIsr))
+        ? Optional.of(
+            new ShortIsr(null, isr.stream().sorted().toList(), awaited, minIsr, placement.asOfMs()))
         : Optional.empty();
   }
 
   /** The same of a partition of {@code __transaction_state}. */
   public ShortIsr ofCoordinator(int number) {
-    return new ShortIsr(number, isr, awaited, minIsr);
+    return new ShortIsr(number, isr, awaited, minIsr, asOfMs);
   }
 
   /** Whether the partition is known to refuse the writes. */

@@ -199,11 +199,15 @@ public final class OutlookJudge {
     }
     // Once the Prepare entry is replicated, the markers are sent whatever happens to its partition.
     boolean needsEntry = isRunning() || (isEnding() && (!entry.isReplicated() || isLate()));
+    // The metadata log of a stopped broker can be far older than the transaction.
+    long writtenMs =
+        Math.max(evidence.age().lastWriteMs(), entry == null ? -1 : entry.lastUpdateMs());
     return Stream.concat(
             evidence.shortIsr().stream(),
             needsEntry
                 ? evidence.coordinators().shortIsr(entry.log().partition()).stream()
                 : Stream.empty())
+        .filter(isr -> isr.asOfMs() == null || isr.asOfMs() >= writtenMs - CLOCKS_APART_MS)
         .toList();
   }
 

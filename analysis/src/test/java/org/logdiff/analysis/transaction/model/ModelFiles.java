@@ -15,6 +15,8 @@ import java.util.function.ToLongFunction;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.NoOpRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
@@ -33,6 +35,7 @@ import org.logdiff.format.internal.TransactionLogRecord;
 
 /** Writes what the model's brokers have at this moment, with Kafka's own classes. */
 record ModelFiles(ModelCluster cluster, Path root) {
+  private static final String MIN_ISR = "min.insync.replicas";
   private static final String CLUSTER_ID = "afnsffthQmKv3uQLiOjwqA";
 
   /** The node whose clock logdiff's fetches go by. */
@@ -181,6 +184,15 @@ record ModelFiles(ModelCluster cluster, Path root) {
       long ms = cluster.clockOf(0, change.at());
       if (known.add(topic)) {
         log.metadata(offset++, ms, new TopicRecord().setName(topic).setTopicId(topicId), 0);
+        log.metadata(
+            offset++,
+            ms,
+            new ConfigRecord()
+                .setResourceType(ConfigResource.Type.TOPIC.id())
+                .setResourceName(topic)
+                .setName(MIN_ISR)
+                .setValue("1"),
+            0);
       }
       log.metadata(
           offset++,
@@ -292,7 +304,7 @@ record ModelFiles(ModelCluster cluster, Path root) {
             node,
             cluster.clockOf(OWN_HOST),
             Map.of("metadata.version", 20),
-            Map.of(),
+            Map.of("foo", new FetchManifest.Settings(Map.of(MIN_ISR, "1"), Map.of())),
             partitions,
             List.of(),
             List.of());

@@ -86,6 +86,7 @@ public final class TransactionLife {
           Note.STOP_PRODUCER,
           Note.FIND_OUTCOME,
           Note.CHECK_COORDINATOR,
+          Note.RESTORE_ISR,
           Note.FINISH_TWO_PHASE_COMMIT,
           Note.LIST_TRANSACTIONS);
 
@@ -384,7 +385,7 @@ public final class TransactionLife {
         Count.valueOf(kind + "_UNDECIDED"),
         waiting == Waiting.UNKNOWN || outlook.reason() == Reason.TOO_OLD);
     count(Count.LATE_DATA_TAKEN_FOR_RUNNING, isLate && waiting == Waiting.HELPS);
-    count(Count.WRONG_WAITING_DOES_NOT_HELP, waiting == Waiting.DOES_NOT_HELP && !isLate);
+    count(Count.WRONG_WAITING_DOES_NOT_HELP, outlook.reason() == Reason.BELOW_MIN_ISR ? !wasOfflineSince(log, first.at() - CLOCKS_APART_MS) : waiting == Waiting.DOES_NOT_HELP && !isLate);
     // No marker is ever lost in this model.
     count(
         Count.WRONG_LACKS_MARKER,
@@ -413,6 +414,17 @@ public final class TransactionLife {
         hangs
             && waiting != Waiting.HELPS
             && typesFor(plan, log).stream().allMatch(Note.WAIT_FOR_TRANSACTION::equals));
+  }
+
+  /** With min.insync.replicas=1, only a partition without a leader refuses a marker. */
+  private boolean wasOfflineSince(ModelLog log, long since) {
+    boolean wasOffline = false;
+    for (ModelCluster.Change change : cluster.changes) {
+      if (change.log().equals(log)) {
+        wasOffline = change.leader() < 0 || (wasOffline && change.at() >= since);
+      }
+    }
+    return wasOffline;
   }
 
   private long openUntil(Batch data, ModelLog log) {

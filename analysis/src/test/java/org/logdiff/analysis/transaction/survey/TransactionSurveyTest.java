@@ -289,7 +289,9 @@ class TransactionSurveyTest {
     for (Isr isr : List.of(new Isr(2, 3), new Isr(0, null))) {
       WrittenBroker blocked = committed.get().running().isr("foo", isr);
       assertOutlook(Reason.BELOW_MIN_ISR, restore, blocked);
-      assertOutlook(Reason.BELOW_MIN_ISR, restore, blocked.goesOn(HOUR));
+      // An ISR from before the partition's last marker explains nothing.
+      assertEquals(Reason.COORDINATOR_LATE, survey(blocked.goesOn(HOUR)).blocked().get(0).worst().reason());
+      assertOutlook(Reason.BELOW_MIN_ISR, restore, blocked.metadataEnds(2 * HOUR));
       assertFalse(hangsByCheck(blocked));
     }
     assertEquals(

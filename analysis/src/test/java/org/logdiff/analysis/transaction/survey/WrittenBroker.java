@@ -14,6 +14,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.metadata.ConfigRecord;
+import org.apache.kafka.common.metadata.NoOpRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.record.internal.ControlRecordType;
@@ -50,6 +51,7 @@ final class WrittenBroker {
   private int statePartitions = 1;
   private boolean hasMetadataLog;
   private boolean isRunning;
+  private double metadataEndSeconds = 20;
   private final Map<String, Isr> isrs = new HashMap<>();
 
   /** Of three replicas. Broker 1 is the leader, unless the ISR is empty. */
@@ -145,6 +147,11 @@ final class WrittenBroker {
   WrittenBroker isr(String topic, Isr isr) {
     isrs.put(topic, isr);
     return withMetadataLog();
+  }
+
+  WrittenBroker metadataEnds(double seconds) {
+    metadataEndSeconds = seconds;
+    return this;
   }
 
   /** The broker is copied while it runs. */
@@ -285,6 +292,9 @@ final class WrittenBroker {
                 .setPartitionEpoch(0),
             0);
       }
+    }
+    if (!isrs.isEmpty()) {
+      metadata.metadata(offset, ms(metadataEndSeconds), new NoOpRecord(), 0);
     }
     return metadata;
   }
