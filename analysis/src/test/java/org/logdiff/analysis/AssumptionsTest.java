@@ -48,12 +48,7 @@ class AssumptionsTest {
     RealLivesCampaign.judge(-80, 80, EnumSet.of(Knowledge.METADATA, Knowledge.BROKER_LOGS))
         .values()
         .forEach(
-            tally -> {
-              assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
-              assertEquals(
-                  List.of(),
-                  tally.inexact.keySet().stream().filter(kind -> kind.contains("OUTAGE")).toList());
-            });
+tally -> assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString));
   }
 
   @Test

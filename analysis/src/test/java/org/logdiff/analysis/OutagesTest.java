@@ -57,7 +57,7 @@ class OutagesTest {
             .get(0)
             .assumptions()
             .toString()
-            .contains("kafka1 and kafka3 did not all have an outage"));
+            .contains("kafka1 and kafka3 had no outage"));
   }
 
   @Test

@@ -74,6 +74,7 @@ final class RealLife {
   private final Map<OperatorStatement, ComparisonReport> compared = new HashMap<>();
 
   private OptionalLong chosenTrimMs = OptionalLong.empty();
+  private final Map<Knowledge, ComparisonReport> answers = new HashMap<>();
 
   RealLife(History history, long seed) {
     this(history, seed, MetadataTrim.ANYWHERE);
@@ -150,6 +151,8 @@ final class RealLife {
   /** Lets the trimmed metadata log begin at a time, instead of where the seed has it. */
   void trimMetadataAt(long timeMs) {
     chosenTrimMs = OptionalLong.of(timeMs);
+    compared.clear();
+    answers.clear();
   }
 
   History history() {
@@ -165,6 +168,13 @@ final class RealLife {
   }
 
   ComparisonReport compare(Knowledge knowledge) {
+    if (!answers.containsKey(knowledge)) {
+      answers.put(knowledge, answer(knowledge));
+    }
+    return answers.get(knowledge);
+  }
+
+  private ComparisonReport answer(Knowledge knowledge) {
     if (knowledge == Knowledge.METADATA_AND_RETENTION) {
       return withRetentionIfAsked(Knowledge.METADATA);
     }

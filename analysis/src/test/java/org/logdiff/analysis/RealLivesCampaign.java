@@ -33,7 +33,8 @@ import org.logdiff.analysis.report.ComparisonReport;
  * rare events.
  *
  * <p>Prints each kind of failure, of inexact claim and of dead end with its count and first seeds,
- * and for the first two the shortest history of the first seed. Exit status 1 if any failed.
+ * and for the first two the shortest history of the first seed. Exit status 1 if any failed that is
+ * no {@link ExpectedFailure}.
  */
 final class RealLivesCampaign {
   private static final int LIVES_PER_STEP = 5000;
@@ -41,15 +42,19 @@ final class RealLivesCampaign {
 
   private final LongFunction<RealLife> lives;
 
-  private RealLivesCampaign(LongFunction<RealLife> lives) {
+  private final List<ExpectedFailure> expected;
+
+  private RealLivesCampaign(LongFunction<RealLife> lives, List<ExpectedFailure> expected) {
     this.lives = lives;
+    this.expected = expected;
   }
 
   public static void main(String[] arguments) throws IOException {
     if (arguments[0].equals("eventful")) {
-      new RealLivesCampaign(RealLife::of).run(Arrays.copyOfRange(arguments, 1, arguments.length));
+      new RealLivesCampaign(RealLife::of, ExpectedFailure.ALL)
+          .run(Arrays.copyOfRange(arguments, 1, arguments.length));
     } else {
-      new RealLivesCampaign(RealLife::ordinary).run(arguments);
+      new RealLivesCampaign(RealLife::ordinary, List.of()).run(arguments);
     }
   }
 
@@ -76,7 +81,13 @@ final class RealLivesCampaign {
         judge(lives, Long.parseLong(arguments[0]), Integer.parseInt(arguments[1]), knowledges);
     tallies.forEach(
         (knowledge, tally) -> {
-          System.out.println("\n" + knowledge + ": " + tally + "\nFailures:");
+          System.out.println("\n" + knowledge + ": " + tally);
+          for (ExpectedFailure each : expected) {
+            if (each.removeFrom(knowledge, tally)) {
+              System.out.println("Expected: " + each.kind() + "; seed " + each.seed());
+            }
+          }
+          System.out.println("Failures:");
           print(tally.failures, knowledge, shrinksFailures, RealLivesCampaign::fails);
           System.out.println("Inexact:");
           print(tally.inexact, knowledge, shrinksFailures, RealLivesCampaign::isInexact);

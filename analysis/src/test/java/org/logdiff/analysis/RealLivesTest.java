@@ -183,10 +183,20 @@ class RealLivesTest {
   }
 
   /** Only the stopped one of the two replicas with the value shows an outage. */
-  @Test
-  void twoReplicasAreNotBlamedWhereOneTruncationExplainsAsMuch() {
+  @ParameterizedTest
+  @EnumSource(names = {"NO_METADATA", "STATEMENTS"})
+  void twoReplicasAreNotBlamedWhereOneTruncationExplainsAsMuch(Knowledge knowledge) {
     Tally tally = new Tally();
-    tally.add(3753, RealLife.of(3753), Knowledge.NO_METADATA);
+    tally.add(3753, RealLife.of(3753), knowledge);
+
+    assertEquals(Map.of(), tally.counts());
+  }
+
+  /** The missing lines are those of broker 1's copy from broker 2, which had the loss already. */
+  @Test
+  void aHoleInTheLogsCanHideACopyFromAWrongReplica() {
+    Tally tally = new Tally();
+    tally.add(-90, RealLife.of(-90), Knowledge.LOGS_WITH_HOLES);
 
     assertEquals(Map.of(), tally.counts());
   }

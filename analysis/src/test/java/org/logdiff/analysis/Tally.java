@@ -33,12 +33,15 @@ final class Tally {
           partition.findings().stream().mapToInt(each -> OutageCheck.outages(each).size()).sum();
       new OutageCheck(life.witnessed(), life.clocksAheadMs(knowledge))
           .flaws(partition)
-          .forEach(kind -> add(inexact, kind, seed));
-      new ClaimCheck(life.witnessed()).flaws(partition).forEach(kind -> add(inexact, kind, seed));
+          .forEach(kind -> add(failures, kind, seed));
+      for (String kind : new ClaimCheck(life.witnessed()).flaws(partition)) {
+        add(kind.startsWith(ClaimCheck.Flaw.WRONG_OFFSET.name()) ? failures : inexact, kind, seed);
+      }
     }
     lives++;
     broken += truth.lacking().isEmpty() ? 0 : 1;
     truth.kindsOfProblems(report).forEach(kind -> add(failures, kind, seed));
+    new WithdrawalCheck(life).flaws(knowledge).forEach(kind -> add(failures, kind, seed));
     report.partitions().stream()
         .flatMap(partition -> DeadEnd.of(truth, partition).stream())
         .forEach(kind -> add(deadEnds, kind, seed));

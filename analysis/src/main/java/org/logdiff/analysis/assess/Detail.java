@@ -121,6 +121,8 @@ public record Detail(
     OUTAGE_MAY_END_LATER,
     /** An outage counts as harmless by a delete.retention.ms that the operator has stated. */
     RETENTION_WAS_STATED,
+    /** Another cause is left out only because the files of other replicas show no outage. */
+    ASSUMES_NO_OUTAGE_OF_OTHERS,
 
     /** The batches are intact, and out of order only because two segments overlap. */
     SEGMENTS_OVERLAP,

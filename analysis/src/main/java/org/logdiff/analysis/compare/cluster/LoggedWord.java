@@ -32,13 +32,28 @@ final class LoggedWord implements ClusterWord {
    * @param names of the brokers that were given, by node id
    */
   LoggedWord(ClusterWord metadata, LoggedHistory history, Map<Integer, String> names) {
+    this(metadata, history, names, lacksBeginning(metadata.leadership().events()));
+  }
+
+  private LoggedWord(
+      ClusterWord metadata, LoggedHistory history, Map<Integer, String> names, boolean isNeeded) {
     this.metadata = metadata;
     this.history = history;
-    List<PartitionEvent> noted = metadata.leadership().events();
-    isNeeded = noted.isEmpty() || noted.get(0).kind() == PartitionEvent.Kind.SNAPSHOT;
+    this.isNeeded = isNeeded;
     leadership = isNeeded ? metadata.leadership().with(history, names) : metadata.leadership();
     retention = retention(false);
     lowestRetention = retention(true);
+  }
+
+  private static boolean lacksBeginning(List<PartitionEvent> noted) {
+    return noted.isEmpty() || noted.get(0).kind() == PartitionEvent.Kind.SNAPSHOT;
+  }
+
+  @Override
+  public Optional<ClusterWord> withoutLoggedChanges() {
+    return isNeeded && !metadata.leadership().events().isEmpty()
+        ? Optional.of(new LoggedWord(metadata, history, Map.of(), false))
+        : Optional.empty();
   }
 
   private DeleteRetention retention(boolean mayLackLines) {

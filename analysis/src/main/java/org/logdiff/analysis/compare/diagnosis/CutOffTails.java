@@ -199,7 +199,7 @@ public final class CutOffTails {
     }
     boolean isAsLikely =
         (epoch >= 0 && context.isUncleanElectionSetTo(true))
-            || losers.size() < blamedByMissedTombstone(value)
+            || losers.size() < blamedByMissedTombstone(value, losers)
             || holders(value).anyMatch(r -> truncations.seemsElectedAt(r, cut, offset))
             || truncations.showOn(losers, offset);
     return isAsLikely && hasGap(offset, Long.MAX_VALUE) ? Sign.AS_LIKELY : Sign.POSSIBLE;
@@ -207,13 +207,14 @@ public final class CutOffTails {
 
   /**
    * A replica that is behind has a known outage, so it counts only beside a replica that shows
-   * none.
+   * none, or if the outages that a truncation needs are known too.
    */
-  private long blamedByMissedTombstone(KeyRecord value) {
-    boolean areAllAway =
-        holders(value)
-            .allMatch(r -> context.isBehind(r) || outages.above(value.offset()).isShownAway(r));
-    return holders(value).filter(r -> !areAllAway || !context.isBehind(r)).count();
+  private long blamedByMissedTombstone(KeyRecord value, List<Integer> losers) {
+    Outages.Miss miss = outages.above(value.offset());
+    boolean areOnlyHoldersAway =
+        holders(value).allMatch(r -> context.isBehind(r) || miss.isShownAway(r))
+            && !losers.stream().allMatch(miss::isShownAway);
+    return holders(value).filter(r -> !areOnlyHoldersAway || !context.isBehind(r)).count();
   }
 
   /**

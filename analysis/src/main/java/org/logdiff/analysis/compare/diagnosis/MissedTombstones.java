@@ -129,6 +129,7 @@ final class MissedTombstones {
             sequences,
             context.wasCutOffMoreThanOnce(holder),
             details.outages().mayBeMissedUnseen(holder, offset + 1, Long.MAX_VALUE)
+ || (difference.holders().count() > 1 && details.outages().mayBeCopiedUnseen(holder, offset))
                 ? List.of()
                 : details.outages().above(offset).loggedAbsences(holder));
     if (place.candidates().isEmpty()) {

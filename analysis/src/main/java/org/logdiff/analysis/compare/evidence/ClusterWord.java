@@ -117,6 +117,11 @@ public interface ClusterWord {
     return Optional.empty();
   }
 
+  /** The same with the ISR changes of a trimmed metadata log alone; empty unless that differs. */
+  default Optional<ClusterWord> withoutLoggedChanges() {
+    return Optional.empty();
+  }
+
   /** As {@link #deleteRetention}, but with the lowest values that missing lines allow. */
   default DeleteRetention lowestDeleteRetention() {
     return deleteRetention();

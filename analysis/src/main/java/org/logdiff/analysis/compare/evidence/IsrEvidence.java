@@ -2,7 +2,6 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -26,6 +25,7 @@ final class IsrEvidence {
   /** Null without text logs. */
   private final IsrBounds logged;
 
+  private final DeleteRetention lowestRetention;
   private final AbsenceKinds kinds;
   private final IsrHistory shown;
 
@@ -36,17 +36,23 @@ final class IsrEvidence {
   private final long skewMs;
   private final CleanableSince cleanable;
 
+  /**
+   * @param leastRetentionMs by {@link DeleteHorizons}
+   */
   IsrEvidence(
       PartitionContext context,
-      Optional<LoggedHistory> logs,
       TransactionLedger ledger,
       MissingOffsets missing,
-      Map<Integer, LastRestart> lastRestartByNode,
-      DeleteRetention lowestRetention) {
+      List<RestartTraces> traces,
+      long leastRetentionMs) {
     this.context = context;
+    Optional<LoggedHistory> logs = context.cluster().logged();
+    lowestRetention = context.cluster().lowestDeleteRetention().withHorizons(leastRetentionMs);
     logged = logs.map(LoggedHistory::isr).orElse(null);
     events = logged == null ? context.cluster().leadership().events() : logged.proven();
-    kinds = new AbsenceKinds(context, events, logged, missing, lastRestartByNode, lowestRetention);
+    kinds =
+        new AbsenceKinds(
+            context, events, logged, missing, LastRestart.byNode(context, traces), lowestRetention);
     shown = new IsrHistory(events, kinds::ofShown);
     worst = logged == null ? shown : new IsrHistory(logged.possible(), kinds::ofLongestPossible);
     clockErrorMs = logs.map(LoggedHistory::clockErrorMs).orElse(OptionalLong.of(0));
@@ -60,8 +66,8 @@ final class IsrEvidence {
             clockErrorMs);
   }
 
-  boolean isEmpty() {
-    return events.isEmpty();
+  DeleteRetention lowestRetention() {
+    return lowestRetention;
   }
 
   AbsenceKinds kinds() {
@@ -78,6 +84,11 @@ final class IsrEvidence {
     return !events.isEmpty()
         && events.get(0).kind() == PartitionEvent.Kind.SNAPSHOT
         && cleanable.mayBeReached(offset, events.get(0).timestampMs());
+  }
+
+  /** Whether the events can say anything about a replica. A description has no events. */
+  boolean isAbout(int replica) {
+    return !events.isEmpty() && !nodes(List.of(replica)).isEmpty();
   }
 
   /** The node ids of those that the metadata has as replicas now, or of all with text logs. */
@@ -123,6 +134,8 @@ final class IsrEvidence {
   final class Window {
     private final int firstEvent;
     private final int lastEvent;
+
+    /** Whether the evidence covers all the time in which the record can have been missed. */
     private final boolean isCovered;
 
     private Window(int epoch, int firstEvent, int lastEvent) {
@@ -132,11 +145,6 @@ final class IsrEvidence {
       isCovered =
           context.knowsElectionsAfter(Math.max(0, epoch))
               && (firstEvent > 0 || events.get(0).kind() != PartitionEvent.Kind.SNAPSHOT);
-    }
-
-    /** Whether the evidence covers all the time in which the record can have been missed. */
-    boolean isCovered() {
-      return isCovered;
     }
 
     /**

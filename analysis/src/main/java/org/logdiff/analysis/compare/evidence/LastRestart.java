@@ -1,6 +1,8 @@
 package org.logdiff.analysis.compare.evidence;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.witness.PartitionEvent;
@@ -15,8 +17,17 @@ import org.logdiff.analysis.witness.PartitionEvent;
  */
 record LastRestart(long earlierStartMs, long startMs, long logEndOffset) {
 
+  static Map<Integer, LastRestart> byNode(PartitionContext context, List<RestartTraces> traces) {
+    Map<Integer, LastRestart> byNode = new HashMap<>();
+    for (int r = 0; r < traces.size(); r++) {
+      Optional<Integer> node = context.replicas().get(r).nodeId();
+      of(context, r, traces.get(r)).ifPresent(restart -> byNode.put(node.orElseThrow(), restart));
+    }
+    return byNode;
+  }
+
   /** Empty unless the metadata log and a snapshot show it. */
-  static Optional<LastRestart> of(PartitionContext context, int r, RestartTraces traces) {
+  private static Optional<LastRestart> of(PartitionContext context, int r, RestartTraces traces) {
     Replica replica = context.replicas().get(r);
     Leadership leadership = context.cluster().leadership();
     List<Long> startsMs = replica.nodeId().map(leadership::startsMs).orElse(List.of());

@@ -1,15 +1,14 @@
 package org.logdiff.analysis.compare.evidence;
 
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.compare.logged.IsrBounds;
 import org.logdiff.analysis.compare.logged.LoggedAbsence;
 import org.logdiff.analysis.compare.logged.LoggedAbsences;
@@ -31,6 +30,12 @@ public final class Outages {
   private final MissingOffsets missing;
   private final IsrEvidence isr;
 
+  /**
+   * With the text logs, and by a trimmed metadata log alone. Lines that are missing or lack a time
+   * can leave open what the metadata log proves, so a proof by either counts.
+   */
+  private final List<IsrEvidence> provers;
+
   /** Null unless the brokers' text logs reach further back than the metadata log. */
   private final IsrBounds logged;
 
@@ -44,36 +49,24 @@ public final class Outages {
   private final RecentAnswers<List<Long>, Miss> misses =
       new RecentAnswers<>(asked -> new Miss(asked.get(0), asked.get(1), asked.get(2)));
 
-  private final DeleteRetention lowestRetention;
   private final List<RestartTraces> traces;
 
   Outages(PartitionContext context, TransactionLedger ledger, RecordGaps gaps, Survey survey) {
     this.context = context;
     missing = new MissingOffsets(context.ranges(), gaps, survey);
     logged = context.cluster().logged().map(LoggedHistory::isr).orElse(null);
-    lowestRetention =
-        context
-            .cluster()
-            .lowestDeleteRetention()
-            .withHorizons(DeleteHorizons.leastRetentionMs(context, survey.latestHorizonsMs));
     traces =
         IntStream.range(0, context.replicas().size())
             .mapToObj(r -> new RestartTraces(context, r, ledger, gaps))
             .toList();
-    Map<Integer, LastRestart> lastRestartByNode = new HashMap<>();
-    for (int r = 0; r < traces.size(); r++) {
-      Optional<Integer> node = context.replicas().get(r).nodeId();
-      LastRestart.of(context, r, traces.get(r))
-          .ifPresent(restart -> lastRestartByNode.put(node.orElseThrow(), restart));
-    }
-    isr =
-        new IsrEvidence(
-            context,
-            context.cluster().logged(),
-            ledger,
-            missing,
-            lastRestartByNode,
-            lowestRetention);
+    long leastRetentionMs = DeleteHorizons.leastRetentionMs(context, survey.latestHorizonsMs);
+    provers =
+        Stream.concat(
+                Stream.of(context),
+                context.cluster().withoutLoggedChanges().map(context::with).stream())
+            .map(each -> new IsrEvidence(each, ledger, missing, traces, leastRetentionMs))
+            .toList();
+    isr = provers.get(0);
     stated =
         IntStream.range(0, context.replicas().size()).mapToObj(context::statedOutages).toList();
     cleanableAsStated =
@@ -124,21 +117,33 @@ public final class Outages {
                         Math.min(endOffset, range.last() + 1)));
   }
 
+  /**
+   * Whether missing lines of the text logs can hide that a replica was copied from its leader after
+   * an offset was written. Such a copy fetches all offsets, and not only those of its time.
+   */
+  public boolean mayBeCopiedUnseen(int replica, long offset) {
+    return logged != null
+        && context
+            .loggedAbsences(replica)
+            .filter(lines -> lines.mayHideOneAfter(offset))
+            .isPresent();
+  }
+
   /** Whether the delete.retention.ms of its time rules out that an absence has cost anything. */
   public boolean isHarmless(ClusterWord.Absence absence) {
     return absence.isOver()
         && absence.isShorterThan(
-            isr.kinds().between(lowestRetention, absence.fromMs(), absence.untilMs()).provenMs());
+            isr.kinds().between(lowestRetention(), absence.fromMs(), absence.untilMs()).provenMs());
   }
 
   /** See {@link CleanableSince#bounds}. */
   LongStream cleanableBounds() {
-    return isr.cleanable().bounds();
+    return provers.stream().flatMapToLong(each -> each.cleanable().bounds());
   }
 
   /** The values by which outages are ruled out. */
   public DeleteRetention lowestRetention() {
-    return lowestRetention;
+    return isr.lowestRetention();
   }
 
   /** About whatever followed the record at an offset. */
@@ -174,14 +179,22 @@ public final class Outages {
     private final long offset;
     private final long lowestOffset;
     private final int epoch;
-    private final IsrEvidence.Window window;
+    private final List<IsrEvidence.Window> windows;
     private final Presence[] presences = new Presence[context.replicas().size()];
 
     private Miss(long offset, long lowestOffset, long latestMs) {
       this.offset = offset;
       this.lowestOffset = lowestOffset;
       epoch = context.epochAt(offset);
-      window = isr.around(epoch, lowestOffset, latestMs);
+      windows = provers.stream().map(each -> each.around(epoch, lowestOffset, latestMs)).toList();
+    }
+
+    private boolean excludes(Set<AbsenceKind> kinds, List<Integer> lacking, List<Integer> having) {
+      return windows.stream().anyMatch(window -> window.excludes(kinds, lacking, having));
+    }
+
+    private boolean shows(Set<AbsenceKind> kinds, List<Integer> lacking, List<Integer> having) {
+      return windows.get(0).shows(kinds, lacking, having);
     }
 
     public Presence presence(int replica) {
@@ -263,16 +276,25 @@ public final class Outages {
      * some replicas lack it and others do not. True where they do not cover all the time.
      */
     public boolean mayBeLackedBy(List<Integer> suspects, List<Integer> notBy) {
-      return !window.excludes(AbsenceKind.LOSS_POSSIBLE, suspects, notBy)
+      return !excludes(AbsenceKind.LOSS_POSSIBLE, suspects, notBy)
           && observed()
               .map(past -> past.allowsMiss(context.nodeIds(suspects), context.nodeIds(notBy)))
               .orElse(true);
     }
 
-    /** Whether that is ruled out, though none of the suspects is known to have been in sync. */
-    public boolean isUnlikelyFor(List<Integer> suspects, List<Integer> others) {
-      return suspects.stream().noneMatch(r -> presence(r) == Presence.IN_SYNC)
-          && Outages.rulesOut(suspects, this::presence, others, this::presence);
+    /**
+     * Those of some replicas that {@link #rulesOut} takes to have had no outage although nothing
+     * proves it, because their files show none.
+     */
+    public List<Integer> assumedPresent(List<Integer> suspects, List<Integer> others) {
+      return excludes(AbsenceKind.LOSS_POSSIBLE, suspects, others)
+          ? List.of()
+          : Outages.assumedPresent(suspects, this::presence, others);
+    }
+
+    /** The same for {@link #tracesRuleOut}. */
+    public List<Integer> assumedPresentByTraces(List<Integer> suspects, List<Integer> others) {
+      return Outages.assumedPresent(suspects, this::byTraces, others);
     }
 
     /** As {@link #rulesOut}, by the files alone. */
@@ -296,10 +318,9 @@ public final class Outages {
      * Whether a replica had an outage that only an assumed delete.retention.ms makes look short.
      */
     public boolean dependsOnRetention(int replica) {
-      return !isr.nodes(List.of(replica)).isEmpty()
-          && !isr.isEmpty()
+      return isr.isAbout(replica)
           && presence(replica) != Presence.IN_SYNC
-          && window.shows(AbsenceKind.LOSS_NEEDS_LOWER_RETENTION, List.of(replica), List.of());
+          && shows(AbsenceKind.LOSS_NEEDS_LOWER_RETENTION, List.of(replica), List.of());
     }
 
     /**
@@ -307,9 +328,9 @@ public final class Outages {
      * were shorter than a delete.retention.ms that was seen later.
      */
     public boolean needsRaisedRetention(List<Integer> suspects, List<Integer> others) {
-      return window.shows(AbsenceKind.MORE_THAN_A_RESTART, others, suspects)
-          && window.shows(AbsenceKind.LOSS_POSSIBLE, suspects, others)
-          && !window.shows(AbsenceKind.MORE_THAN_A_RESTART, suspects, others)
+      return shows(AbsenceKind.MORE_THAN_A_RESTART, others, suspects)
+          && shows(AbsenceKind.LOSS_POSSIBLE, suspects, others)
+          && !shows(AbsenceKind.MORE_THAN_A_RESTART, suspects, others)
           && suspects.stream()
               .anyMatch(
                   r ->
@@ -317,17 +338,9 @@ public final class Outages {
                           || !mayBeMissedUnseen(r, lowestOffset, Long.MAX_VALUE));
     }
 
-    /**
-     * Whether something shows an outage. Where only a description lists the replicas, {@link
-     * #presence} takes each for away, so that none is cleared.
-     */
+    /** Whether something shows an outage. */
     public boolean isShownAway(int replica) {
-      return (isr.isEmpty()
-              ? byStatement(replica)
-                  .or(() -> byObservations(replica))
-                  .orElseGet(() -> byTraces(replica))
-              : presence(replica))
-          == Presence.AWAY;
+      return presence(replica) == Presence.AWAY;
     }
 
     /** Whether the metadata log or the text logs rule it out for a replica. */
@@ -412,33 +425,29 @@ public final class Outages {
     private Optional<Presence> byMetadata(int r) {
       List<Integer> replica = List.of(r);
       if (context.receivedAllSince(r, offset)
-          || window.excludes(AbsenceKind.LOSS_POSSIBLE, replica, List.of())) {
+          || excludes(AbsenceKind.LOSS_POSSIBLE, replica, List.of())) {
         return Optional.of(Presence.IN_SYNC);
       }
-      if (isr.nodes(replica).isEmpty()) {
+      if (!isr.isAbout(r)) {
         return Optional.empty();
       }
-      if (window.shows(AbsenceKind.LOSS_SUGGESTED, replica, List.of())) {
-        return Optional.of(Presence.AWAY);
-      }
-      if (window.excludes(AbsenceKind.LOSS_NEEDS_NO_LOWER_RETENTION, replica, List.of())) {
+      if (excludes(AbsenceKind.LOSS_NEEDS_NO_LOWER_RETENTION, replica, List.of())) {
         return Optional.of(Presence.UNKNOWN); // only an assumed retention speaks against a miss
       }
-      boolean isInSyncUntilLastLine =
-          window.excludes(AbsenceKind.LOSS_POSSIBLE_AND_OVER, replica, List.of());
+      if (shows(AbsenceKind.LOSS_SUGGESTED, replica, List.of())) {
+        return Optional.of(Presence.AWAY);
+      }
       if (logged != null
-          && isInSyncUntilLastLine
+          && excludes(AbsenceKind.LOSS_POSSIBLE_AND_OVER, replica, List.of())
           && lastStopOffset(r).isPresent()
           && !seemsAwayAfterLastLine(r)) {
-        return Optional.of(Presence.RUNNING); // and not restarted since
+        return Optional.of(
+            Presence.RUNNING); // in sync up to the last line, and not restarted since
       }
-      // An outage that may be long, and lines that are known to be missing, count for more than a
-      // lack of traces in the files.
-      boolean mayHaveMissed =
-          window.isCovered()
-              ? !isInSyncUntilLastLine
-              : window.shows(AbsenceKind.LOSS_POSSIBLE_AND_OVER, replica, List.of());
-      return mayHaveMissed && byTraces(r) != Presence.AWAY
+      // An absence that is shown refutes a lack of traces in the files. Missing lines refute
+      // nothing.
+      return shows(AbsenceKind.LOSS_POSSIBLE_AND_OVER, replica, List.of())
+              && byTraces(r) != Presence.AWAY
           ? Optional.of(Presence.UNKNOWN)
           : Optional.empty();
     }
@@ -453,11 +462,31 @@ public final class Outages {
       IntFunction<Presence> ofSuspect,
       List<Integer> others,
       IntFunction<Presence> ofOther) {
+    return suspects.stream().map(ofSuspect::apply).anyMatch(Presence.IN_SYNC::equals)
+        || (lackTraces(suspects, ofSuspect) && isAnyAway(others, ofOther));
+  }
+
+  private static boolean lackTraces(List<Integer> suspects, IntFunction<Presence> presence) {
     Set<Presence> all = EnumSet.noneOf(Presence.class);
-    suspects.forEach(suspect -> all.add(ofSuspect.apply(suspect)));
-    return all.contains(Presence.IN_SYNC)
-        || (suspects.size() > 1
-            && (all.contains(Presence.RUNNING) || all.equals(EnumSet.of(Presence.NO_TRACE)))
-            && others.stream().map(ofOther::apply).anyMatch(Presence.AWAY::equals));
+    suspects.forEach(suspect -> all.add(presence.apply(suspect)));
+    return suspects.size() > 1
+        && (all.contains(Presence.RUNNING) || all.equals(EnumSet.of(Presence.NO_TRACE)));
+  }
+
+  private static boolean isAnyAway(List<Integer> replicas, IntFunction<Presence> presence) {
+    return replicas.stream().map(presence::apply).anyMatch(Presence.AWAY::equals);
+  }
+
+  /** A cause can blame any several of the suspects that are not known to have been in sync. */
+  private static List<Integer> assumedPresent(
+      List<Integer> suspects, IntFunction<Presence> presence, List<Integer> others) {
+    List<Integer> unproven =
+        suspects.stream().filter(r -> presence.apply(r) != Presence.IN_SYNC).toList();
+    List<Integer> withoutTrace =
+        unproven.stream().filter(r -> presence.apply(r).compareTo(Presence.UNKNOWN) < 0).toList();
+    return isAnyAway(others, presence)
+            && (lackTraces(unproven, presence) || lackTraces(withoutTrace, presence))
+        ? withoutTrace
+        : List.of();
   }
 }

@@ -220,6 +220,20 @@ public record PartitionContext(
         observed);
   }
 
+  PartitionContext with(ClusterWord otherCluster) {
+    return new PartitionContext(
+        partition,
+        topic,
+        topicId,
+        replicas,
+        ranges,
+        lastStableOffsets,
+        beyondStable,
+        otherCluster,
+        statement,
+        observations);
+  }
+
   PartitionContext with(List<ReplicaRange> otherRanges) {
     return new PartitionContext(
         partition,

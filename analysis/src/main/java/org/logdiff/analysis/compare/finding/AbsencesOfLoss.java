@@ -161,12 +161,24 @@ public final class AbsencesOfLoss {
           && (mayBeUnseen(r, offsets) || longEnough.apply(all).size() > 1);
     }
     return mayBeUnseen(r, offsets)
+        || mayBeCopiedUnseen(finding, r, offsets)
         || named.stream().anyMatch(ClusterWord.Absence::isBackLater)
         || Stream.concat(
                 longEnough.apply(possible(finding, r, offsets)).stream()
                     .filter(each -> each.isMadeAnew() || !isAfter(each, offsets)),
                 possibleCopies(finding, r))
             .anyMatch(each -> named.stream().noneMatch(own -> own.fromMs() == each.fromMs()));
+  }
+
+  /** Whether another replica has the same loss, and missing lines can hide a copy from it. */
+  private boolean mayBeCopiedUnseen(Finding finding, int r, List<OffsetRange> offsets) {
+    return outages.mayBeCopiedUnseen(r, offsets.get(0).first())
+        && context.replicas().stream()
+            .map(Replica::name)
+            .anyMatch(
+                other ->
+                    !other.equals(finding.replica())
+                        && related.has(other, FindingOffsets.of(finding)));
   }
 
   private static List<OffsetRange> possibleOffsets(Finding finding) {

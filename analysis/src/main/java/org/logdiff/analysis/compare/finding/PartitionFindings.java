@@ -5,10 +5,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -21,7 +19,6 @@ import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.KeptData;
 import org.logdiff.analysis.compare.evidence.Offsets;
-import org.logdiff.analysis.compare.evidence.Outages;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -32,14 +29,12 @@ import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaSummaries;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
-import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Trust;
-import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.Outcomes;
@@ -182,10 +177,11 @@ public final class PartitionFindings {
     AbsencesOfLoss absences = new AbsencesOfLoss(context, evidence.outages(), related);
     RetentionAssumptions retention =
         new RetentionAssumptions(context, evidence.outages().lowestRetention());
+    TraceAssumptions traces = new TraceAssumptions(evidence);
     Spool<Finding> findings = request.listing().spool();
     for (Finding loss : losses) {
       Finding withOutage = lines.addedTo(absences.addedTo(retention.addedTo(loss)));
-      findings.accept(withChoice(withObservations(withAssumption(withOutage))));
+      findings.accept(withChoice(withObservations(traces.addedTo(withOutage))));
     }
     return findings.toList();
   }
@@ -214,28 +210,6 @@ public final class PartitionFindings {
             : finding.summary();
     return finding.withSummary(
         replica + " missed a " + choice.get() + "; most likely " + likeliest);
-  }
-
-  /** Where it is only traces that clear the other replicas, the finding says so. */
-  private Finding withAssumption(Finding finding) {
-    Outages.Miss miss =
-        evidence.details().orElseThrow().outages().above(FindingOffsets.of(finding));
-    Map<Boolean, List<Integer>> isBlamed =
-        IntStream.range(0, replicas.size())
-            .boxed()
-            .collect(Collectors.partitioningBy(r -> context.name(r).equals(finding.replica())));
-    List<Integer> others = isBlamed.get(false);
-    if (finding.confidence() != Confidence.INFERRED
-        || !miss.isUnlikelyFor(others, isBlamed.get(true))) {
-      return finding;
-    }
-    String assumption =
-        Words.and(others.stream().map(context::name).toList())
-            + " did not all have an outage as well: nothing shows that they had, and "
-            + finding.replica()
-            + " had one";
-    return finding.inferredFrom(
-        Stream.concat(finding.assumptions().stream(), Stream.of(assumption)).toList());
   }
 
   private Finding withObservations(Finding finding) {

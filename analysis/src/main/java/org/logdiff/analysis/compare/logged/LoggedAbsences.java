@@ -74,6 +74,11 @@ public final class LoggedAbsences {
         && (returns.count(node) > 1 || dated.stream().anyMatch(each -> !each.isLeftBefore()));
   }
 
+  /** Whether a gap before the last line can hide an absence after an offset was written. */
+  public boolean mayHideOneAfter(long offset) {
+    return IntStream.range(0, end).anyMatch(i -> mayBeOutInGap(i) && isr.endOffset(i + 1) > offset);
+  }
+
   /** Whether an absence of {@link IsrBounds#proven} can have been of any length. */
   public boolean hasUnknownLength(int left, int back) {
     return !isr.isTimed(left, back) || isLeftBefore(left, back) || mayBeOutInGap(back);

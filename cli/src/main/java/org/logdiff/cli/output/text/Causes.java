@@ -241,8 +241,33 @@ public final class Causes {
         .max(Comparator.naturalOrder());
   }
 
-  /** The {@link #certainty}, if the files fit more than one cause. */
+  /** The {@link #certainty}, if the files fit more than one cause or "correct" is not proven. */
   private Optional<String> doubt() {
+    return Stream.of(
+            openCause(),
+            assumption(Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, "a broker had no outage if its files show none"),
+            assumption(Fact.RETENTION_WAS_STATED, "delete.retention.ms was never lower than --config says"))
+        .flatMap(Optional::stream)
+        .reduce((first, second) -> first + "; " + second);
+  }
+
+  /** Empty unless replicas are called correct under the assumption. */
+  private Optional<String> assumption(Fact fact, String words) {
+    List<String> where =
+        PlacedFinding.partitions(
+            causes.stream()
+                .filter(Causes::isGrave)
+                .flatMap(cause -> cause.findings().stream())
+                .filter(placed -> placed.finding().detail().has(fact))
+                .filter(placed -> placed.assessment() != null && !placed.assessment().correct().isEmpty())
+                .toList());
+    return where.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the answer" + (isInOnePartition() ? "" : " for " + Phrases.partitions(where)) + " assumes that " + words);
+  }
+
+  private Optional<String> openCause() {
     List<Finding> grave =
         causes.stream()
             .filter(Causes::isGrave)

@@ -1,0 +1,78 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.compare.evidence.Outages;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.compare.evidence.TransactionUse;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Words;
+
+/**
+ * Says in a finding if another cause is left out only because the other replicas' files show no
+ * outage (docs/internals/semantics.md, 5.7). That cause is a marker that they missed, or an unclean
+ * election.
+ */
+final class TraceAssumptions {
+  private final PartitionContext context;
+  private final Outages outages;
+  private final boolean mayHaveMarkers;
+
+  TraceAssumptions(PartitionEvidence evidence) {
+    context = evidence.context();
+    PartitionEvidence.Details details = evidence.details().orElseThrow();
+    outages = details.outages();
+    mayHaveMarkers = details.transactionUse().compareTo(TransactionUse.IN_CLUSTER) >= 0;
+  }
+
+  Finding addedTo(Finding finding) {
+    List<String> names =
+        finding.confidence() == Confidence.INFERRED
+            ? assumedPresent(finding).stream().map(context::name).toList()
+            : List.of();
+    if (names.isEmpty()) {
+      return finding;
+    }
+    String assumption =
+        Words.and(names)
+            + " had no outage: the files show none, and "
+            + finding.replica()
+            + " had one";
+    return finding
+        .withDetail(finding.detail().with(Detail.Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, true))
+        .inferredFrom(
+            Stream.concat(finding.assumptions().stream(), Stream.of(assumption)).toList());
+  }
+
+  private SortedSet<Integer> assumedPresent(Finding finding) {
+    long offset = FindingOffsets.of(finding);
+    Outages.Miss miss = outages.above(offset);
+    Map<Boolean, List<Integer>> isBlamed =
+        IntStream.range(0, context.replicas().size())
+            .boxed()
+            .collect(Collectors.partitioningBy(r -> context.name(r).equals(finding.replica())));
+    SortedSet<Integer> replicas = new TreeSet<>();
+    if (mayHaveMarkers) {
+      replicas.addAll(miss.assumedPresent(isBlamed.get(false), isBlamed.get(true)));
+    }
+    if (mayFollowUncleanElection(offset)) {
+      replicas.addAll(miss.assumedPresentByTraces(isBlamed.get(false), isBlamed.get(true)));
+    }
+    return replicas;
+  }
+
+  private boolean mayFollowUncleanElection(long offset) {
+    int epoch = context.epochAt(offset);
+    return context.startOfEpoch(epoch + 1) != Long.MAX_VALUE
+        && !context.knowsElectionsAfter(epoch)
+        && !context.statement().hadNoUncleanElection();
+  }
+}
