@@ -41,6 +41,15 @@ public final class PageOptions {
           "Where no replica is known to be correct, write the keys on which they differ, with each replica's value, as lines of JSON.")
   private String disputedKeys;
 
+  /**
+   * For the plan's script, which saves the values from other copies than the plan was made from.
+   */
+  @Option(
+      names = "--also-decided",
+      hidden = true,
+      description = "Have --disputed-keys write every key of --keys, whichever replica is correct.")
+  private boolean isAlsoDecided;
+
   @Option(
       names = "--keys",
       paramLabel = "FILE",
@@ -70,7 +79,9 @@ public final class PageOptions {
             true,
             console,
             out -> {
-              if (DisputedKeys.write(console.view(), result, console.brokerNames(), out, gaps) == 0
+              if (DisputedKeys.write(
+                          console.view(), result, isAlsoDecided, console.brokerNames(), out, gaps)
+                      == 0
                   && gaps.isEmpty()) {
                 console.complain(
                     "--disputed-keys: the list is empty: the plan leaves no key's value to be chosen");

@@ -1,5 +1,9 @@
 package org.logdiff.analysis.plan.words;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
 import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.report.Premises;
@@ -9,6 +13,12 @@ import org.logdiff.analysis.report.Premises;
  * The renderers add the keys, because only they know how much of a key may be shown.
  */
 record ExtraValueWords(Subject subject) {
+  private static final String SAVING = "--disputed-keys disputed-values.jsonl";
+
+  /** Repeated, these would replace a script that is running, or give an option twice. */
+  private static final Set<String> OUTPUTS =
+      Set.of("--plan-script", "--remedy-script", "--disputed-keys");
+
   Advice save() {
     long keys = keys();
     return new AdviceBuilder(
@@ -17,7 +27,7 @@ record ExtraValueWords(Subject subject) {
             "This writes each key on which the replicas of "
                 + subject.partitions()
                 + " differ, with the value on each replica. It needs whole copies, and not slim ones.",
-            QuestionWords.again(known(), "--disputed-keys disputed-values.jsonl"))
+            savingCommand())
         .say(
             "The file must have a line for "
                 + (keys == 1 ? "that key" : "each of the " + keys + " keys")
@@ -45,6 +55,26 @@ record ExtraValueWords(Subject subject) {
                 + " should exist, rebuild nothing. The owners then choose a value or a tombstone for each key of the saved file, and write it while all replicas are in the ISR. Compare again afterwards, and follow the new plan.")
         .risk(
             "If the answer is wrong, or a key that was not asked about should exist, that key's value is only in the saved file and the backup after the rebuild.");
+  }
+
+  /** The command of this run where possible. Only a comparison has the option. */
+  private Command savingCommand() {
+    Premises.Answer known = known();
+    if (known.commandLine().isEmpty()
+        || known.commandLine().stream().anyMatch(Set.of("start", "risk")::contains)) {
+      return Command.of("logdiff DIR DIR...", SAVING).and(subject.partitionOptions());
+    }
+    List<String> words = new ArrayList<>();
+    for (Iterator<String> given = known.commandLine().iterator(); given.hasNext(); ) {
+      String word = given.next();
+      if (OUTPUTS.contains(word) && given.hasNext()) {
+        given.next();
+      } else if (!OUTPUTS.contains(word.split("=", 2)[0]) && !word.equals("--plan")) {
+        words.add(word);
+      }
+    }
+    return QuestionWords.again(
+        new Premises.Answer(List.of(), false, words, known.stated(), false), SAVING);
   }
 
   private long keys() {

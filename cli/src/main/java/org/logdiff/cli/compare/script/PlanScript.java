@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.CompactionPause;
+import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.AskedKeys;
@@ -32,12 +33,28 @@ import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyArgument;
+import org.logdiff.cli.output.text.Wrapping;
 
 /**
  * A script that carries out a plan, without its alternatives. Each action is a call of a function
  * of the resources beside this class, which says what rows it takes.
  */
 public final class PlanScript {
+  private static final List<String> VARIABLES =
+      List.of(
+          "",
+          "Settings, as environment variables:",
+          "    BACKUP_DIR        where the backups go; they need space for all replicas (default: beside FILE)",
+          "    STATE_DIR         default: a directory for the cluster in ~/.local/state/logdiff",
+          "    WAIT_SECONDS      how long to wait for a replica to catch up (default: 3600)",
+          "    READ_TIMEOUT_MS   how long a consumer waits for a record (default: 15000)",
+          "    LOGDIFF           the logdiff program, or none to run its steps yourself",
+          "    FETCH_OPTIONS     more options for logdiff, such as --class-path for a login plug-in",
+          "    LOGDIFF_STATE     the state file that the last comparison updates, or none",
+          "    BROKER_LOG_DIRS   the log dirs of a stopped broker on this host, joined by commas",
+          "    TOPIC_NAMESPACE   under Strimzi, the namespace of the KafkaTopic resources",
+          "");
+
   private final ToolJson tool;
   private final RunJson run;
   private final Optional<Path> stateFile;
@@ -58,6 +75,8 @@ public final class PlanScript {
     }
   }
 
+  private record Step(String title, Call call) {}
+
   public PlanScript(ToolJson tool, RunJson run) {
     this(tool, run, Optional.empty());
   }
@@ -74,9 +93,12 @@ public final class PlanScript {
   /** Writes it. Even without steps, it undoes what the scripts of earlier rounds have changed. */
   public ScriptedKeys render(Plan plan, Appendable out) throws IOException {
     ScriptText script = new ScriptText(out);
+    Steps steps = new Steps(plan, script);
+    steps.collect();
     script.comment(
         "Carries out the plan that %s %s made at %s."
             .formatted(tool.name(), tool.version(), run.finishedAt()));
+    script.comment(steps.outline());
     script.comment(
         List.of(
             "",
@@ -85,7 +107,12 @@ public final class PlanScript {
             "    bash FILE --restore HOST:PORT [CLIENT.PROPERTIES]   gives up, and undoes the changes",
             ""));
     script.comment(
-        "It needs Kafka's tools 3.2 or later on the PATH, and runs logdiff if that is there too. It checks its ACLs first and the cluster before each step, and stops with status 1 if something is not as the step needs it. It shows what it can neither do nor see, and asks you to confirm. After a stop or an interruption, run it again. All scripts for one cluster keep their progress and the cluster's earlier state in ~/.local/state/logdiff, or in STATE_DIR.");
+        "It needs Kafka's tools 3.2 or later on the PATH, and runs logdiff if that is there too. It checks its ACLs first and the cluster before each step, and stops with status 1 if something is not as the step needs it. It shows what it can neither do nor see, and asks you to confirm. After a stop or an interruption, run it again. All scripts for one cluster keep their progress and the cluster's earlier state in STATE_DIR.");
+    script.comment(VARIABLES);
+    script.comment(
+        "The function \"steps\" below has the partitions, brokers and keys of each step. Read as far as the line \""
+            + ScriptText.COMMON_PART
+            + "\"");
     script.beginCode();
     script.stateFile(stateFile);
     // Distinguishes this script's steps in the state directory from those of other scripts.
@@ -97,7 +124,6 @@ public final class PlanScript {
                 .anyMatch(action -> action.type() == ClusterAction.SAVE_DISPUTED_VALUES));
     script.line("PAUSED_MIN_LAG_MS=" + CompactionPause.MIN_LAG_BASE_MS);
     script.line("PAUSED_MAX_LAG_MS=" + CompactionPause.MAX_LAG_BASE_MS);
-    Steps steps = new Steps(plan, script);
     steps.write();
     script.identity(
         plan.assessments(),
@@ -137,14 +163,14 @@ public final class PlanScript {
     private final Rights rights = new Rights();
     private final List<String> omissions = new ArrayList<>();
     private final ScriptedKeys keys = new ScriptedKeys();
-    private int number;
+    private final List<Step> all = new ArrayList<>();
 
     Steps(Plan plan, ScriptText script) {
       this.plan = plan;
       this.script = script;
     }
 
-    void write() throws IOException {
+    void collect() {
       // A topic that an earlier round has paused must stay so, and is paused again if need be.
       List<Target> paused =
           plan.actions().stream()
@@ -155,7 +181,6 @@ public final class PlanScript {
               .flatMap(action -> targetsOfTopics(action).stream())
               .toList();
       boolean isPauseDue = !paused.isEmpty();
-      script.line("steps() {");
       boolean endsWithQuestion =
           plan.actions().stream().anyMatch(action -> action.phase() == Phase.QUESTION);
       for (Action action : plan.actions()) {
@@ -171,7 +196,7 @@ public final class PlanScript {
         }
         if (isPauseDue && isDuringPause(action)) {
           isPauseDue = false;
-          write(
+          add(
               action.type() == ClusterAction.PAUSE_COMPACTION
                   ? PlanWords.of(action).title()
                   : "Keep compaction paused",
@@ -181,7 +206,7 @@ public final class PlanScript {
         Optional<Call> runnable = onCluster(ifRunning.orElse(action), script);
         if (ifRunning.isPresent() && runnable.isPresent()) {
           note(ifRunning.get());
-          write(
+          add(
               PlanWords.rebuildTitle(action) + bytes(action),
               new Call("rebuild " + action.broker().nodeId(), runnable.get().rows()));
           continue;
@@ -190,13 +215,40 @@ public final class PlanScript {
           note(action);
         }
         if (action.type() != ClusterAction.PAUSE_COMPACTION || runnable.isEmpty()) {
-          write(
+          add(
               PlanWords.of(action).title() + bytes(action),
               runnable.orElseGet(() -> byHand(action, script)));
         }
       }
+    }
+
+    /** The titles of the steps, for the top of the script. */
+    List<String> outline() {
+      List<String> lines = new ArrayList<>(List.of(""));
+      if (all.isEmpty()) {
+        lines.add("The plan has no steps. The script only undoes the changes of earlier scripts.");
+      }
+      for (int i = 0; i < all.size(); i++) {
+        String lead = "%3d. ".formatted(i + 1);
+        for (String line : Wrapping.of(all.get(i).title(), ScriptText.WIDTH - lead.length())) {
+          lines.add(lead + line);
+          lead = " ".repeat(lead.length());
+        }
+      }
+      return lines;
+    }
+
+    void write() throws IOException {
+      script.line("steps() {");
+      for (int i = 0; i < all.size(); i++) {
+        write(i + 1, all.get(i).title(), all.get(i).call());
+      }
       script.line("  return 0");
       script.line("}");
+    }
+
+    private void add(String title, Call call) {
+      all.add(new Step(title, call));
     }
 
     /** A broker that was stopped in the evidence may have been started when the script runs. */
@@ -218,14 +270,14 @@ public final class PlanScript {
       }
     }
 
-    private void write(String title, Call call) throws IOException {
+    private void write(int number, String title, Call call) throws IOException {
       if (call.tombstones() != null) {
         call.tombstones().comment(script);
         omissions.addAll(call.tombstones().omissions());
         keys.add(call.tombstones().counts());
       }
       script.rows(
-          "step " + ++number + " " + script.word(title) + " " + call.function(), call.rows());
+          "step " + number + " " + script.word(title) + " " + call.function(), call.rows());
     }
 
     private static boolean isDuringPause(Action action) {
@@ -292,8 +344,13 @@ public final class PlanScript {
           case SAVE_COPIES -> call("save_copies", action).with(text);
           case SAVE_VALUES ->
               broker == null ? null : call("save_values " + broker, action).with(text);
-          case SAVE_DISPUTED_VALUES -> call("save_disputed_values", action).with(text);
-          case ASK_ABOUT_KEYS -> new Call("ask_about_keys", text).with(askedKeys(action, script));
+          case SAVE_DISPUTED_VALUES ->
+              call(
+                      "save_disputed_values",
+                      action,
+                      target -> Integer.toString(DifferingValues.count(target.assessment())))
+                  .with(text);
+          case ASK_ABOUT_KEYS -> question(action, text);
           case COMPARE -> call("compare", action).with(text);
           case CATCH_UP -> broker == null ? null : call("catch_up " + broker, action);
           case START_BROKER ->
@@ -342,16 +399,16 @@ public final class PlanScript {
   }
 
   /** The script is private, so it has each key in full, as {@code logdiff key} takes it. */
-  private static List<String> askedKeys(Action question, ScriptText script) {
-    return AskedKeys.of(question).stream()
-        .map(
-            key ->
-                script.printable(
-                    "    "
-                        + key.partition().partition()
-                        + ": "
-                        + KeyArgument.of(key.example().key().bytes())))
-        .toList();
+  private static Call question(Action question, List<String> text) {
+    List<String> keys =
+        AskedKeys.of(question).stream()
+            .map(
+                key ->
+                    key.partition().partition() + ": " + KeyArgument.of(key.example().key().bytes()))
+            .toList();
+    return new Call("ask_about_keys", keys)
+        .with(text)
+        .with(keys.stream().map(key -> "    " + key).toList());
   }
 
   private static boolean canMove(Action action) {

@@ -29,7 +29,12 @@ final class ScriptText {
   /** What stands in a row for something that is not known. */
   static final String UNKNOWN = "-";
 
-  private static final int WIDTH = 98;
+  static final int WIDTH = 98;
+
+  /** The line between what comes from the evidence and the resources. */
+  static final String COMMON_PART =
+      "The rest is the same in every script of this kind and release.";
+
   private static final String END = "END-OF:ROWS";
 
   /** Kafka's Topic.LEGAL_CHARS. A row with any other name could be read as other rows. */
@@ -168,6 +173,8 @@ final class ScriptText {
 
   /** Nothing runs before the last line, so a script that was cut short does nothing. */
   void end(String... resources) throws IOException {
+    line("");
+    line("# ==== " + COMMON_PART);
     for (String name : resources) {
       try (InputStream in = ScriptText.class.getResourceAsStream(name)) {
         String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);

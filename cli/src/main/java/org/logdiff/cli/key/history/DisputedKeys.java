@@ -51,41 +51,52 @@ public final class DisputedKeys {
   /**
    * Writes a line of JSON for each key.
    *
+   * @param isAlsoDecided whether partitions with a correct replica are written too
    * @param gaps is told why the list may be incomplete
    * @return how many keys were written
    */
   public static long write(
       EvidenceView view,
       Result<ComparisonReport> result,
+      boolean isAlsoDecided,
       BrokerNames names,
       Appendable out,
       Collection<String> gaps)
       throws IOException {
-    ComparisonReport report = result.report();
+    Set<String> saved = partitionsOf(result, ClusterAction.SAVE_DISPUTED_VALUES);
     Set<String> undecided =
-        result.plan().actions().stream()
-            .filter(
-                action ->
-                    action.type() == ClusterAction.DECIDE
-                        || action.type() == ClusterAction.SAVE_DISPUTED_VALUES
-                        || action.type() == ClusterAction.CHOOSE_VALUES
-                        || action.type() == ClusterAction.CHOOSE_REPLICA)
-            .flatMap(action -> action.targets().stream())
-            .filter(target -> !target.assessment().isInternal())
-            .map(Target::partition)
-            .collect(Collectors.toSet());
+        partitionsOf(
+            result,
+            ClusterAction.DECIDE,
+            ClusterAction.CHOOSE_VALUES,
+            ClusterAction.CHOOSE_REPLICA);
     long count = 0;
-    for (PartitionReport partition : report.partitions()) {
-      if (undecided.contains(partition.partition())) {
-        count += write(view, partition, names, out, gaps);
+    for (PartitionReport partition : result.report().partitions()) {
+      boolean isWhole = isAlsoDecided || saved.contains(partition.partition());
+      if (isWhole || undecided.contains(partition.partition())) {
+        count += write(view, partition, isWhole, names, out, gaps);
       }
     }
     return count;
   }
 
+  private static Set<String> partitionsOf(Result<ComparisonReport> result, ClusterAction... types) {
+    return result.plan().actions().stream()
+        .filter(action -> List.of(types).contains(action.type()))
+        .flatMap(action -> action.targets().stream())
+        .filter(target -> !target.assessment().isInternal())
+        .map(Target::partition)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * @param isWhole whether a key gets a line even if the replicas' last values of it are equal, as
+   *     behind a stuck LSO. Before a rebuild, the number of lines shows that the list is complete
+   */
   private static long write(
       EvidenceView view,
       PartitionReport partition,
+      boolean isWhole,
       BrokerNames names,
       Appendable out,
       Collection<String> gaps)
@@ -128,8 +139,12 @@ public final class DisputedKeys {
                             .map(DisputedKeys::decoded))
                 .toList();
         // A tombstone is as good as no record.
-        if (versions.stream().map(own -> own.flatMap(KeyHistory.Version::value)).distinct().count()
-            > 1) {
+        if (isWhole
+            || versions.stream()
+                    .map(own -> own.flatMap(KeyHistory.Version::value))
+                    .distinct()
+                    .count()
+                > 1) {
           out.append(line(partition, names, key, versions).toString()).append('\n');
           count++;
         }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -449,6 +450,30 @@ class PlanScriptTest {
     write("script", plan);
     String said = execute().said();
     assertFalse(said.substring(0, said.indexOf("Step 2")).contains(QUESTION), said);
+  }
+
+  @Test
+  void theStepsAndTheSettingsAreAtTheTopAndTheRestIsAlwaysTheSame() throws Exception {
+    String script = Files.readString(tools.file("script"));
+    String top = script.substring(0, script.indexOf("\n\n"));
+    String steps = tools.run("script", "").said();
+    assertEquals(
+        found("(?m)^Step (\\d+: .{10})", steps),
+        found("(?m)^# +(\\d+: .{10})", top.replace(". ", ": ")));
+    assertTrue(steps.contains("Step 6"), steps);
+    for (String variable : found("(?m)^#     ([A-Z_]+) ", top)) {
+      assertTrue(script.contains("${" + variable + ":-"), variable);
+    }
+
+    write("empty", Plan.NONE);
+    String other = Files.readString(tools.file("empty"));
+    String line = "\n# ==== The rest is the same";
+    assertEquals(other.substring(other.indexOf(line)), script.substring(script.indexOf(line)));
+    assertTrue(script.substring(0, script.indexOf(line)).lines().count() < 150, script);
+  }
+
+  private static List<String> found(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().map(each -> each.group(1)).toList();
   }
 
   @Test

@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
 /** Runs scripts with stand-ins on the PATH, which pass each call to a {@link ModelCluster}. */
@@ -69,6 +73,39 @@ final class StandIns {
 
   /** Runs a script with sh. */
   Run run(String script, String typed, String... arguments) throws Exception {
+    Redirect input = Redirect.from(Files.writeString(file("typed"), typed).toFile());
+    return run(script, input, process -> "", arguments);
+  }
+
+  /** The same, but the answer is made and typed only when the script has asked for it. */
+  Run answerLater(String script, String question, Callable<String> answer, String... arguments)
+      throws Exception {
+    return run(
+        script,
+        Redirect.PIPE,
+        process -> {
+          ByteArrayOutputStream said = new ByteArrayOutputStream();
+          try (OutputStream typed = process.getOutputStream()) {
+            for (int next; (next = process.getInputStream().read()) >= 0; ) {
+              said.write(next);
+              if (next == '\n' && said.toString(UTF_8).contains(question)) {
+                typed.write(answer.call().getBytes(UTF_8));
+                break;
+              }
+            }
+          }
+          return said.toString(UTF_8);
+        },
+        arguments);
+  }
+
+  /** Follows a script for a while, and gives what it has said in that time. */
+  private interface Dialogue {
+    String with(Process process) throws Exception;
+  }
+
+  private Run run(String script, Redirect input, Dialogue dialogue, String... arguments)
+      throws Exception {
     List<String> command = new ArrayList<>(List.of("sh", script));
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
@@ -76,14 +113,15 @@ final class StandIns {
     builder.environment().merge("PATH", file("bin").toString(), (old, own) -> own + ":" + old);
     builder.environment().put("HOME", home.toString());
     builder.environment().putAll(environment);
-    builder.redirectInput(Files.writeString(file("typed"), typed).toFile());
+    builder.redirectInput(input);
     CompletableFuture<Void> serving = new CompletableFuture<>();
     Run run;
     try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
       builder.environment().put("STAND_IN_PORT", Integer.toString(server.getLocalPort()));
       new Thread(() -> serve(server, serving)).start();
       Process process = builder.redirectErrorStream(true).start();
-      String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+      String said =
+          dialogue.with(process) + new String(process.getInputStream().readAllBytes(), UTF_8);
       run = new Run(process.waitFor(), said);
     }
     serving.get();

@@ -1,0 +1,387 @@
+package org.logdiff.cli.compare.script;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.logdiff.cli.compare.script.StandIns.SERVER;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.brokers.mock.ProtocolMock;
+import org.logdiff.cli.Program;
+import org.logdiff.cli.TestConsole;
+import org.logdiff.cli.compare.script.ModelCluster.Answer;
+import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.samples.Effort;
+
+/**
+ * Broker 2 has values that the others lack, and nothing proves why. The real program writes the
+ * script, makes its backup and saves its values, against a mock that has the records.
+ */
+@Tag(Effort.SLOW)
+class DisputedValuesScriptTest {
+  private static final String QUESTION = "Type none";
+  private static final String CONFIRMATION = "Type yes";
+  private static final String BY_HAND = "Type the path";
+  private static final String SAVING = "logdiff compare .*--disputed-keys";
+  private static final String REBUILD = "reassign 1,3";
+  private static final Map<String, String> VALUES =
+      Map.of("größe \\ 'x' $(y)", "a", "second", "b", "third", "c");
+
+  @TempDir Path directory;
+
+  private final ModelCluster cluster = new ModelCluster();
+  private final ModelCluster.Topic foo = cluster.topic("foo");
+  private final List<String> optionsOfSaving = new ArrayList<>();
+  private ProtocolMock brokers;
+  private ProtocolMock.Topic topic;
+  private ProtocolMock.Partition log;
+  private StandIns tools;
+  private Path backups;
+
+  @BeforeEach
+  void loseTombstones() throws Exception {
+    brokers = new ProtocolMock(ModelCluster.ID, 3);
+    topic = brokers.createTopic("foo", 1);
+    log = topic.partitions().get(0);
+    log.reassign(foo.replicas);
+    log.elect(2);
+    log.append("everywhere", "kept");
+    new TreeMap<>(VALUES).forEach((key, value) -> log.append(key, value, 2));
+    VALUES.forEach((key, value) -> log.skipOffset());
+    log.append("later", "kept");
+    cluster.logdiff = this::runLogdiff;
+    tools = new StandIns(directory, cluster);
+    backups = Files.createDirectory(directory.resolve("the backups"));
+    tools.environment.put("BACKUP_DIR", backups.toString());
+    writeScript();
+  }
+
+  @AfterEach
+  void stopBrokers() throws IOException {
+    brokers.close();
+  }
+
+  @Test
+  void afterNoneItRebuildsAndHasAskedNothingElse() throws Exception {
+    String before = cluster.state();
+    Run run = execute("none\n").ends(0, "is carried out").never(CONFIRMATION).never("Leave these");
+    assertEquals(1, Pattern.compile("(?m)Type .*:$").matcher(run.said()).results().count());
+    assertTrue(run.said().contains("    foo-0: größe \\ 'x' $(y)\n"), run.said());
+    assertTrue(cluster.changes.contains(REBUILD));
+    assertEquals(VALUES, saved());
+    assertEquals(before, cluster.state());
+
+    int changes = cluster.changes.size();
+    execute("").ends(0, "is carried out").never(QUESTION);
+    assertEquals(changes, cluster.changes.size());
+    assertEquals(1, calls("logdiff collect"));
+  }
+
+  @Test
+  void everyOtherAnswerStopsItAndIsAskedForAgain() throws Exception {
+    for (String typed : List.of("", "yes\nnone\n")) {
+      execute(typed).ends(1, QUESTION, "without the answer", "Compaction is still paused");
+    }
+    execute("some\n").ends(1, "a value or a tombstone for each key in " + savedFile());
+    assertFalse(cluster.changes.contains(REBUILD));
+    assertEquals(VALUES, saved());
+    assertEquals(1, calls("logdiff collect"));
+  }
+
+  @Test
+  void afterSomeTheNextScriptEndsTheRepair() throws Exception {
+    String before = cluster.state();
+    execute("some\n").ends(1);
+    saved().forEach(log::append);
+    writeScript();
+    execute("").ends(0, "Undoing the changes of earlier rounds").never("Type ");
+    assertFalse(cluster.changes.contains(REBUILD));
+    assertEquals(before, cluster.state());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1 2 3 --plan-script OUT", "1 2 3 --disputed-keys=OUT", "risk 1 2 3"})
+  void theCommandThatThePlanPrintsSavesTheValuesAndNothingElse(String command) throws Exception {
+    logdiff(
+        List.of("collect", "--whole", "--bootstrap-server", SERVER, "--to", directory + "/copies"));
+    Path out = directory.resolve("out");
+    String plan = onCopies(command.replace("OUT", out.toString()) + " --plan");
+    Files.deleteIfExists(out);
+    Matcher printed = Pattern.compile("logdiff (.*disputed-values.jsonl.*)").matcher(plan);
+    assertTrue(printed.find(), plan);
+    Path file = directory.resolve("values");
+    onCopies(
+        printed
+            .group(1)
+            .replace("DIR DIR...", "1 2 3")
+            .replace("disputed-values.jsonl", file.toString()));
+    assertEquals(VALUES.size(), Files.readAllLines(file).size());
+    assertFalse(Files.exists(out));
+  }
+
+  /** A digit stands for a broker's log dir. */
+  private String onCopies(String command) {
+    return logdiff(
+            Stream.of(command.split(" "))
+                .map(word -> word.matches("\\d") ? directory + "/copies/broker-" + word : word)
+                .toList())
+        .out();
+  }
+
+  @Test
+  void aDryRunShowsTheKeysAndSavesNothing() throws Exception {
+    tools.run("script", "").ends(0, "    foo-0: third");
+    tools
+        .run("script", "none\n", SERVER)
+        .ends(0, "    foo-0: third", "It would write the keys", "It would ask whether");
+    assertEquals(List.of(), cluster.changes);
+    assertEquals(0, calls("logdiff"));
+    execute("").ends(1, QUESTION);
+  }
+
+  @Test
+  void theValuesAreSavedEvenIfTheBackupProvesTheCause() throws Exception {
+    optionsOfSaving.addAll(List.of("--away", "2", "--no-unclean-election"));
+    execute("none\n").ends(0, "is carried out");
+    assertEquals(VALUES, saved());
+  }
+
+  /** Consumers of broker 2 do not get the last key, although all replicas have its value. */
+  @Test
+  void aKeyBehindAStuckLsoIsNoGapInTheList() throws Exception {
+    log.appendInTransaction(7, "in-transaction", "value");
+    log.appendMarker(7, true, 1, 3);
+    log.append("behind", "value");
+    execute("none\n").ends(0, "is carried out");
+    assertTrue(saved().entrySet().containsAll(VALUES.entrySet()));
+  }
+
+  @Test
+  void aKeyThatWasWrittenMeanwhileIsLeftOutOfTheQuestion() throws Exception {
+    log.append("third", "new");
+    execute("none\n").ends(0, "now agree on them:\n    foo-0: third\nShould", "is carried out");
+    assertEquals(Map.of("größe \\ 'x' $(y)", "a", "second", "b"), saved());
+  }
+
+  @Test
+  void itDoesNotAskIfAllNamedKeysWereWrittenMeanwhile() throws Exception {
+    VALUES.forEach(log::append);
+    execute("none\n").ends(1, "no longer differ", "Compare again").never(QUESTION);
+    assertFalse(cluster.changes.contains(REBUILD));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"(?s)[^\n]*\n$", "(?s).{3}$"})
+  void aListThatIsShortStopsItBeforeTheQuestion(String cut) throws Exception {
+    cluster.edits.put(
+        SAVING,
+        answer -> {
+          editSaved(text -> text.replaceFirst(cut, ""));
+          return answer;
+        });
+    execute("none\n").ends(1, "of the 3 keys of foo-0, so nothing is rebuilt").never(QUESTION);
+    assertFalse(cluster.changes.contains(REBUILD));
+  }
+
+  @Test
+  void aSaveThatFailsOrIsIncompleteStopsItBeforeTheQuestion() throws Exception {
+    for (Answer failure :
+        List.of(
+            new Answer(2, "", "No space left on device\n"),
+            new Answer(137, "", "Killed\n"),
+            new Answer(1, "", "--disputed-keys: the list may be incomplete: damage\n"))) {
+      cluster.edits.put(SAVING, written -> failure);
+      execute("none\n").ends(1, failure.err(), "could not write all").never(QUESTION);
+    }
+    cluster.edits.clear();
+    cluster.refusedOnce.put(SAVING, Answer.failed("OutOfMemoryError"));
+    execute("none\n").ends(1, "could not write all").never(QUESTION);
+    assertFalse(cluster.changes.contains(REBUILD));
+    execute("none\n").ends(0, "is carried out");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFileThatIsGoneOrChangedIsWrittenAgainBeforeTheRebuild(boolean isGone) throws Exception {
+    Run run =
+        tools.answerLater(
+            "script",
+            QUESTION,
+            () -> {
+              if (isGone) {
+                Files.delete(savedFile());
+              } else {
+                editSaved(text -> text.replace("\"b\"", "\"x\""));
+              }
+              return "none\n";
+            },
+            "--execute",
+            SERVER);
+    run.ends(1, "is gone or has changed, so the rebuild does not begin");
+    assertFalse(cluster.changes.contains(REBUILD));
+    execute("").ends(0, "written again from its backup", "is carried out").never(QUESTION);
+    assertEquals(VALUES, saved());
+    assertEquals(isGone ? 0 : 1, files(".*\\.changed\\..*").size());
+  }
+
+  @Test
+  void aFileThatIsGoneAfterTheRebuildKeepsTheValuesOfTheRebuiltReplica() throws Exception {
+    cluster.refusals.put("logdiff compare --require", new Answer(2, "", ""));
+    execute("none\n").ends(1, "could not show that the replicas are consistent");
+    log.reassign(List.of(1, 3));
+    log.reassign(List.of(1, 3, 2));
+    Files.delete(savedFile());
+    execute("").ends(1, "written again from its backup");
+    assertEquals(VALUES, saved());
+
+    Files.delete(savedFile());
+    Files.move(files("broker-2").get(0), directory.resolve("taken away"));
+    cluster.refusals.clear();
+    execute("").ends(0, "The owners need the earlier file").never("from its backup");
+  }
+
+  @Test
+  void withoutLogdiffItCountsTheKeysOfAFileThatWasSavedByHand() throws Exception {
+    tools.environment.put("LOGDIFF", "not-on-the-path");
+    Path file = saveByHand();
+    Files.write(tools.file("short"), Files.readAllLines(file).subList(0, 2));
+    execute("yes\nyes\nnone\n").ends(1, BY_HAND, "without the file").never(QUESTION);
+    execute("short\nnone\n").ends(1, "only 2 of the 3 keys of foo-0").never(QUESTION);
+    execute("by hand\n").ends(1, QUESTION);
+    Files.move(file, tools.file("moved"));
+    execute("none\n").ends(1, "is gone or has changed", BY_HAND);
+    assertFalse(cluster.changes.contains(REBUILD));
+    execute("moved\nnone\nyes\n").ends(0, "is carried out");
+  }
+
+  @Test
+  void aStoppedBrokerKeepsItsDirectoryUntilTheValuesAreSavedAndTheOwnersHaveAnswered()
+      throws Exception {
+    Path file = saveByHand();
+    String fetched = directory.resolve("fetched").toString();
+    log.elect(1);
+    log.setIsr(1, 3);
+    logdiff(List.of("collect", "--whole", "--bootstrap-server", SERVER, "--to", fetched));
+    writeScript(fetched);
+    brokers.stop(2);
+    foo.leader = 1;
+    foo.isr.remove(2);
+    cluster.refusals.put("kafka-log-dirs", Answer.failed("TimeoutException: Timed out"));
+    String move = "move these directories";
+    execute("yes\n").ends(1, BY_HAND).never(move);
+    execute(file + "\nsome\n").ends(1, "nothing is rebuilt").never(move);
+    execute("none\nyes\n").ends(1, move);
+    assertEquals(List.of("configure foo"), cluster.changes);
+  }
+
+  /** Two missed tombstones are no more likely than one unclean election. */
+  @Test
+  void withoutALikeliestCauseTheLeadershipMovesOnlyAfterTheAnswer() throws Exception {
+    brokers.deleteTopic("foo");
+    topic = brokers.createTopic("foo", 1);
+    log = topic.partitions().get(0);
+    log.reassign(foo.replicas);
+    log.elect(2);
+    log.append("disputed", "value", 2, 3);
+    log.skipOffset();
+    log.append("later", "kept");
+    writeScript();
+    execute("some\n").ends(1, QUESTION);
+    assertEquals(List.of("configure foo"), cluster.changes);
+    execute("none\n").ends(0, "is carried out");
+    assertEquals(
+        "[reassign 1,2,3, elect, reassign 1,3, reassign 1,2,3, reassign 1,2, reassign 1,2,3]",
+        cluster.changes.subList(1, 7).toString());
+  }
+
+  private void writeScript() throws IOException {
+    writeScript("--bootstrap-server=" + SERVER);
+  }
+
+  private void writeScript(String evidence) throws IOException {
+    Path script = tools.file("script");
+    logdiff(List.of(evidence, "--plan-script", script.toString()));
+    Files.writeString(script, Files.readString(script).replace(topic.id().toString(), "id-of-foo"));
+  }
+
+  private Path saveByHand() {
+    Path file = tools.file("by hand");
+    logdiff(List.of("--bootstrap-server", SERVER, "--disputed-keys", file.toString()));
+    return file;
+  }
+
+  /** The last comparison finds nothing, because the mock does not follow the reassignments. */
+  private Answer runLogdiff(List<String> arguments) {
+    if (arguments.contains("--disputed-keys")) {
+      return logdiff(Stream.concat(arguments.stream(), optionsOfSaving.stream()).toList());
+    }
+    return arguments.get(0).equals("collect") ? logdiff(arguments) : Answer.of("");
+  }
+
+  private Answer logdiff(List<String> arguments) {
+    TestConsole test = TestConsole.pipe();
+    String[] forMock =
+        arguments.stream()
+            .map(word -> word.replace(SERVER, brokers.address()))
+            .toArray(String[]::new);
+    return new Answer(Program.run(test.console, forMock), test.out(), test.err());
+  }
+
+  private Run execute(String typed) throws Exception {
+    return tools.run("script", typed, "--execute", SERVER);
+  }
+
+  private long calls(String beginning) {
+    return cluster.calls.stream().filter(call -> call.startsWith(beginning)).count();
+  }
+
+  private List<Path> files(String name) throws IOException {
+    try (Stream<Path> files = Files.walk(backups)) {
+      return files.filter(file -> file.getFileName().toString().matches(name)).toList();
+    }
+  }
+
+  private Path savedFile() throws IOException {
+    List<Path> files = files(".*\\.disputed-values\\.jsonl");
+    assertEquals(1, files.size(), files.toString());
+    return files.get(0);
+  }
+
+  private void editSaved(UnaryOperator<String> edit) {
+    try {
+      Files.writeString(savedFile(), edit.apply(Files.readString(savedFile())));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The values of broker 2 in the saved file. */
+  private Map<String, String> saved() throws IOException {
+    Map<String, String> values = new TreeMap<>();
+    for (String line : Files.readAllLines(savedFile())) {
+      JsonNode key = new ObjectMapper().readTree(line);
+      values.put(key.at("/key/text").asText(), key.at("/replicas/1/value/text").asText());
+    }
+    return values;
+  }
+}
