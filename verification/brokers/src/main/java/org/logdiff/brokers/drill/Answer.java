@@ -17,12 +17,8 @@ record Answer(int status, String text, JsonNode json) {
   /** The actions of its plan, or the steps of {@code export} and {@code salvage}, in order. */
   List<Step> steps() {
     return Stream.concat(
-            json.path("plan")
-                .path("steps")
-                .valueStream()
-                .flatMap(step -> step.path("actions").valueStream()),
-            json.path("steps").valueStream())
-        .map(Step::new)
+            json.path("plan").path("steps").valueStream().flatMap(Step::ofPlan),
+            json.path("steps").valueStream().map(Step::new))
         .toList();
   }
 

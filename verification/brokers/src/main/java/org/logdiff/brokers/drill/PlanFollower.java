@@ -1,13 +1,17 @@
 package org.logdiff.brokers.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -41,12 +45,29 @@ final class PlanFollower {
 
   void follow(List<Step> steps) throws Exception {
     for (Step step : steps) {
+      if (step.type().equals("ask-about-keys") && shouldSavedKeyExist()) {
+        scene.terminal.note("a key should exist, so the question about the past is answered");
+        scene.expect(
+            !step.alternatives().isEmpty(), "a replica with a living key is to be rebuilt");
+        follow(step.alternatives());
+        return;
+      }
       if (!operator.isDone(step)) {
         scene.terminal.note("step: " + step.title());
         follow(step);
         operator.markDone(step);
       }
     }
+  }
+
+  /** The owner's true answer. The JSON has only hashes of the asked keys, so all are looked up. */
+  private boolean shouldSavedKeyExist() throws IOException {
+    Set<String> saved = new HashSet<>();
+    for (String line : Files.readAllLines(cluster.directory.resolve("disputed-values.jsonl"))) {
+      saved.add(new ObjectMapper().readTree(line).at("/key/text").asText());
+    }
+    return scene.ledger.entries().stream()
+        .anyMatch(entry -> entry.fate() == Ledger.Fate.SERVED && saved.contains(entry.key()));
   }
 
   private void follow(Step step) throws Exception {

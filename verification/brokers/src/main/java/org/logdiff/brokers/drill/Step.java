@@ -2,9 +2,24 @@ package org.logdiff.brokers.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** One action of a plan, or one step of {@code export} or {@code salvage}. It has no sentences. */
-record Step(JsonNode json) {
+/**
+ * One action of a plan, or one step of {@code export} or {@code salvage}. It has no sentences.
+ *
+ * @param alternatives the actions that the plan offers in its place
+ */
+record Step(JsonNode json, List<Step> alternatives) {
+  Step(JsonNode json) {
+    this(json, List.of());
+  }
+
+  /** The actions of one step of a plan. */
+  static Stream<Step> ofPlan(JsonNode step) {
+    List<Step> alternatives = step.path("alternatives").valueStream().map(Step::new).toList();
+    return step.path("actions").valueStream().map(action -> new Step(action, alternatives));
+  }
+
   /**
    * @param hosts missing if the commands run on the step's own broker
    * @param logDir empty if the commands are for the log dir that has the files that they name

@@ -8,6 +8,7 @@ import org.logdiff.brokers.trial.AlarmTrial;
 import org.logdiff.brokers.trial.ApplicationTrial;
 import org.logdiff.brokers.trial.BrokerLogsTrial;
 import org.logdiff.brokers.trial.CommitTrial;
+import org.logdiff.brokers.trial.DisputedValuesTrial;
 import org.logdiff.brokers.trial.FullDisk;
 import org.logdiff.brokers.trial.LargeClusterTrial;
 import org.logdiff.brokers.trial.LargeOutageTrial;
@@ -55,6 +56,11 @@ final class Trials {
               "[4.4.0] [3.9.1] [2.8.2]",
               "decides a copied fault from the brokers' text logs alone, and repairs it",
               BrokerLogsTrial::main),
+          new Trial(
+              "disputed-values",
+              "",
+              "repairs missed tombstones, an unclean election and both, where the files do not prove the cause",
+              DisputedValuesTrial::main),
           new Trial(
               "state",
               "[4.4.0] [3.9.1]",

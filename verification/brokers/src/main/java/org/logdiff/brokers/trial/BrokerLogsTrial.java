@@ -3,7 +3,6 @@ package org.logdiff.brokers.trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -34,7 +33,6 @@ import org.logdiff.brokers.stage.Truth;
  */
 public final class BrokerLogsTrial {
   private static final String LOG_DIRS = "evidence/kafka1 evidence/kafka2 evidence/kafka3 -p foo-0";
-  private static final String METADATA = "__cluster_metadata-0";
 
   private final Path work;
   private final Cluster cluster;
@@ -80,25 +78,16 @@ public final class BrokerLogsTrial {
 
   /** The controller keeps its whole metadata log, against which tests hold the text logs. */
   private static ClusterSettings settings(String release) {
-    if (!release.equals(KafkaRelease.current().version())) {
-      return ClusterSettings.withZooKeeper(release).forApplications();
-    }
-    ClusterSettings settings = ClusterSettings.standard().forApplications();
-    for (int broker : Cluster.BROKERS) {
-      settings =
-          settings
-              .withBroker(broker, "metadata.log.segment.ms", "5000")
-              .withBroker(broker, "metadata.log.max.snapshot.interval.ms", "5000")
-              .withBroker(broker, "metadata.max.retention.ms", "1000");
-    }
-    return settings;
+    return release.equals(KafkaRelease.current().version())
+        ? TrimmedMetadata.settings()
+        : ClusterSettings.withZooKeeper(release).forApplications();
   }
 
   private void run() throws Exception {
     stage.awaitCluster();
     Map<String, String> truth = loseAndSpread();
     if (!cluster.release().needsZooKeeper()) {
-      awaitTrimmedMetadata();
+      TrimmedMetadata.await(cluster);
     }
     keepEvidence();
     keepSample();
@@ -161,25 +150,6 @@ public final class BrokerLogsTrial {
     return stage.readCommitted(Stage.FOO_0, leader).finalState();
   }
 
-  private void awaitTrimmedMetadata() throws Exception {
-    List<Path> trimmed = new ArrayList<>();
-    for (Server broker : cluster.brokers()) {
-      Path newest;
-      try (Stream<Path> files = Files.list(broker.home().resolve(METADATA))) {
-        newest =
-            files
-                .filter(file -> file.toString().endsWith(".log"))
-                .max(Path::compareTo)
-                .orElseThrow();
-      }
-      trimmed.add(newest);
-    }
-    Waiting.until(
-        "the brokers have trimmed their metadata logs",
-        Server.WAIT_MS,
-        () -> trimmed.stream().noneMatch(Files::exists));
-  }
-
   private void keepEvidence() throws Exception {
     Path logs = Files.createDirectories(work.resolve("evidence/logs"));
     for (Server node : cluster.allNodes()) {
@@ -213,7 +183,7 @@ public final class BrokerLogsTrial {
                   .toList());
         } else if (name.matches(
                 "kafka\\d+/(meta\\.properties|[a-z-]+-checkpoint|foo-0/.*|"
-                    + METADATA
+                    + TrimmedMetadata.DIRECTORY
                     + "/.*\\.(log|checkpoint))")
             && !name.endsWith(".deleted")) {
           Files.createDirectories(to.getParent());

@@ -225,15 +225,16 @@ public final class SecuredRepairTrial {
     return rest;
   }
 
-  /** No replica is known to be correct, so it only moves leaders, pauses and backs up. */
+  /** No replica is known to be correct, and nobody answers the question about keys. */
   private void firstRound() throws Exception {
     String said =
         tools
             .start("TOPIC_NAMESPACE=kafka bash first.sh --execute")
-            .ends(1, "depends on the answer");
+            .ends(1, "nothing is rebuilt without the answer");
     expect(false, said.contains(QUESTION), "whether the first round wants a confirmation");
     expect(List.of(1, 3, 2), stage.control().replicas(ACCOUNTS), "the replicas after round one");
-    pass("the first round pauses the operator and compaction, moves leaders, and backs up");
+    pass(
+        "the first round pauses the operator and compaction, moves leaders, backs up, and asks about keys");
   }
 
   private void secondRound() throws Exception {

@@ -36,6 +36,7 @@ import org.logdiff.brokers.application.CheckedLoad;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
+import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.SecuredListener;
 import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.server.KafkaRelease;
@@ -385,16 +386,14 @@ public final class WatchTrial {
         Pattern.compile("<pre[^>]*>([^<]*logdiff [^<]*--plan-script[^<]*)</pre>")
             .matcher(Prometheus.get(address + "/"));
     expect(true, command.find(), "whether the status page says how to get the script");
-    String report =
-        tools.start(command.group(1).replace("&#39;", "'").replace("&quot;", "\"")).ends(1, "");
-    // After a rolling restart, the plan can ask whether all elections were clean. They were.
-    for (String line : report.lines().map(String::strip).toList()) {
-      if (line.startsWith("logdiff ") && line.endsWith(" --no-unclean-election")) {
-        tools.start(line).ends(1, "");
-      }
-    }
+    tools.start(command.group(1).replace("&#39;", "'").replace("&quot;", "\"")).ends(1, "");
     expect(true, prometheus.firing().contains(PAGE), "whether the page lasts until the repair");
-    tools.start("bash plan.sh --execute").ends(0, "The plan is carried out");
+    Running script = tools.start("bash plan.sh --execute");
+    // After a rolling restart, the script can ask whether the key should exist. It was deleted.
+    if (script.until("Type none") != null) {
+      script.type("none");
+    }
+    script.ends(0, "The plan is carried out");
     long repairedMs = System.currentTimeMillis();
     until("all alerts have ended", () -> prometheus.firing().isEmpty());
     pass(
