@@ -47,8 +47,7 @@ class AssumptionsTest {
   void aRetentionThatOnlyThePropertiesFilesSetDoesNoHarm() {
     RealLivesCampaign.judge(-80, 80, EnumSet.of(Knowledge.METADATA, Knowledge.BROKER_LOGS))
         .values()
-        .forEach(
-tally -> assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString));
+        .forEach(tally -> assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString));
   }
 
   @Test

@@ -110,6 +110,30 @@ class OutagesTest {
             .count());
   }
 
+  /**
+   * The metadata log begins long after k was written. Only in the first history has broker 1 led
+   * since.
+   */
+  @Test
+  void theLeaderInTheMetadataSnapshotHasAllMarkersOfItsEpoch() {
+    String history =
+        """
+        brokers 4 | p1: begin k=1 commit | p1: begin b=1 commit | p1: begin b=2 commit | %s
+        wait 60000 | kill 2 | k=- a=1 | clean 1 3 | back 2 | p1: begin b=3 commit
+        away 3 | a=2 | back 3 | leader 2 | away 1 | a=3 | back 1 | a=4 | clean
+        """;
+
+    assertEquals(List.of("kafka1", "kafka3"), correctWithLastMinute(history.formatted("f=1")));
+    assertEquals(
+        List.of(), correctWithLastMinute(history.formatted("leader 3 | f=1 | leader 1 | f=2")));
+  }
+
+  private static List<String> correctWithLastMinute(String text) {
+    History history = History.history(text);
+    RealLife life = RealLife.trimmedAt(history, history.replay().nowMs() - 50_000);
+    return Trust.of(life.compare(Knowledge.NO_METADATA).partitions().get(0)).right();
+  }
+
   @Test
   void anAbsenceBeforeTheValueRaisesNoDoubt() {
     String earlier =
@@ -142,11 +166,8 @@ class OutagesTest {
         actions.stream()
             .anyMatch(
                 action ->
-                    action.title().startsWith("Find out")
-                        && action.steps().stream()
-                                .filter(step -> step.text().contains("? See "))
-                                .count()
-                            == 3));
+                    action.steps().stream().filter(step -> step.text().contains("? See ")).count()
+                        == 3));
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.config.GivenConfig;
@@ -64,7 +65,10 @@ final class RealLife {
 
   private final Witnessed life;
   private final long seed;
-  private final MetadataTrim trim;
+
+  /** Where the trimmed copies of the metadata log begin; empty if there are none. */
+  private final Function<Witnessed, OptionalLong> trim;
+
   private final Map<String, byte[]> logs = new HashMap<>();
 
   /** Copies of the metadata log, by the times at which they begin and end. */
@@ -77,10 +81,10 @@ final class RealLife {
   private final Map<Knowledge, ComparisonReport> answers = new HashMap<>();
 
   RealLife(History history, long seed) {
-    this(history, seed, MetadataTrim.ANYWHERE);
+    this(history, seed, life -> MetadataTrim.ANYWHERE.beginMs(life, seed));
   }
 
-  private RealLife(History history, long seed, MetadataTrim trim) {
+  private RealLife(History history, long seed, Function<Witnessed, OptionalLong> trim) {
     this.trim = trim;
     this.life = history.witness();
     this.seed = seed;
@@ -124,7 +128,12 @@ final class RealLife {
     return new RealLife(
         HistoryGenerator.generate(seed % 2 == 0 ? options : options.withTransactions(), seed),
         seed,
-        MetadataTrim.AS_KAFKA);
+        life -> MetadataTrim.AS_KAFKA.beginMs(life, seed));
+  }
+
+  /** With a metadata log that begins at a time. */
+  static RealLife trimmedAt(History history, long beginMs) {
+    return new RealLife(history, 0, any -> OptionalLong.of(beginMs));
   }
 
   /** The same cluster with another history, such as a shortened one. */
@@ -314,7 +323,7 @@ final class RealLife {
     OptionalLong fromMs =
         knowledge == Knowledge.METADATA || knowledge == Knowledge.METADATA_AND_RETENTION
             ? OptionalLong.of(Long.MIN_VALUE)
-            : chosenTrimMs.isPresent() ? chosenTrimMs : trim.beginMs(life, seed);
+            : chosenTrimMs.isPresent() ? chosenTrimMs : trim.apply(life);
     if (fromMs.isPresent()) {
       for (ReplicaState replica : aftermath().replicas()) {
         OptionalLong downSinceMs = life.downSinceMs(replica.nodeId());

@@ -82,6 +82,7 @@ final class RealLivesCampaign {
     tallies.forEach(
         (knowledge, tally) -> {
           System.out.println("\n" + knowledge + ": " + tally);
+          System.out.println("Probable offsets that were right: " + tally.hints);
           for (ExpectedFailure each : expected) {
             if (each.removeFrom(knowledge, tally)) {
               System.out.println("Expected: " + each.kind() + "; seed " + each.seed());

@@ -68,6 +68,17 @@ class RealLivesTest {
   }
 
   @Test
+  void eachKindOfHintAtATombstonesOffsetIsRight19TimesIn20() {
+    HintCount all = new HintCount();
+    tallies.values().forEach(tally -> all.add(tally.hints));
+
+    assertEquals(Map.of(), all.wrongTooOftenForTombstones());
+    assertTrue(all.shares.get(HintCount.Hint.TOMBSTONE_AFTER_STOP).given() >= 20, all::toString);
+    assertTrue(
+        all.shares.get(HintCount.Hint.TOMBSTONE_IN_LOGGED_OUTAGE).given() >= 20, all::toString);
+  }
+
+  @Test
   void noAnswerAboutTheMarkersOfManyProducersDoesHarm() {
     Tally tally = new Tally();
     LongStream.iterate(0, seed -> seed + 1)

@@ -3,10 +3,12 @@ package org.logdiff.analysis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
@@ -47,15 +49,47 @@ class RollingRestartsTest {
             seed));
   }
 
-  /** Brokers 1 and 3 have truncated their logs where broker 2 had stopped. */
-  @Test
-  void anUncleanElectionIsNoRollingRestart() {
-    PartitionReport report =
+  /** All three snapshots lie at one offset, where a leader epoch begins. */
+  @ParameterizedTest
+  @ValueSource(longs = {NO_LOG, ONLY_SNAPSHOT})
+  void anIdlePartitionShowsNoTruncationEither(long seed) {
+    assertProbablyBroker2(
         compare(
-            "brokers 4 | k=1 a=1 a=2 | away 2 | k=2 | clean | unclean 2 | back 1 3 | a=3 | clean",
-            NO_LOG);
+            OUTAGE + "away 1 | back 1 | away 2 | back 2 | away 3 | back 3 | a=3 | clean", seed));
+  }
 
-    assertEquals(List.of(FindingKind.DISPUTED_VALUE), kinds(report));
+  @Test
+  void aCleanElectionInTheMetadataLogShowsNoTruncation() {
+    String history =
+        "replicas 2 | brokers 4 | k=1 | kill 2 | k=- a=1 | clean | back 2 | leader 2 | a=2 | leader 1"
+            + " | a=3 | wait 60000 | away 2 | back 2 | away 1 | back 1 | a=4 | clean";
+    Witnessed life = History.history(history).witness();
+    RealLife trimmed = RealLife.trimmedAt(life.history(), life.aftermath().nowMs() - 30_000);
+
+    assertProbablyBroker2(trimmed.compare(Knowledge.NO_METADATA).partitions().get(0));
+    assertEquals(List.of(FindingKind.DISPUTED_VALUE), kinds(compare(history, NO_LOG)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        // The elected broker was never stopped.
+        "brokers 4 | k=1 a=1 a=2 | cut 2 | k=2 | clean | unclean 2 | back 1 3 | a=3 | clean",
+        // One truncation is as likely as one outage.
+        "replicas 2 | brokers 4 | k=1 a=1 a=2 | away 2 | k=2 | clean | unclean 2 | back 1 | a=3 | clean"
+      })
+  void anUncleanElectionIsNoRollingRestart(String history) {
+    assertEquals(List.of(FindingKind.DISPUTED_VALUE), kinds(compare(history, NO_LOG)));
+  }
+
+  /** Two replicas have lost a value in an unclean election, and both show a stop. */
+  @ParameterizedTest
+  @ValueSource(longs = {3248, 9346, 13441, 27528})
+  void otherSignsOfAnUncleanElectionKeepItAsLikely(long seed) {
+    Tally tally = new Tally();
+    tally.add(seed, RealLife.of(seed), Knowledge.NO_METADATA);
+
+    assertEquals(Map.of(), tally.counts());
   }
 
   private static void assertProbablyBroker2(PartitionReport report) {

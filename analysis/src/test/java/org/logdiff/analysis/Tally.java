@@ -15,6 +15,7 @@ final class Tally {
   final SortedMap<String, List<Long>> failures = new TreeMap<>();
   final SortedMap<String, List<Long>> deadEnds = new TreeMap<>();
   final SortedMap<String, List<Long>> inexact = new TreeMap<>();
+  final HintCount hints = new HintCount();
   private long claims;
   private long keys;
   private long outages;
@@ -28,6 +29,7 @@ final class Tally {
       KeyListCheck list = new KeyListCheck(life.aftermath());
       keys += list.mustBeListed().size();
       list.flaws(partition).forEach(kind -> add(inexact, kind, seed));
+      hints.add(life.witnessed(), partition);
       claims += ClaimCheck.claims(partition);
       outages +=
           partition.findings().stream().mapToInt(each -> OutageCheck.outages(each).size()).sum();

@@ -463,7 +463,7 @@ class WrittenHistoriesTest {
         p3: abort | roll 1 | fullpass 1 | roll 2 | fullpass 2 | roll 3 | fullpass 3 | wait 1000
         filler=v3 | roll 1 | pass 1 | roll 2 | pass 2 | roll 3 | pass 3 | wait 1000 | fullpass 2
         """,
-        "lost-tombstone on kafka2 at 2");
+        "lost-tombstone on kafka2 at 1-2");
   }
 
   @Test

@@ -200,7 +200,7 @@ public final class CutOffTails {
     boolean isAsLikely =
         (epoch >= 0 && context.isUncleanElectionSetTo(true))
             || losers.size() < blamedByMissedTombstone(value, losers)
-            || holders(value).anyMatch(r -> truncations.seemsElectedAt(r, cut, offset))
+            || holders(value).anyMatch(r -> truncations.seemsElectedAt(r, cut, losers, offset))
             || truncations.showOn(losers, offset);
     return isAsLikely && hasGap(offset, Long.MAX_VALUE) ? Sign.AS_LIKELY : Sign.POSSIBLE;
   }

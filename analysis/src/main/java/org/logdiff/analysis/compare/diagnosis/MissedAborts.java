@@ -112,8 +112,7 @@ final class MissedAborts {
       boolean isLessLikely =
           (miss.needsRaisedRetention(difference.losers(), difference.holders().boxed().toList())
                   && difference.holders().allMatch(miss::isShownAway))
-              || (difference.losers().size() > difference.holders().count()
-                  && restart.explainsAbsencesOf(difference.losers(), difference.offset()));
+              || restart.explainsMajority(difference.losers(), difference.offset());
       return difference.losers().stream()
           .map(
               loser ->

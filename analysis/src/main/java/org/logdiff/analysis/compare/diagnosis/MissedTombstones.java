@@ -1,26 +1,22 @@
 package org.logdiff.analysis.compare.diagnosis;
 
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
+import org.logdiff.analysis.compare.evidence.RollingRestart;
 import org.logdiff.analysis.compare.scan.KeyRecord;
-import org.logdiff.analysis.compare.scan.ProducerSequences;
 import org.logdiff.analysis.replica.key.CatchUp;
 import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
 import org.logdiff.analysis.replica.key.KeyState;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.Candidates;
-import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.TransactionPart;
 
@@ -34,49 +30,19 @@ final class MissedTombstones {
   private final TombstoneGaps gaps;
   private final OutcomeReading taken;
   private final OutcomeReading settled;
-  private final ProducerSequences sequences;
+  private final RollingRestart restart;
 
-  /**
-   * @param differences those of the samples, so that one pass reads their producers' sequences
-   */
   MissedTombstones(
       PartitionContext context,
       PartitionEvidence.Details details,
       TombstoneGaps gaps,
-      OutcomeDecisions decisions,
-      Stream<Difference> differences)
-      throws IOException {
+      OutcomeDecisions decisions) {
     this.context = context;
     this.details = details;
     this.gaps = gaps;
+    restart = new RollingRestart(context);
     taken = decisions.reading();
     settled = decisions.settledReading();
-    Map<Long, OffsetRanges> asked = new HashMap<>();
-    differences.forEach(
-        difference -> {
-          Long producerId = difference.key().producerAt(difference.offset());
-          if (producerId != null) {
-            long witnessEnd =
-                context.ranges().get(difference.key().witnessOf(difference.judgement())).end();
-            asked.merge(
-                producerId,
-                OffsetRanges.of(TombstonePlace.askedOf(gaps, highest(difference), witnessEnd)),
-                OffsetRanges::union);
-          }
-        });
-    asked.values().removeIf(OffsetRanges::isEmpty);
-    if (!asked.isEmpty()) {
-      // The keys between the samples have other producers, and can ask about any of the last gaps.
-      List<OffsetRange> last =
-          context.ranges().stream()
-              .map(ReplicaRange::end)
-              .distinct()
-              .flatMap(end -> details.gaps().lastBelow(end, details.gaps().listedPerKey()).stream())
-              .toList();
-      OffsetRanges shared = OffsetRanges.of(last);
-      details.groups().producerIds().forEach(id -> asked.put(id, shared));
-    }
-    sequences = details.sequences().of(asked);
   }
 
   /**
@@ -126,10 +92,10 @@ final class MissedTombstones {
             context.ranges().get(witness).end(),
             unproven,
             gaps,
-            sequences,
-            context.wasCutOffMoreThanOnce(holder),
+            !isLastStopOfOutage(holder, offset),
             details.outages().mayBeMissedUnseen(holder, offset + 1, Long.MAX_VALUE)
- || (difference.holders().count() > 1 && details.outages().mayBeCopiedUnseen(holder, offset))
+                    || (difference.holders().count() > 1
+                        && details.outages().mayBeCopiedUnseen(holder, offset))
                 ? List.of()
                 : details.outages().above(offset).loggedAbsences(holder));
     if (place.candidates().isEmpty()) {
@@ -164,6 +130,25 @@ final class MissedTombstones {
             place,
             witness,
             KeyState.offset(key.states(taken)[witness])));
+  }
+
+  /**
+   * A broker keeps only the snapshot of its last stop, which may be a restart long after the
+   * outage. If the metadata log begins too late and shows an absence, that must have been a long
+   * one. Without any absence, no other broker may have been restarted since the value was written.
+   */
+  private boolean isLastStopOfOutage(int holder, long offset) {
+    if (context.wasCutOffMoreThanOnce(holder)) {
+      return false;
+    }
+    List<ClusterWord.Absence> absences =
+        context.replicas().get(holder).nodeId().map(context.cluster()::absences).orElse(List.of());
+    return absences.stream().noneMatch(ClusterWord.Absence::isOver)
+        ? !restart.mayFollowOutage(holder, offset)
+        : !details.outages().mayBeMissedUnseen(holder, offset + 1, Long.MAX_VALUE)
+            || absences.stream()
+                .filter(ClusterWord.Absence::isOver)
+                .anyMatch(context.cluster().deleteRetention()::isProbablyLong);
   }
 
   /** The tombstone may be there still, on the broker of a copy that is not whole. */

@@ -57,8 +57,10 @@ public final class StorySearch {
   private boolean needsEachKey;
 
   StorySearch(
-      PartitionEvidence evidence, OutcomeDecisions decisions, CutOffTails tails, TombstoneGaps gaps)
-      throws IOException {
+      PartitionEvidence evidence,
+      OutcomeDecisions decisions,
+      CutOffTails tails,
+      TombstoneGaps gaps) {
     context = evidence.context();
     PartitionTransactions transactions = evidence.transactions();
     details = evidence.details().orElseThrow();
@@ -72,13 +74,7 @@ public final class StorySearch {
                   key.history.number, CertainJudgements.of(key, decisions).isEmpty());
               return !withoutDifference.get(key.history.number);
             });
-    tombstones =
-        new MissedTombstones(
-            context,
-            details,
-            gaps,
-            decisions,
-            differing.stream().flatMap(key -> differences(key).stream()));
+    tombstones = new MissedTombstones(context, details, gaps, decisions);
     commits = new MissedCommits(context, transactions, details.vanished());
     aborts = new MissedAborts(evidence, decisions.reading(), decisions::undecidedFor);
     this.tails = tails;

@@ -10,12 +10,10 @@ import org.logdiff.analysis.report.OffsetRange;
 final class TombstoneGaps {
   private final RecordGaps gaps;
   private final OffsetRanges certainMarkers;
-  private final OffsetRanges assumedMarkers;
 
   TombstoneGaps(RecordGaps gaps, List<LostEnds.LostEnd> ends) {
     this.gaps = gaps;
-    certainMarkers = places(ends, true);
-    assumedMarkers = places(ends, false);
+    certainMarkers = certainPlaces(ends);
   }
 
   /**
@@ -27,25 +25,16 @@ final class TombstoneGaps {
     return narrowed.isEmpty() ? all : narrowed;
   }
 
-  /**
-   * Without the offsets where a marker is taken to have been, though it can have been elsewhere.
-   */
-  Candidates withoutAssumedMarkers(Candidates candidates) {
-    return without(candidates, assumedMarkers);
-  }
-
   private static Candidates without(Candidates candidates, OffsetRanges taken) {
     return new Candidates(
         OffsetRanges.of(candidates.ranges()).without(taken).toList(), candidates.isCut());
   }
 
-  private static OffsetRanges places(List<LostEnds.LostEnd> ends, boolean areCertain) {
+  private static OffsetRanges certainPlaces(List<LostEnds.LostEnd> ends) {
     return OffsetRanges.of(
         ends.stream()
             .map(LostEnds.LostEnd::place)
-            .filter(
-                place ->
-                    place.offset() != null && place.candidates().only().isPresent() == areCertain)
+            .filter(place -> place.offset() != null && place.candidates().only().isPresent())
             .map(place -> new OffsetRange(place.offset(), place.offset()))
             .toList());
   }

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.logged.LoggedAbsence;
 import org.logdiff.analysis.compare.scan.KeyRecord;
-import org.logdiff.analysis.compare.scan.ProducerSequences;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
@@ -28,13 +27,13 @@ import org.logdiff.format.privacy.Shown;
  *       there or in a log, is no COMMIT that fits.
  *   <li>The first snapshot of P off a segment boundary, above the value and below the log end:
  *       there P's log ended when it was cut off; what it never received lies there or above. Used
- *       only if candidates remain, and not if the cluster metadata shows that the replica was away
- *       more than once, for a broker keeps only the last such snapshot. A last stop that all
- *       replicas share does not count.
- *   <li>Sequences of the producer that wrote the value, assuming that it wrote the tombstone as
- *       well: a gap is excluded if the sequence numbers are consecutive across it, or if it lies
- *       after what the newest snapshot has as that producer's last batch.
+ *       only if candidates remain and that stop seems to be the outage's, for a broker keeps only
+ *       the last such snapshot. A last stop that all replicas share does not count.
+ *   <li>The offsets that P can have fetched in the outages that the brokers' text logs show.
  * </ol>
+ *
+ * <p>The last two are assumptions. One is made only if the simulation shows it right at least 19
+ * times in 20 ({@code HintsTest}).
  *
  * <p>One candidate left: that is the offset. Else the set is given; at most 1,000 ranges, of which
  * the last covers all others if there are more. Then the finding says so, and no offset is taken
@@ -74,8 +73,7 @@ public record TombstonePlace(
    * @param orphan the value's record
    * @param above the highest offset at which any replica has a record of the key that counts
    * @param undecided offsets of tombstones of the key in transactions without a proven outcome
-   * @param isCutOffUnclear whether the replica was cut off more than once: a broker keeps only the
-   *     last snapshot, which then narrows nothing
+   * @param isCutOffUnclear whether the replica's last stop may be another than that of the outage
    * @param end offset up to which the witness, which lacks the key, holds the log; exclusive
    */
   static TombstonePlace find(
@@ -86,7 +84,6 @@ public record TombstonePlace(
       long end,
       List<Long> undecided,
       TombstoneGaps gaps,
-      ProducerSequences sequences,
       boolean isCutOffUnclear,
       List<LoggedAbsence> logged) {
     List<Step> steps = new ArrayList<>();
@@ -156,36 +153,6 @@ public record TombstonePlace(
     Candidates within = gaps.within(from, below - 1);
     Candidates beyond = gaps.within(Math.max(from, replicaEnd), end - 1);
     OptionalLong offset = all.only();
-    if (offset.isEmpty() && orphan.producerId() >= 0 && !all.isCut()) {
-      offset =
-          new Candidates(sequences.thatMayHold(orphan.producerId(), all.ranges()), false).only();
-      if (offset.isPresent()) {
-        steps.add(
-            new Step(
-                Confidence.INFERRED,
-                "of these, only offset "
-                    + offset.getAsLong()
-                    + " can have held a record of producer "
-                    + orphan.producerId()
-                    + ", which wrote the value: its sequence numbers have no gap at the other offsets",
-                "section 6"));
-        assumptions.add("the producer that wrote the value also wrote the tombstone");
-      }
-    }
-    if (offset.isEmpty()) {
-      offset = gaps.withoutAssumedMarkers(all).only();
-      if (offset.isPresent()) {
-        steps.add(
-            new Step(
-                Confidence.INFERRED,
-                "the other offsets presumably held lost transaction markers, so the tombstone was at"
-                    + " offset "
-                    + offset.getAsLong(),
-                "section 6"));
-        assumptions.add(
-            "the lost transaction markers were at the offsets that their findings name");
-      }
-    }
     if (undecided.isEmpty()) {
       return new TombstonePlace(possible, within, beyond, offset, assumptions, steps, cutOff);
     }
@@ -207,15 +174,6 @@ public record TombstonePlace(
         assumptions,
         steps,
         cutOff);
-  }
-
-  /**
-   * The gaps of which it will be asked, if no better is known, whether the producer of the orphan
-   * may have written there; so its batches around them are needed.
-   */
-  static List<OffsetRange> askedOf(TombstoneGaps gaps, long above, long end) {
-    Candidates all = gaps.within(above + 1, end - 1);
-    return all.isCut() ? List.of() : all.ranges();
   }
 
   private static Candidates withEach(Candidates candidates, List<Long> offsets) {

@@ -30,37 +30,53 @@ final class TruncationTraces {
   }
 
   /**
-   * Whether one of some replicas shows a truncation above a value's offset, and each other one can
-   * have restarted or copied that log since.
+   * Whether one of the replicas that lack a value shows a truncation above it, and each other one
+   * can have restarted or copied that log since.
    */
   boolean showOn(List<Integer> losers, long valueOffset) {
-    List<Integer> without = losers.stream().filter(r -> !seemsTruncated(r, valueOffset)).toList();
+    boolean doSnapshotsCount = !areOfRollingRestart(losers, valueOffset);
+    List<Integer> without =
+        losers.stream()
+            .filter(r -> !hasCheckpointSetBack(r, valueOffset))
+            .filter(r -> !(doSnapshotsCount && hasSnapshotOfTruncation(r, valueOffset)))
+            .toList();
     return without.size() < losers.size()
         && without.stream()
             .allMatch(r -> outages.above(valueOffset).presence(r).compareTo(Presence.UNKNOWN) >= 0);
   }
 
-  /** Whether a replica seems to have been down until it became the leader at an offset. */
-  boolean seemsElectedAt(int r, long offset, long valueOffset) {
-    return outages.lastStopOffset(r).equals(OptionalLong.of(offset))
-        && isUnexplainedEpochStart(context.replicas().get(r), offset, valueOffset);
+  /** Whether a replica with the value seems to have been down until it led from an offset on. */
+  boolean seemsElectedAt(int holder, long offset, List<Integer> losers, long valueOffset) {
+    return outages.lastStopOffset(holder).equals(OptionalLong.of(offset))
+        && isUnrecordedElection(context.replicas().get(holder), offset)
+        && !areOfRollingRestart(losers, valueOffset);
   }
 
-  /** A truncation also sets the cleaner's checkpoint back ({@code LogManager.truncateTo}). */
-  private boolean seemsTruncated(int r, long valueOffset) {
+  /**
+   * In an idle partition, a rolling restart leaves all snapshots at one offset too. That is still
+   * far more common than an election for which most replicas have compacted and truncated a tail.
+   */
+  private boolean areOfRollingRestart(List<Integer> losers, long valueOffset) {
+    return restart.isShownUnderLoadAbove(valueOffset)
+        || restart.explainsMajority(losers, valueOffset);
+  }
+
+  /** A truncation sets the cleaner's checkpoint back ({@code LogManager.truncateTo}). */
+  private boolean hasCheckpointSetBack(int r, long valueOffset) {
+    return context.replicas().get(r).cleanedTo().orElse(Long.MAX_VALUE) <= valueOffset;
+  }
+
+  private boolean hasSnapshotOfTruncation(int r, long valueOffset) {
     Replica replica = context.replicas().get(r);
-    return replica.cleanedTo().orElse(Long.MAX_VALUE) <= valueOffset
-        || replica.snapshots().stream()
-            .map(Replica.SnapshotAt::offset)
-            .filter(at -> at > valueOffset && at < replica.logEndOffset())
-            .filter(at -> !replica.isSegmentBase(at))
-            .anyMatch(at -> isUnexplainedEpochStart(replica, at, valueOffset));
+    return replica.snapshots().stream()
+        .map(Replica.SnapshotAt::offset)
+        .filter(at -> at > valueOffset && at < replica.logEndOffset())
+        .anyMatch(at -> !replica.isSegmentBase(at) && isUnrecordedElection(replica, at));
   }
 
   /** An election that is recorded needs no traces, whether it was clean or not. */
-  private boolean isUnexplainedEpochStart(Replica replica, long offset, long valueOffset) {
+  private boolean isUnrecordedElection(Replica replica, long offset) {
     return replica.leaderEpochs().nextStartAbove(offset - 1) == offset
-        && !context.knowsElectionsAfter(context.epochAt(offset - 1))
-        && !restart.isShownUnderLoadAbove(valueOffset);
+        && !context.knowsElectionsAfter(context.epochAt(offset - 1));
   }
 }

@@ -2,7 +2,6 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +77,6 @@ public final class EvidenceScan implements AutoCloseable {
   private TakenForCommitted taken;
 
   /** Each takes a pass over the logs, and every statement that is tried asks for the same. */
-  private final Map<Map<Long, OffsetRanges>, ProducerSequences> knownSequences = new HashMap<>();
 
   /**
    * @param notes takes what could not be examined
@@ -447,8 +445,7 @@ public final class EvidenceScan implements AutoCloseable {
         use,
         markerKeys,
         deletedSegments,
-        vanished,
-        this::sequences);
+        vanished);
   }
 
   private TransactionUse transactionUse() {
@@ -487,17 +484,12 @@ public final class EvidenceScan implements AutoCloseable {
 
   /** What sequences say of gaps, by producer; no pass if there is nothing to ask. */
   private ProducerSequences sequences(Map<Long, OffsetRanges> gapsOf) throws IOException {
-
-    if (knownSequences.containsKey(gapsOf)) {
-      return knownSequences.get(gapsOf);
-    }
     ProducerSequences sequences = new ProducerSequences(replicas);
     if (!gapsOf.isEmpty()) {
       walk.walk(
           () -> new SequenceScan(gapsOf), sequences::take, request.progress().apply("sequences"));
     }
     sequences.finish();
-    knownSequences.put(gapsOf, sequences);
     return sequences;
   }
 

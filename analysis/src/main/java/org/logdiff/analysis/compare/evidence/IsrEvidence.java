@@ -138,13 +138,18 @@ final class IsrEvidence {
     /** Whether the evidence covers all the time in which the record can have been missed. */
     private final boolean isCovered;
 
+    /** Whether it covers that time but for a part of the leader epoch that a snapshot names. */
+    private final boolean isLeaderKnown;
+
     private Window(int epoch, int firstEvent, int lastEvent) {
       this.firstEvent = firstEvent;
       this.lastEvent = lastEvent;
       // An offset below all log starts has no known leader epoch, and may be of the very first.
+      boolean knowsElections = context.knowsElectionsAfter(Math.max(0, epoch));
       isCovered =
-          context.knowsElectionsAfter(Math.max(0, epoch))
+          knowsElections
               && (firstEvent > 0 || events.get(0).kind() != PartitionEvent.Kind.SNAPSHOT);
+      isLeaderKnown = knowsElections && !isCovered && logged == null;
     }
 
     /**
@@ -152,16 +157,17 @@ final class IsrEvidence {
      * cannot leave some replicas without the record and others with it.
      */
     boolean excludes(Set<AbsenceKind> kinds, List<Integer> lacking, List<Integer> having) {
-      return isCovered && !worst.allows(absences(kinds), nodes(lacking), nodes(having));
+      return (isCovered || isLeaderKnown)
+          && !worst.allows(absences(kinds, isLeaderKnown), nodes(lacking), nodes(having));
     }
 
     /** Whether the absences that the evidence shows are enough for that. */
     boolean shows(Set<AbsenceKind> kinds, List<Integer> lacking, List<Integer> having) {
-      return shown.allows(absences(kinds), nodes(lacking), nodes(having));
+      return shown.allows(absences(kinds, false), nodes(lacking), nodes(having));
     }
 
-    private IsrHistory.Absences absences(Set<AbsenceKind> kinds) {
-      return new IsrHistory.Absences(firstEvent, lastEvent, kinds);
+    private IsrHistory.Absences absences(Set<AbsenceKind> kinds, boolean mayBeEarlier) {
+      return new IsrHistory.Absences(firstEvent, lastEvent, kinds, mayBeEarlier);
     }
   }
 }

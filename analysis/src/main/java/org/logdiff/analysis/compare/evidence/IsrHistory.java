@@ -25,8 +25,10 @@ final class IsrHistory {
    *
    * @param firstEvent they end with this one of the events, or a later one
    * @param lastEvent they begin with this one, or an earlier one
+   * @param mayBeEarlier whether it can also have been missed before the first event, though within
+   *     that event's leader epoch. That leader wrote it and never left the ISR, so it has it
    */
-  record Absences(int firstEvent, int lastEvent, Set<AbsenceKind> kinds) {}
+  record Absences(int firstEvent, int lastEvent, Set<AbsenceKind> kinds, boolean mayBeEarlier) {}
 
   /** Says what is known of an absence. */
   interface Classifier {
@@ -51,6 +53,9 @@ final class IsrHistory {
 
   private PossibleLosers follow(Absences absences) {
     PossibleLosers losers = new PossibleLosers(nodes);
+    if (absences.mayBeEarlier) {
+      nodes.stream().filter(node -> node != events.get(0).leader()).forEach(losers::mayLose);
+    }
     Map<Integer, Integer> outSince = new HashMap<>();
     for (int i = 0; i < events.size(); i++) {
       PartitionEvent event = events.get(i);

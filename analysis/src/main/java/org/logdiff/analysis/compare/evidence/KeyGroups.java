@@ -3,10 +3,8 @@ package org.logdiff.analysis.compare.evidence;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.scan.DeletedSegments;
 import org.logdiff.analysis.compare.scan.KeyHistories;
@@ -50,7 +48,6 @@ public final class KeyGroups implements AutoCloseable {
   private final LongTable samples;
 
   private final PagePool memory;
-  private final Set<Long> producerIds = new HashSet<>();
 
   /** Positions in the order of {@link #keyAt}, both inclusive. */
   public record Range(int first, int last) {
@@ -126,13 +123,7 @@ public final class KeyGroups implements AutoCloseable {
   }
 
   private KeySignature signatureOf(int key) throws IOException {
-    List<KeyRecord> relevant = relevantRecords(key);
-    for (KeyRecord record : relevant) {
-      if (record.producerId() >= 0) {
-        producerIds.add(record.producerId());
-      }
-    }
-    return traits.signatureOf(relevant, deleted.tombstoneOffset(key));
+    return traits.signatureOf(relevantRecords(key), deleted.tombstoneOffset(key));
   }
 
   /** Whether the keys are so few that each is a group by itself. */
@@ -202,11 +193,6 @@ public final class KeyGroups implements AutoCloseable {
     long[] offsets = new long[relevant.size() + (inDeletedSegment < 0 ? 0 : 1)];
     Arrays.setAll(offsets, i -> i < relevant.size() ? relevant.get(i).offset() : inDeletedSegment);
     return offsets;
-  }
-
-  /** The producers of the keys' records; empty if the keys {@link #areFew}. */
-  public Set<Long> producerIds() {
-    return producerIds;
   }
 
   @Override

@@ -34,7 +34,6 @@ public record PartitionEvidence(
    *
    * @param keys the samples of all groups, with their histories, by offset
    * @param evaluation of any suspicious key, by its number
-   * @param sequences reads what producers' sequences say of some gaps
    */
   public record Details(
       List<KeyEvaluation> keys,
@@ -48,8 +47,7 @@ public record PartitionEvidence(
       TransactionUse transactionUse,
       MarkerKeys markerKeys,
       DeletedSegments deletedSegments,
-      List<VanishedTransaction> vanished,
-      Sequences sequences) {}
+      List<VanishedTransaction> vanished) {}
 
   /** Made anew by each call if nothing is suspicious, and then without the gaps between records. */
   public Outages outages() {

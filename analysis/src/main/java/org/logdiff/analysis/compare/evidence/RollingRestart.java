@@ -2,9 +2,11 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.ReplicaRange;
 
 /**
  * Whether the replicas' last stops look like a rolling restart. Every cluster has those, and each
@@ -16,20 +18,26 @@ public final class RollingRestart {
 
   private final PartitionContext context;
 
-  /** The snapshot of each replica's last stop; empty unless every replica has one. */
-  private final List<Replica.SnapshotAt> lastStops;
+  /** By replica, the snapshot of its last stop. */
+  private final List<Optional<Replica.SnapshotAt>> lastStops;
+
+  /** Whether a replica has diverged or truncated, or an unclean election is recorded. */
+  private final boolean showsTruncation;
 
   private final long[] lateEpochOffsets;
   private final boolean[] hasLongAbsence;
 
   public RollingRestart(PartitionContext context) {
     this.context = context;
-    List<List<Replica.SnapshotAt>> stops =
-        context.replicas().stream().map(RestartTraces::stopsOf).toList();
     lastStops =
-        stops.stream().anyMatch(List::isEmpty)
-            ? List.of()
-            : stops.stream().map(each -> each.get(each.size() - 1)).toList();
+        context.replicas().stream()
+            .map(replica -> RestartTraces.stopsOf(replica).stream().reduce((first, next) -> next))
+            .toList();
+    // Each start deletes the snapshots of earlier stops, so a second one is of a truncation.
+    showsTruncation =
+        context.replicas().stream().anyMatch(each -> RestartTraces.stopsOf(each).size() > 1)
+            || context.ranges().stream().anyMatch(ReplicaRange::partsAtEnd)
+            || !context.cluster().leadership().uncleanElectionsAfter(-1).isEmpty();
     lateEpochOffsets =
         context.replicas().stream()
             .mapToLong(replica -> RestartTraces.lateEpochOffset(context, replica))
@@ -47,8 +55,8 @@ public final class RollingRestart {
             .anyMatch(absence -> absence.isMadeAnew() || retention.mayBeLong(absence));
   }
 
-  private boolean isShownAbove(long offset) {
-    return !lastStops.isEmpty() && lastStops.stream().allMatch(stop -> stop.offset() > offset);
+  private long lastStopOffset(int r) {
+    return lastStops.get(r).map(Replica.SnapshotAt::offset).orElse(-1L);
   }
 
   /**
@@ -56,25 +64,51 @@ public final class RollingRestart {
    * election leaves the snapshots of the elected and of the truncated replicas at one offset.
    */
   public boolean isShownUnderLoadAbove(long offset) {
-    return isShownAbove(offset)
-        && lastStops.stream().map(Replica.SnapshotAt::offset).distinct().count()
+    return !showsTruncation
+        && IntStream.range(0, lastStops.size())
+                .mapToLong(this::lastStopOffset)
+                .filter(stop -> stop > offset)
+                .distinct()
+                .count()
             == lastStops.size();
   }
 
   /**
-   * Whether a rolling restart explains every sign that some replicas were out of the ISR after an
-   * offset was written. It does not explain that all of them stopped within one transaction.
+   * Whether some replicas are most of all, and a rolling restart explains every sign that they were
+   * down after an offset was written. It does not explain that all stopped within one transaction.
    */
-  public boolean explainsAbsencesOf(List<Integer> replicas, long offset) {
-    return isShownAbove(offset)
-        && replicas.stream().noneMatch(r -> showsOutage(r, offset))
+  public boolean explainsMajority(List<Integer> replicas, long offset) {
+    return 2 * replicas.size() > lastStops.size()
+        && (isShownUnderLoadAbove(offset) || mayIncludeAll(offset))
+        && replicas.stream()
+            .allMatch(r -> lastStopOffset(r) > offset && !showsOutage(r, offset) && !isBehind(r))
         && !stoppedInOneTransaction(replicas);
+  }
+
+  /** The start after an outage deletes the snapshot of an earlier restart. */
+  private boolean mayIncludeAll(long offset) {
+    return !showsTruncation
+        && IntStream.range(0, lastStops.size())
+            .allMatch(r -> !isBehind(r) && (lastStopOffset(r) > offset || showsOutage(r, offset)));
+  }
+
+  /**
+   * Whether the files suggest that a replica's last stop came after the outage in which it missed
+   * something above an offset: other brokers were restarted too, or it has fetched late before.
+   */
+  public boolean mayFollowOutage(int r, long offset) {
+    return (offset < lateEpochOffsets[r] && lateEpochOffsets[r] < lastStopOffset(r))
+        || IntStream.range(0, lastStops.size())
+            .anyMatch(other -> other != r && lastStopOffset(other) > offset);
+  }
+
+  private boolean isBehind(int r) {
+    return context.isBehind(r) && !context.ranges().get(r).wasReadEarlier();
   }
 
   private boolean showsOutage(int r, long offset) {
     return hasLongAbsence[r]
         || lateEpochOffsets[r] > offset
-        || (context.isBehind(r) && !context.ranges().get(r).wasReadEarlier())
         || context.nodeIds(List.of(r)).stream()
             .anyMatch(
                 node -> context.observations().wasSeenAway(node, offset, context.epochAt(offset)));
@@ -88,7 +122,7 @@ public final class RollingRestart {
 
   private Set<OpenTransaction> openAtLastStop(int r) {
     Set<OpenTransaction> open = new HashSet<>();
-    for (var entry : lastStops.get(r).state().producerEntries()) {
+    for (var entry : lastStops.get(r).orElseThrow().state().producerEntries()) {
       if (entry.hasOpenTransaction()) {
         open.add(new OpenTransaction(entry.producerId(), entry.currentTxnFirstOffset()));
       }

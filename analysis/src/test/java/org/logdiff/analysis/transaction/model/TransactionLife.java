@@ -385,7 +385,11 @@ public final class TransactionLife {
         Count.valueOf(kind + "_UNDECIDED"),
         waiting == Waiting.UNKNOWN || outlook.reason() == Reason.TOO_OLD);
     count(Count.LATE_DATA_TAKEN_FOR_RUNNING, isLate && waiting == Waiting.HELPS);
-    count(Count.WRONG_WAITING_DOES_NOT_HELP, outlook.reason() == Reason.BELOW_MIN_ISR ? !wasOfflineSince(log, first.at() - CLOCKS_APART_MS) : waiting == Waiting.DOES_NOT_HELP && !isLate);
+    count(
+        Count.WRONG_WAITING_DOES_NOT_HELP,
+        outlook.reason() == Reason.BELOW_MIN_ISR
+            ? !wasOfflineSince(log, first.at() - CLOCKS_APART_MS)
+            : waiting == Waiting.DOES_NOT_HELP && !isLate);
     // No marker is ever lost in this model.
     count(
         Count.WRONG_LACKS_MARKER,
