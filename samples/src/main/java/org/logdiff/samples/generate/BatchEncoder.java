@@ -12,12 +12,12 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 /** Makes batches with Kafka's own encoder, as producers, coordinators and cleaners do. */
 final class BatchEncoder {
   private static final int COORDINATOR_EPOCH = 0;
-  private static final int LEADER_EPOCH = 0;
 
   private final ReplicaOptions options;
   private final RecordContents history;
   private final Compression compression;
   private final ByteBuffer buffer;
+  private int leaderEpoch;
   private long maxTimestampMs;
   private long offsetOfMaxTimestamp;
 
@@ -27,6 +27,11 @@ final class BatchEncoder {
     compression = Compression.of(options.codec()).build();
     int recordBytes = options.keyBytes() + options.valueBytes() + 64;
     buffer = ByteBuffer.allocate(1024 + 2 * options.recordsPerBatch() * recordBytes);
+  }
+
+  /** For the batches that follow. */
+  void useLeaderEpoch(int epoch) {
+    leaderEpoch = epoch;
   }
 
   /**
@@ -93,7 +98,7 @@ final class BatchEncoder {
         sequence,
         batch.isTransactional(),
         batch.marker() != null,
-        LEADER_EPOCH,
+        leaderEpoch,
         buffer.capacity(),
         horizonMs);
   }

@@ -25,6 +25,7 @@ public final class GenerateReplicas {
           "records-per-batch",
           "tombstone-every",
           "producers",
+          "epochs",
           "segment-bytes",
           "codec");
   private static final Set<String> FLAGS = Set.of("lost-tombstone", "old-protocol");

@@ -31,10 +31,21 @@ final class LogDirFiles {
   /** Makes the directory of a partition, with the files that do not depend on the log. */
   Path newPartition(String topic, int partition) throws IOException {
     Path directory = Files.createDirectories(logDir.resolve(topic + "-" + partition));
-    Files.writeString(directory.resolve("leader-epoch-checkpoint"), "0\n1\n0 0\n");
+    writeLeaderEpochs(directory, List.of(0L));
     Files.writeString(
         directory.resolve("partition.metadata"), "version: 0\ntopic_id: " + topicId(topic) + "\n");
     return directory;
+  }
+
+  /**
+   * @param startOffsets of the epochs from 0 on
+   */
+  static void writeLeaderEpochs(Path partition, List<Long> startOffsets) throws IOException {
+    StringBuilder text = new StringBuilder("0\n" + startOffsets.size() + "\n");
+    for (int epoch = 0; epoch < startOffsets.size(); epoch++) {
+      text.append(epoch).append(' ').append(startOffsets.get(epoch)).append('\n');
+    }
+    Files.writeString(partition.resolve("leader-epoch-checkpoint"), text);
   }
 
   Uuid topicId(String topic) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
@@ -30,6 +31,9 @@ final class OutageWriter implements RecordContents {
   private long offset;
   private long record;
 
+  /** The offset at which each leader epoch has begun. */
+  private final List<Long> epochStarts = new ArrayList<>(List.of(0L));
+
   private static final class Producer {
     long id;
     short epoch;
@@ -50,7 +54,7 @@ final class OutageWriter implements RecordContents {
     this.keys = keys;
     this.isTransactional = isTransactional;
     wasDown = replica == 1;
-    changes = options.shape() == Shape.OUTAGE ? keys / CHANGED_ONE_OF : keys;
+    changes = options.shape().losesTombstones() ? keys / CHANGED_ONE_OF : keys;
     history = new History(options, number);
     encoder = new BatchEncoder(options, this);
     producers =
@@ -60,6 +64,13 @@ final class OutageWriter implements RecordContents {
   }
 
   static void writeAll(ReplicaOptions options, int replica, LogDirFiles files) throws IOException {
+    if (options.shape() == Shape.BROKEN) {
+      for (int partition = 0; partition < options.partitions(); partition++) {
+        new OutageWriter(options, replica, partition, options.records(), false)
+            .write(files, LogDirFiles.TOPIC, partition);
+      }
+      return;
+    }
     boolean losesMarkers = options.shape() != Shape.OUTAGE;
     new OutageWriter(options, replica, 0, options.records(), losesMarkers)
         .write(files, LogDirFiles.TOPIC, 0);
@@ -78,7 +89,7 @@ final class OutageWriter implements RecordContents {
     Path directory = files.newPartition(topic, partition);
     try (SegmentWriter opened = new SegmentWriter(directory, options.segmentBytes())) {
       segments = opened;
-      if (options.shape() == Shape.OUTAGE) {
+      if (options.shape().losesTombstones()) {
         loseTombstones(directory);
       } else {
         loseMarkers(options.shape() == Shape.LOST_COMMITS);
@@ -91,6 +102,7 @@ final class OutageWriter implements RecordContents {
         end(producer, options.shape() != Shape.LOST_COMMITS, true);
       }
       writeSnapshot(directory);
+      LogDirFiles.writeLeaderEpochs(directory, epochStarts);
       files.add(topic, partition, offset, cleanedTo);
     }
   }
@@ -150,6 +162,10 @@ final class OutageWriter implements RecordContents {
 
   private void append(Producer producer, long mostRecords, LongPredicate isKept)
       throws IOException {
+    if (epochStarts.size() <= dueEpoch()) {
+      encoder.useLeaderEpoch(epochStarts.size());
+      epochStarts.add(offset);
+    }
     WrittenBatch batch =
         batch(producer, (int) Math.min(mostRecords, options.recordsPerBatch()), null);
     ByteBuffer bytes = encoder.data(batch, isKept, -1);
@@ -161,6 +177,12 @@ final class OutageWriter implements RecordContents {
     producer.sequence += batch.recordsCount();
     record += batch.recordsCount();
     offset += batch.recordsCount();
+  }
+
+  /** The last leader is elected during the outage, and the others at equal distances before it. */
+  private long dueEpoch() {
+    int last = options.epochs() - 1;
+    return record >= keys + changes / 2 ? last : Math.min(record, keys - 1) * last / keys;
   }
 
   private void end(Producer producer, boolean isCommit, boolean isReceived) throws IOException {
@@ -231,14 +253,14 @@ final class OutageWriter implements RecordContents {
     if (number < keys || number >= keys + rounds * changes) {
       return number;
     }
-    return options.shape() == Shape.OUTAGE
+    return options.shape().losesTombstones()
         ? changedKeyOf((number - keys) * PRIME % changes)
         : number % keys;
   }
 
   @Override
   public boolean isTombstone(long number) {
-    long firstDeletion = options.shape() == Shape.OUTAGE ? keys : 2 * keys;
+    long firstDeletion = options.shape().losesTombstones() ? keys : 2 * keys;
     return number >= firstDeletion && keyOf(number) < keys && isDeleted(keyOf(number));
   }
 

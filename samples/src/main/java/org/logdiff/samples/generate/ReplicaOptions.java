@@ -20,6 +20,7 @@ import org.apache.kafka.common.record.internal.CompressionType;
  * @param losesTombstone whether the last replica never received the tombstone of one key, which all
  *     others have removed since
  * @param usesOldProtocol whether a producer keeps its epoch from one transaction to the next
+ * @param epochs how many leader epochs each log has
  */
 public record ReplicaOptions(
     Path directory,
@@ -37,7 +38,8 @@ public record ReplicaOptions(
     long segmentBytes,
     CompressionType codec,
     boolean losesTombstone,
-    boolean usesOldProtocol) {
+    boolean usesOldProtocol,
+    int epochs) {
   /** What a record takes beside key and value, about. */
   private static final int RECORD_OVERHEAD_BYTES = 9;
 
@@ -50,6 +52,9 @@ public record ReplicaOptions(
     require(recordsPerBatch >= 1 && recordsPerBatch <= 10_000, "1 to 10000 records in a batch");
     require(versions >= 1 && tombstoneEvery >= 1 && producers >= 1, "counts of at least 1");
     require(records >= 100L * recordsPerBatch, "at least 100 batches");
+    require(
+        epochs == 1 || (shape.hasOutage() && epochs > 1 && epochs <= records / recordsPerBatch),
+        "--epochs only with an outage, and at most one for each batch");
     require(valueBytes >= 0, "more bytes than keys and batch headers take");
     require(
         !shape.hasTransactions() || shape == Shape.UNEVEN || versions == 1,
@@ -99,6 +104,7 @@ public record ReplicaOptions(
         arguments.number("segment-bytes", 1L << 30),
         CompressionType.forName(arguments.text("codec", "none")),
         arguments.flag("lost-tombstone"),
-        arguments.flag("old-protocol"));
+        arguments.flag("old-protocol"),
+        (int) arguments.number("epochs", shape == Shape.BROKEN ? 3 : 1));
   }
 }

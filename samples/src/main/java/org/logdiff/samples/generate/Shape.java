@@ -43,10 +43,17 @@ public enum Shape {
   LOST_ABORTS,
 
   /** As {@link #LOST_ABORTS}, with a COMMIT. */
-  LOST_COMMITS;
+  LOST_COMMITS,
+
+  /** The loss of {@link #OUTAGE} in each partition of {@code foo}, without the other topics. */
+  BROKEN;
 
   boolean hasOutage() {
-    return this == OUTAGE || this == LOST_ABORTS || this == LOST_COMMITS;
+    return losesTombstones() || this == LOST_ABORTS || this == LOST_COMMITS;
+  }
+
+  boolean losesTombstones() {
+    return this == OUTAGE || this == BROKEN;
   }
 
   static Shape named(String name) {
@@ -70,7 +77,7 @@ public enum Shape {
   boolean isCleaned(int replica) {
     return switch (this) {
       case EQUAL -> false;
-      case REWRITTEN, SINGLE, UNEVEN, OUTAGE, LOST_ABORTS, LOST_COMMITS -> true;
+      case REWRITTEN, SINGLE, UNEVEN, OUTAGE, LOST_ABORTS, LOST_COMMITS, BROKEN -> true;
       case BEHIND, TRANSACTIONS, CHANGELOG, CLUSTER -> replica == 0;
     };
   }

@@ -1,5 +1,6 @@
 package org.logdiff.samples.generate;
 
+import java.util.TreeMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -61,6 +62,27 @@ class GenerateReplicasTest {
     GenerateReplicas.generate(options("c", shape, "--seed", "8"));
     assertEquals(bytes("a"), bytes("b"));
     assertNotEquals(bytes("a"), bytes("c"));
+  }
+
+  @Test
+  void eachBrokenPartitionHasItsLeaderEpochs() throws IOException {
+    GenerateReplicas.generate(options("a", Shape.BROKEN, "--partitions", "2", "--epochs", "40"));
+    for (String partition : List.of("foo-0", "foo-1")) {
+      List<String> lines =
+          Files.readAllLines(directory.resolve("a/kafka2/" + partition + "/leader-epoch-checkpoint"));
+      assertEquals("40", lines.get(1));
+      TreeMap<Long, Integer> epochs = new TreeMap<>();
+      lines.stream().skip(2).map(line -> line.split(" ")).forEach(each -> epochs.put(Long.valueOf(each[1]), Integer.valueOf(each[0])));
+      assertEquals(40, epochs.size());
+      for (Path log : logs(directory.resolve("a/kafka2"))) {
+        try (FileRecords records = FileRecords.open(log.toFile(), false)) {
+          for (RecordBatch batch : records.batches()) {
+            assertEquals(epochs.floorEntry(batch.baseOffset()).getValue(), batch.partitionLeaderEpoch());
+          }
+        }
+      }
+    }
+    assertTrue(latest("kafka2").size() > latest("kafka1").size() + RECORDS / 20);
   }
 
   @Test

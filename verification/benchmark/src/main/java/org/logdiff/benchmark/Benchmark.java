@@ -67,7 +67,10 @@ public final class Benchmark {
         String.join(" ", workload.options(options.scaleOf(workload))),
         replicas.bytes() / (double) (1 << 30),
         Machine.load());
-    List<Program> some = programs.on(replicas);
+    List<Program> some = new ArrayList<>(programs.on(replicas));
+    if (workload.hasOutage()) {
+      some.addAll(programs.afterOutage(replicas));
+    }
     Map<String, List<Measurement>> results = measure(some);
     System.out.println(table(some, results));
     summary.add(workload, replicas.bytes(), Replicas.bytes(replicas.logs(2)), results);

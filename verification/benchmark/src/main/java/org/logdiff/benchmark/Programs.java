@@ -23,6 +23,12 @@ final class Programs {
   static final String MD5SUM = "md5sum";
   static final String DUMP = "Kafka's dump of all";
 
+  /** Only after an outage of broker 2. */
+  static final String STATED = "stated comparison";
+
+  static final String CORRECT = "correct brokers alone";
+  static final String DUMP_AND_DIFF = "dump and diff";
+
   /** Of the second replica alone. */
   static final String CHECK = "check of one replica";
 
@@ -93,6 +99,38 @@ final class Programs {
     programs.add(md5sum(MD5SUM, brokers));
     programs.add(dump(DUMP, replicas.logs(), "--deep-iteration"));
     return programs;
+  }
+
+  /** What is measured besides where broker 2 of three has missed an outage. */
+  List<Program> afterOutage(Replicas replicas) {
+    String[] brokers = replicas.brokers().stream().map(Path::toString).toArray(String[]::new);
+    return List.of(
+        logdiff(STATED, brokers[0], brokers[1], brokers[2], "--no-unclean-election", "--away", "2"),
+        logdiff(CORRECT, brokers[0], brokers[2]),
+        dumpAndDiff(brokers));
+  }
+
+  /**
+   * The quickest way without logdiff: the records of each replica as text, and their differences.
+   * That shows the same lines for a lost tombstone as for a cleaner that is only behind. One
+   * argument cannot name all segments of a cluster.
+   */
+  private Program dumpAndDiff(String[] brokers) {
+    String script =
+        """
+        set -o pipefail
+        text=$(mktemp -d) && trap 'rm -r "$text"' EXIT
+        for i in 1 2 3; do
+          (cd "${!i}" && find . -name '*.log' | sort | xargs -n 2000 bash -c \\
+            'IFS=,; "$JAVA" -Xmx512m org.apache.kafka.tools.DumpLogSegments --print-data-log --files "$*"' dump |
+            grep -a '^| offset' >"$text/$i") || exit 2
+        done
+        diff -a "$text/1" "$text/3"
+        diff -a "$text/1" "$text/2"
+        """;
+    List<String> words = new ArrayList<>(List.of("bash", "-c", script, "bash"));
+    words.addAll(List.of(brokers));
+    return new Program(DUMP_AND_DIFF, words, Map.of("JAVA", java, "CLASSPATH", classPath), DUMP_RUNS);
   }
 
   /** What shows each record, on one segment. */

@@ -12,6 +12,7 @@ final class Summary {
 
   private final StringBuilder compared = new StringBuilder();
   private final StringBuilder beside = new StringBuilder();
+  private final StringBuilder outages = new StringBuilder();
   private final StringBuilder checked = new StringBuilder();
   private final StringBuilder shown = new StringBuilder();
 
@@ -29,6 +30,7 @@ final class Summary {
         "of two processes",
         "dump to logdiff",
         "peak MiB");
+    header(outages, "shape", "MiB", "bare, CPU s", "stated, CPU s", "correct brokers, CPU s", "JSON, CPU s", "dump and diff, CPU s", "bare to stated", "stated to correct", "JSON to bare", "peak MiB");
     header(
         checked,
         "shape",
@@ -84,6 +86,9 @@ final class Summary {
     if (results.containsKey(Programs.BESIDE)) {
       addBeside(workload, bytes, results);
     }
+    if (workload.hasOutage()) {
+      addOutage(workload, bytes, results);
+    }
     double check = wall(results, Programs.CHECK);
     double md5sum = wall(results, Programs.MD5SUM_OF_ONE);
     double checkOneCore = cpu(results, Programs.CHECK_ONE_CORE);
@@ -100,6 +105,14 @@ final class Summary {
         check / md5sum,
         wall(results, Programs.START) / md5sum,
         wall(results, Programs.TXNS) / md5sum);
+  }
+
+  private void addOutage(Workload workload, long bytes, Map<String, List<Measurement>> results) {
+    double bare = cpu(results, Programs.LOGDIFF);
+    double stated = cpu(results, Programs.STATED);
+    double correct = cpu(results, Programs.CORRECT);
+    double json = cpu(results, Programs.LOGDIFF_JSON);
+    line(outages, workload, bytes / MIB, bare, stated, correct, json, cpu(results, Programs.DUMP_AND_DIFF), bare / stated, stated / correct, json / bare, peakMib(results, Programs.LOGDIFF));
   }
 
   private void addBeside(Workload workload, long bytes, Map<String, List<Measurement>> results) {
@@ -174,6 +187,6 @@ final class Summary {
 
   @Override
   public String toString() {
-    return compared + "\n" + checked + "\n" + shown + "\n" + beside;
+    return compared + "\n" + outages + "\n" + checked + "\n" + shown + "\n" + beside;
   }
 }

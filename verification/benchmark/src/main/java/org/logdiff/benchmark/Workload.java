@@ -100,7 +100,27 @@ enum Workload {
   LOST_MARKERS(
       1_000_000,
       "one of three replicas missed an ABORT of each of 5,000 producers",
-      "--shape lost-aborts --producers 5000");
+      "--shape lost-aborts --producers 5000"),
+
+  /** (13) An outage hits every partition of a broker. The scale is that of the partitions. */
+  BROKEN(
+      1_000,
+      "one of three replicas missed 240 tombstones in each of 1,000 partitions",
+      "--shape broken --records 2400 --records-per-batch 24 --value-bytes 16 --producers 1"),
+
+  /** (14) An old topic. The scale is that of the records and of the epochs. */
+  MANY_EPOCHS(
+      2_000_000,
+      "one of three replicas missed the tombstones of 200,000 keys, from 3,000 leader epochs",
+      "--shape broken --records-per-batch 20 --producers 3"),
+
+  /** (14), for comparison. */
+  FEW_EPOCHS(
+      2_000_000,
+      "as many-epochs, with 3 leader epochs",
+      "--shape broken --records-per-batch 20 --producers 3");
+
+  private static final int EPOCHS = 3_000;
 
   /** Records of each partition, or else partitions. */
   private final long count;
@@ -126,9 +146,18 @@ enum Workload {
   /** Arguments for the generator, without the directory. */
   List<String> options(double scale) {
     List<String> all = new ArrayList<>(List.of(options.split(" ")));
-    all.add(this == CLUSTER ? "--partitions" : "--records");
-    all.add(Long.toString(Math.max(this == CLUSTER ? 1 : 10_000, Math.round(count * scale))));
+    boolean countsPartitions = this == CLUSTER || this == BROKEN;
+    all.add(countsPartitions ? "--partitions" : "--records");
+    all.add(Long.toString(Math.max(countsPartitions ? 1 : 10_000, Math.round(count * scale))));
+    if (this == MANY_EPOCHS) {
+      all.addAll(List.of("--epochs", Long.toString(Math.max(3, Math.round(EPOCHS * scale)))));
+    }
     return all;
+  }
+
+  /** Whether broker 2 of three has missed an outage's tombstones or markers. */
+  boolean hasOutage() {
+    return compareTo(OUTAGE) >= 0;
   }
 
   static Workload named(String name) {
