@@ -17,6 +17,7 @@ import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.brokerlog.CollectedLines;
 import org.logdiff.analysis.brokerlog.UsualLogFolders;
+import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.coverage.MissingReplicas;
 import org.logdiff.analysis.compare.coverage.NamedBrokers;
@@ -307,7 +308,8 @@ public final class ClusterComparison {
         complete(
             examine(partitions, progress, chunkBytes, sequel, Examined.NOTHING).partitions(),
             sequel),
-        sequel);
+        sequel,
+        progress);
   }
 
   /**
@@ -339,6 +341,17 @@ public final class ClusterComparison {
       long chunkBytes,
       Sequel sequel,
       Examined earlier) {
+    return examine(partitions, progress, chunkBytes, sequel, earlier, request.losses());
+  }
+
+  /** The same with other options than the request's. */
+  Examined examine(
+      List<TopicPartition> partitions,
+      Progress progress,
+      long chunkBytes,
+      Sequel sequel,
+      Examined earlier,
+      LossOptions losses) {
     int atOnce =
         sequel == Sequel.NONE ? Math.max(1, Math.min(request.threads(), partitions.size())) : 1;
     Capacity capacity = new Capacity(request.threads(), memory, atOnce);
@@ -348,7 +361,7 @@ public final class ClusterComparison {
             new JobRequest(
                 request.partitions(),
                 request.listedFindings(),
-                request.losses(),
+                losses,
                 request.exhibitBytes(),
                 request.manifest(),
                 request.itemized(),
@@ -356,6 +369,7 @@ public final class ClusterComparison {
                 request.ignoresIds(),
                 request.statement()),
             progress::advanced,
+            progress::counted,
             chunkBytes,
             capacity,
             witnesses,
@@ -478,13 +492,17 @@ public final class ClusterComparison {
   }
 
   /** The last part of {@link #compare}: assesses and plans each partition, unless a sequel will. */
-  static Outcomes planned(EvidenceView view, Outcomes complete, Sequel sequel) {
-    return sequel != Sequel.NONE
-        ? complete
-        : new Outcomes(
-            complete.partitions().stream().map(outcome -> planned(view, outcome)).toList(),
-            complete.failures(),
-            complete.notes());
+  static Outcomes planned(EvidenceView view, Outcomes complete, Sequel sequel, Progress progress) {
+    if (sequel != Sequel.NONE) {
+      return complete;
+    }
+    Runnable counter = progress.counter("planning", complete.partitions().size(), "partitions");
+    List<Outcome> planned = new ArrayList<>();
+    for (Outcome outcome : complete.partitions()) {
+      planned.add(planned(view, outcome));
+      counter.run();
+    }
+    return new Outcomes(planned, complete.failures(), complete.notes());
   }
 
   private static Outcome planned(EvidenceView view, Outcome outcome) {

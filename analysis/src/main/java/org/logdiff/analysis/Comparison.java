@@ -23,6 +23,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.Internal;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 
@@ -169,19 +170,28 @@ public final class Comparison {
       long chunkBytes,
       Sequel sequel) {
     ClusterComparison cluster = new ClusterComparison(view, request);
-    progress.planned(
-        ": comparing",
-        () ->
-            cluster.partitions().stream()
-                .map(cluster::directories)
-                .flatMap(List::stream)
-                .mapToLong(replica -> sizeBytes(view, replica))
-                .sum());
+    announce(view, cluster, cluster.partitions(), progress);
     // First, so that the outcomes name the files that cannot be read here.
     List<ClusterComparison.Uncompared> uncompared = cluster.uncompared();
     ClusterComparison.Outcomes outcomes =
         cluster.compare(cluster.partitions(), progress, chunkBytes, sequel);
     return resultOf(reportOf(cluster.failures(), cluster.notes(), outcomes, uncompared), outcomes);
+  }
+
+  /** Tells the progress how much there is to read in some partitions. */
+  static void announce(
+      EvidenceView view,
+      ClusterComparison cluster,
+      List<TopicPartition> partitions,
+      Progress progress) {
+    progress.planned(
+        ": comparing",
+        () ->
+            partitions.stream()
+                .map(cluster::directories)
+                .flatMap(List::stream)
+                .mapToLong(replica -> sizeBytes(view, replica))
+                .sum());
   }
 
   /** Puts a report together. The first two arguments are about the directories that were given. */

@@ -208,7 +208,8 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
               true));
     }
     ClusterComparison.Outcomes all =
-        ClusterComparison.planned(view, cluster.complete(outcomes.values(), sequel), sequel);
+        ClusterComparison.planned(
+            view, cluster.complete(outcomes.values(), sequel), sequel, progress);
     ComparisonReport report =
         Comparison.reportOf(
             List.copyOf(failures),

@@ -1,6 +1,8 @@
 package org.logdiff.analysis;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.logdiff.format.Internal;
 
 /** Told how far the work has come. Called from several threads. */
 public interface Progress {
@@ -20,4 +22,19 @@ public interface Progress {
    * @param bytesTotal takes time to find out
    */
   default void planned(String stepEnding, LongSupplier bytesTotal) {}
+
+  /**
+   * Told how far a step has come that goes through keys or partitions, and not through bytes.
+   *
+   * @param unit in the plural, as in {@code keys}
+   */
+  @Internal
+  default void counted(String step, long done, long total, String unit) {}
+
+  /** Returns what to run after each key or partition of such a step, in any thread. */
+  @Internal
+  default Runnable counter(String step, long total, String unit) {
+    AtomicLong done = new AtomicLong();
+    return () -> counted(step, done.incrementAndGet(), total, unit);
+  }
 }

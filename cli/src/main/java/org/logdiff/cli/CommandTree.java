@@ -144,9 +144,10 @@ final class CommandTree {
 
   private static Object comparison(Console console) {
     return new CompareCommand(
-        console,
-        (request, progress) -> Comparison.result(console.view(), request, progress),
-        questions());
+            console,
+            (request, progress) -> Comparison.result(console.view(), request, progress),
+            questions())
+        .inStages();
   }
 
   private CommandTree() {}

@@ -16,10 +16,17 @@ public final class Main {
 
   /** Encoded beforehand, because nothing can be allocated when this message is needed. */
   private static final byte[] OUT_OF_MEMORY =
-      "logdiff: out of memory: allow more with LOGDIFF_OPTS=-Xmx2g\n"
+      "logdiff: out of memory: allow more with LOGDIFF_OPTS=-Xmx"
+          .concat(Long.toString(largerHeapGib(Runtime.getRuntime().maxMemory())))
+          .concat("g\n")
           .getBytes(StandardCharsets.UTF_8);
 
   private Main() {}
+
+  /** Twice the heap that was too small, and at least 2 GiB. */
+  static long largerHeapGib(long heapBytes) {
+    return Math.max(2, (long) Math.ceil(heapBytes / (double) (1 << 29)));
+  }
 
   public static void main(String[] arguments) throws Exception {
     // Else an Arabic user would get other digits, in names of segments and in JSON too.
@@ -46,6 +53,7 @@ public final class Main {
     Console console = Console.ofProcess();
     console.use(new EvidenceView(new Unpacker(temporary)));
     FailedRun.reportOnSignals(console, arguments);
+    HeapGuard.watch(console.interruption());
     return Program.run(console, arguments);
   }
 }

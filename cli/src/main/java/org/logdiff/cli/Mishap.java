@@ -64,7 +64,9 @@ final class Mishap {
               + " with LOGDIFF_OPTS=-XX:MaxDirectMemorySize=SIZE");
     } else {
       console.complain(
-          "out of memory: try fewer --threads, or allow more with LOGDIFF_OPTS=-Xmx2g");
+          "out of memory: try fewer --threads, or allow more with LOGDIFF_OPTS=-Xmx"
+              + Main.largerHeapGib(Runtime.getRuntime().maxMemory())
+              + "g");
     }
     return ExitStatus.NOT_DONE;
   }

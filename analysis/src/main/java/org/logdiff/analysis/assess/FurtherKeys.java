@@ -69,6 +69,16 @@ public final class FurtherKeys {
     return example.detail().further().members;
   }
 
+  /** Whether some findings stand for further keys, of which none has a stored finding. */
+  public static boolean lackFindings(List<Finding> findings) {
+    List<Finding> examples =
+        findings.stream().filter(each -> each.key() != null && !of(each).isEmpty()).toList();
+    return !examples.isEmpty()
+        && examples.stream()
+            .flatMap(each -> of(each).stream())
+            .allMatch(member -> member.stored == null);
+  }
+
   /** How many findings one stands for, itself included. */
   public static int count(Finding finding) {
     return 1 + of(finding).size();

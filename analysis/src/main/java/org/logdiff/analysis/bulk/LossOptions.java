@@ -1,5 +1,6 @@
 package org.logdiff.analysis.bulk;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  *     findings are needed then
  * @param checksEachKey whether each key of a lost tombstone is diagnosed by itself, as it must be
  *     before a script deletes it
+ * @param postponed the work that is left to a later comparison, if an output needs it at all
  */
 public record LossOptions(
     Supplier<Scratch> scratch,
@@ -27,7 +29,31 @@ public record LossOptions(
     List<Choice> choices,
     int fewKeys,
     boolean isFirstRead,
-    boolean checksEachKey) {
+    boolean checksEachKey,
+    Set<Work> postponed) {
+  /** To compare so many bytes of logs takes about as long as to make and store one finding. */
+  private static final long LOG_BYTES_PER_FINDING = 64 << 10;
+
+  /** Work that most outputs do not show. */
+  public enum Work {
+    /** The findings of the keys that are no examples. */
+    FINDINGS,
+
+    /** The result of each answer about the past, where the plan asks about keys instead. */
+    ANSWERS
+  }
+
+  /** Without postponed work. */
+  public LossOptions(
+      Supplier<Scratch> scratch,
+      boolean storesFindings,
+      List<Choice> choices,
+      int fewKeys,
+      boolean isFirstRead,
+      boolean checksEachKey) {
+    this(scratch, storesFindings, choices, fewKeys, isFirstRead, checksEachKey, Set.of());
+  }
+
   /** The library's: each listed key has its finding, in direct memory. */
   public static final LossOptions DEFAULT =
       new LossOptions(MemoryScratch::new, true, List.of(), 32, false, false);
@@ -48,19 +74,40 @@ public record LossOptions(
   }
 
   public LossOptions in(Supplier<Scratch> space) {
-    return new LossOptions(space, storesFindings, choices, fewKeys, isFirstRead, checksEachKey);
+    return new LossOptions(
+        space, storesFindings, choices, fewKeys, isFirstRead, checksEachKey, postponed);
   }
 
   public LossOptions storingFindings(boolean stores) {
-    return new LossOptions(scratch, stores, choices, fewKeys, isFirstRead, checksEachKey);
+    return new LossOptions(
+        scratch, stores, choices, fewKeys, isFirstRead, checksEachKey, postponed);
   }
 
   public LossOptions checkingEachKey(boolean checks) {
-    return new LossOptions(scratch, storesFindings, choices, fewKeys, isFirstRead, checks);
+    return new LossOptions(
+        scratch, storesFindings, choices, fewKeys, isFirstRead, checks, postponed);
+  }
+
+  public LossOptions postponing(Work work) {
+    Set<Work> all = EnumSet.of(work);
+    all.addAll(postponed);
+    return new LossOptions(
+        scratch, storesFindings, choices, fewKeys, isFirstRead, checksEachKey, all);
+  }
+
+  /**
+   * Whether the findings of a partition's keys are stored now. They are postponed only if they are
+   * not made anyway, and take longer than a second comparison of the partition.
+   */
+  public boolean storesFindingsOf(long keys, long logBytes) {
+    return storesFindings
+        && (checksEachKey
+            || !postponed.contains(Work.FINDINGS)
+            || keys * LOG_BYTES_PER_FINDING <= logBytes);
   }
 
   public LossOptions forFirstRead() {
-    return new LossOptions(scratch, false, choices, fewKeys, true, checksEachKey);
+    return new LossOptions(scratch, false, choices, fewKeys, true, checksEachKey, postponed);
   }
 
   /** With one more {@link Choice}. */
@@ -76,6 +123,7 @@ public record LossOptions(
         Stream.concat(choices.stream(), Stream.of(new Choice(fingerprints, redaction))).toList(),
         fewKeys,
         isFirstRead,
-        checksEachKey);
+        checksEachKey,
+        postponed);
   }
 }

@@ -6,6 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.diagnosis.RepeatedKeys;
@@ -46,6 +50,16 @@ public final class PartitionComparison implements AutoCloseable {
   private PartitionEvidence evidence;
   private List<OutcomeDecisions.Decision> settled = List.of();
 
+  /** Null unless the findings raise the question which replica is correct. */
+  private Trial trial;
+
+  /**
+   * What the trial of the operator's possible answers starts from.
+   *
+   * @param statement on which the result rests already
+   */
+  private record Trial(StatementCheck check, PartitionDraft unaided, OperatorStatement statement) {}
+
   /**
    * @param chunkBytes about what one thread works on at a time; the result does not depend on it
    * @param notes what is known already of what could not be examined
@@ -77,7 +91,9 @@ public final class PartitionComparison implements AutoCloseable {
         && draft.findings().stream().anyMatch(Trust::isShakenBy)) {
       return draft;
     }
-    scan.releaseKeys();
+    if (!awaitsAnswer(draft)) {
+      scan.releaseKeys();
+    }
     draft.setFindings(
         new LostTransactions(evidence.context(), scan.coordinator())
             .addedTo(draft.findings(), request, walk));
@@ -85,6 +101,8 @@ public final class PartitionComparison implements AutoCloseable {
         new KeyComparison(request, walk, evidence.context().ranges(), evidence.survey().byProducer)
             .run();
     draft.setDifferingKeys(keys);
+    tryAnswers(draft);
+    scan.releaseKeys();
     return draft;
   }
 
@@ -104,7 +122,22 @@ public final class PartitionComparison implements AutoCloseable {
   }
 
   private PartitionDraft judge(List<String> refutation) throws IOException {
-    PartitionDraft unaided = judgeByEvidence();
+    if (request.statement().isEmpty() || !refutation.isEmpty()) {
+      return judge(judgeByEvidence(request), refutation);
+    }
+    // The statement usually replaces these findings, so they are not made for each key.
+    LossOptions options = request.listing().options();
+    PartitionDraft unaided =
+        judgeByEvidence(request.with(options.storingFindings(false).checkingEachKey(false)));
+    PartitionDraft draft = judge(unaided, refutation);
+    boolean needsEachKey =
+        options.checksEachKey() || request.storedKeys(evidence.suspects().size()) > 0;
+    return draft == unaided && needsEachKey && FurtherKeys.lackFindings(draft.findings())
+        ? judge(judgeByEvidence(request), refutation)
+        : draft;
+  }
+
+  private PartitionDraft judge(PartitionDraft unaided, List<String> refutation) throws IOException {
     if (unaided.findings().stream().noneMatch(Trust::isShakenBy)) {
       return with(unaided, new Premises(List.of(), refutation, question(unaided)));
     }
@@ -127,29 +160,48 @@ public final class PartitionComparison implements AutoCloseable {
                     StatementCheck.stated(statement), List.of(), question(attempt.draft())));
       }
     }
-    if (request.listing().options().isFirstRead()) {
-      return draft;
+    trial = new Trial(check, unaided, draft == unaided ? OperatorStatement.NONE : statement);
+    return draft;
+  }
+
+  /** Tries each answer to the partition's question, unless no output will show the results. */
+  private void tryAnswers(PartitionDraft draft) throws IOException {
+    if (trial == null) {
+      return;
+    }
+    if (request.listing().options().postponed().contains(LossOptions.Work.ANSWERS)
+        && awaitsAnswer(draft)
+        && Assessment.of(PartitionFacts.of(draft.toReport())).extraValues().isPresent()) {
+      draft.setAnswers(TriedAnswers.postponed(trial.check));
+      return;
     }
     List<OutcomeDecisions.Decision> settledAtLast = settled;
+    ScanRequest scannedAtLast = scanned;
     draft.setAnswers(
         TriedAnswers.of(
             Math.max(settled.size(), evidence.transactions().losses().size()),
             draft,
-            check,
-            draft == unaided ? OperatorStatement.NONE : statement,
+            trial.check,
+            trial.statement,
             tried -> {
-              Attempt attempt = attempt(tried, check, unaided, false);
+              Attempt attempt = attempt(tried, trial.check, trial.unaided, false);
               return attempt.contradictions().isEmpty()
                   ? Optional.of(attempt.draft())
                   : Optional.empty();
             }));
+    if (scanned != scannedAtLast) {
+      gather(scannedAtLast);
+    }
     settled = settledAtLast;
-    return draft;
+  }
+
+  private static boolean awaitsAnswer(PartitionDraft draft) {
+    return draft.premises().question() != null && draft.premises().question().awaitsAnswer();
   }
 
   /** By the files, and by the observations of earlier runs where these can change the answer. */
-  private PartitionDraft judgeByEvidence() throws IOException {
-    ScanRequest plain = request.with(OperatorStatement.NONE);
+  private PartitionDraft judgeByEvidence(ScanRequest asked) throws IOException {
+    ScanRequest plain = asked.with(OperatorStatement.NONE);
     gather(plain);
     PartitionDraft unaided = diagnose(true);
 
@@ -176,7 +228,7 @@ public final class PartitionComparison implements AutoCloseable {
   private Attempt attempt(
       OperatorStatement statement, StatementCheck check, PartitionDraft unaided, boolean isKept)
       throws IOException {
-    gather(scanned.with(statement));
+    gather(scanned.with(statement).with(request.listing().options()));
     List<String> contradictions = check.contradictions(evidence);
     if (!contradictions.isEmpty() || !OpenQuestion.isOpen(unaided)) {
       return new Attempt(unaided, contradictions);

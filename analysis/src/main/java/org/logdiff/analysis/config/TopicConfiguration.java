@@ -52,6 +52,10 @@ public final class TopicConfiguration {
   /** The results of {@link #last}, which is asked many times for each partition. */
   private final Map<Optional<Integer>, ReplicaConfig> lastByNode = new ConcurrentHashMap<>();
 
+  /** The results of {@link #history}, which is asked for each lost key. */
+  private final Map<Map.Entry<ConfigKey, Optional<Integer>>, List<InForce>> histories =
+      new ConcurrentHashMap<>();
+
   private TopicConfiguration(
       String name,
       GivenConfig given,
@@ -185,6 +189,11 @@ public final class TopicConfiguration {
 
   /** The values that a key had one after the other; at least one. */
   public List<InForce> history(ConfigKey key, Optional<Integer> nodeId) {
+    return histories.computeIfAbsent(
+        Map.entry(key, nodeId), any -> List.copyOf(changes(key, nodeId)));
+  }
+
+  private List<InForce> changes(ConfigKey key, Optional<Integer> nodeId) {
     TreeSet<Long> times = new TreeSet<>();
     times.add(sinceMs);
     ofTopic.forEach(change -> times.add(fromMs(change.at())));

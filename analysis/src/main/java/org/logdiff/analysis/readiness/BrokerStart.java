@@ -132,7 +132,7 @@ final class BrokerStart {
   }
 
   /** Simulates the loading, which reads only the ends of segments and what recovery reads. */
-  void simulate(int threads) throws IOException {
+  void simulate(int threads, Progress progress) throws IOException {
     NodeStart node = NodeStart.of(view, own, newDisks, cluster, request, notes);
     for (Hazard hazard : node.hazards()) {
       boolean isOfIds = hazard.cause() == Hazard.Cause.META_PROPERTIES;
@@ -146,11 +146,16 @@ final class BrokerStart {
       logDir.hazards(account).forEach(hazard -> tell(hazard, StartFindings.LOG_DIR));
       List<PartitionDirectoryName> partitions = logDir.partitions();
       boolean wasClean = logDir.wasClean();
+      Runnable counter =
+          progress.counter(name + ": simulating its start", partitions.size(), "partitions");
       Iterator<LoadedLog> loaded =
           WorkThreads.map(
                   partitions,
                   threads,
-                  each -> logDir.load(each, wasClean, request.config(), request.atMs()))
+                  each -> {
+                    counter.run();
+                    return logDir.load(each, wasClean, request.config(), request.atMs());
+                  })
               .iterator();
       for (PartitionDirectoryName partition : partitions) {
         LoadedLog log = loaded.next();
@@ -177,7 +182,7 @@ final class BrokerStart {
       takeOver(future, served);
     }
     if (!node.hasWrongId()) {
-      asLeader(served, accountForLogs(threads));
+      asLeader(served, accountForLogs(threads, progress));
       againstOtherNodes();
     }
   }
@@ -378,7 +383,10 @@ final class BrokerStart {
    *
    * @return the hazards of logs that have lost their end, which matter only if the broker can lead
    */
-  private Map<TopicPartition, List<Hazard>> accountForLogs(int threads) throws IOException {
+  private Map<TopicPartition, List<Hazard>> accountForLogs(int threads, Progress progress)
+      throws IOException {
+    Runnable counter =
+        progress.counter(name + ": looking for missing records", logs.size(), "partitions");
     Map<TopicPartition, List<Hazard>> missingEnds = new HashMap<>();
     List<BrokerAccount> beside = cluster.beside(own).stream().map(cluster.accounts()::get).toList();
     for (LogDirStart logDir : logDirs) {
@@ -390,7 +398,12 @@ final class BrokerStart {
               .toList();
       Iterator<AccountedLog> results =
           WorkThreads.map(
-                  here, threads, log -> logDir.account(log, account, beside, request.atMs()))
+                  here,
+                  threads,
+                  log -> {
+                    counter.run();
+                    return logDir.account(log, account, beside, request.atMs());
+                  })
               .iterator();
       for (LoadedLog log : here) {
         AccountedLog accounted = results.next();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
@@ -117,13 +118,20 @@ public final class PlannedStarts {
    */
   public static <R> Result<R> addedTo(
       EvidenceView view, Result<R> result, Given given, Set<String> known) {
+    return addedTo(view, result, given, known, Progress.NONE);
+  }
+
+  /** The same, which takes seconds for brokers with thousands of partitions. */
+  public static <R> Result<R> addedTo(
+      EvidenceView view, Result<R> result, Given given, Set<String> known, Progress progress) {
     if (!WholeBrokerPlanner.needsRunningBrokers(result.plan())) {
       return result;
     }
     try {
       return Results.withStarts(
           result,
-          new PlannedStarts(view, result.plan(), examinedIn(result), known).simulate(given));
+          new PlannedStarts(view, result.plan(), examinedIn(result), known)
+              .simulate(given, progress));
     } catch (IOException e) {
       return result; // the command has reported what it cannot read
     }
@@ -165,7 +173,7 @@ public final class PlannedStarts {
     }
   }
 
-  private List<PartitionFacts> simulate(Given given) throws IOException {
+  private List<PartitionFacts> simulate(Given given, Progress progress) throws IOException {
     List<List<Path>> started = new ArrayList<>();
     List<List<Path>> beside = new ArrayList<>();
     for (List<Path> paths : Intake.of(view, given.directories()).brokers()) {
@@ -193,6 +201,7 @@ public final class PlannedStarts {
                     MetadataVersions.any(),
                     given.namesNodes(),
                     given.brokerNames()))
+            .showing(progress)
             .replay();
     List<PartitionFacts> found = new ArrayList<>();
     for (StartReport.StartedBroker broker : report.brokers()) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.check.account.BrokerAccount;
@@ -59,6 +60,8 @@ public final class Starts {
   /** Null until the replay has begun. */
   private StartFacts facts;
 
+  private Progress simulation = Progress.NONE;
+
   /** How the records are read, and who follows that. */
   public record Reading(ReplicaExamination examination, StartListener listener) {}
 
@@ -91,6 +94,12 @@ public final class Starts {
 
   private static List<PartitionResult> partitionsOf(StartReport report) {
     return report.partitions().stream().map(Planner::resultOf).toList();
+  }
+
+  /** Shows how far the simulation of the loading has come. */
+  Starts showing(Progress progress) {
+    simulation = progress;
+    return this;
   }
 
   /** Only replays the starts: no records are read, and the findings get no remedies. */
@@ -128,7 +137,7 @@ public final class Starts {
       }
       boolean isComparable = isComparable(cluster);
       for (BrokerStart start : starts) {
-        start.simulate(threads);
+        start.simulate(threads, simulation);
       }
       ComparedReplicas compared =
           new ComparedReplicas(List.of(), cluster.metadata(), request.config());

@@ -4,20 +4,44 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 
 /**
  * The lineage of a replica by its leader-epoch-checkpoint: from which offset on which epoch led.
  * Source: {@code org.apache.kafka.storage.internals.epoch.LeaderEpochFileCache}, Kafka 4.4.0.
- *
- * @param entries ascending by epoch and by start offset
  */
-public record LeaderEpochs(List<Entry> entries) {
+public final class LeaderEpochs {
   public static final LeaderEpochs NONE = new LeaderEpochs(List.of());
 
-  public LeaderEpochs {
-    entries = List.copyOf(entries);
+  private final List<Entry> entries;
+
+  /** For each entry, the highest up to there. These ascend even in a damaged checkpoint. */
+  private final long[] highestOffsets;
+
+  private final long[] highestEpochs;
+
+  /**
+   * @param entries ascending by epoch and by start offset
+   */
+  public LeaderEpochs(List<Entry> entries) {
+    this.entries = List.copyOf(entries);
+    highestOffsets = runningMaximum(entries, Entry::startOffset);
+    highestEpochs = runningMaximum(entries, Entry::epoch);
+  }
+
+  private static long[] runningMaximum(List<Entry> entries, ToLongFunction<Entry> number) {
+    long[] highest = new long[entries.size()];
+    for (int i = 0; i < highest.length; i++) {
+      highest[i] =
+          Math.max(number.applyAsLong(entries.get(i)), i == 0 ? Long.MIN_VALUE : highest[i - 1]);
+    }
+    return highest;
+  }
+
+  public List<Entry> entries() {
+    return entries;
   }
 
   public static LeaderEpochs of(LeaderEpochCheckpoint checkpoint) {
@@ -36,7 +60,7 @@ public record LeaderEpochs(List<Entry> entries) {
 
   /** The epoch that the checkpoint gives an offset; empty below its first entry. */
   public OptionalInt epochAt(long offset) {
-    int next = firstAbove(offset);
+    int next = firstAbove(highestOffsets, offset);
     return next == 0 ? OptionalInt.empty() : OptionalInt.of(entries.get(next - 1).epoch());
   }
 
@@ -54,16 +78,22 @@ public record LeaderEpochs(List<Entry> entries) {
 
   /** The lowest offset above another at which an epoch starts; MAX_VALUE if none does. */
   public long nextStartAbove(long offset) {
-    int next = firstAbove(offset);
+    int next = firstAbove(highestOffsets, offset);
     return next == entries.size() ? Long.MAX_VALUE : entries.get(next).startOffset();
   }
 
-  private int firstAbove(long offset) {
-    int next = 0;
-    while (next < entries.size() && entries.get(next).startOffset() <= offset) {
-      next++;
+  private static int firstAbove(long[] ascending, long number) {
+    int low = 0;
+    int high = ascending.length;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (ascending[middle] <= number) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
     }
-    return next;
+    return low;
   }
 
   /**
@@ -84,7 +114,8 @@ public record LeaderEpochs(List<Entry> entries) {
 
   /** The first entry of a later epoch: where a follower of that epoch is told to truncate. */
   public Optional<Entry> firstAfter(int epoch) {
-    return entries.stream().filter(entry -> entry.epoch() > epoch).findFirst();
+    int next = firstAbove(highestEpochs, epoch);
+    return next == entries.size() ? Optional.empty() : Optional.of(entries.get(next));
   }
 
   /**
@@ -93,10 +124,26 @@ public record LeaderEpochs(List<Entry> entries) {
    * counts.
    */
   public static long startOf(int epoch, List<Replica> replicas) {
-    return replicas.stream()
-        .flatMap(replica -> replica.leaderEpochs().firstAfter(epoch - 1).stream())
-        .mapToLong(Entry::startOffset)
-        .min()
-        .orElse(Long.MAX_VALUE);
+    long start = Long.MAX_VALUE;
+    for (Replica replica : replicas) {
+      Optional<Entry> first = replica.leaderEpochs().firstAfter(epoch - 1);
+      start = first.isEmpty() ? start : Math.min(start, first.get().startOffset());
+    }
+    return start;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof LeaderEpochs that && entries.equals(that.entries);
+  }
+
+  @Override
+  public int hashCode() {
+    return entries.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return entries.toString();
   }
 }

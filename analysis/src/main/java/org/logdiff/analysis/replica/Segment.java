@@ -28,6 +28,7 @@ public record Segment(
     Optional<OffsetIndexLookup> index,
     SegmentExtent extent,
     NavigableMap<Long, Long> landmarks,
+    LocatedBatches located,
     long originalBytes)
     implements Closeable {
   public Segment(
@@ -42,6 +43,7 @@ public record Segment(
         index,
         extent,
         Collections.synchronizedNavigableMap(new TreeMap<>()),
+        new LocatedBatches(),
         SlimCopies.of(view).originalBytes(log.path(), log.sizeBytes()));
   }
 

@@ -1,5 +1,6 @@
 package org.logdiff.cli.compare;
 
+import org.logdiff.analysis.bulk.LossOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,11 +13,12 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.StagedComparison;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.replica.Unreadable;
@@ -29,6 +31,7 @@ import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.command.VersionText;
 import org.logdiff.cli.compare.html.HtmlReport;
 import org.logdiff.cli.compare.json.JsonRenderer;
+import org.logdiff.cli.compare.json.JsonSize;
 import org.logdiff.cli.compare.script.PlanScript;
 import org.logdiff.cli.compare.script.RemedyScript;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
@@ -194,6 +197,8 @@ public final class CompareCommand extends ConsoleCommand {
 
   private final BiFunction<ComparisonRequest, Progress, Result<ComparisonReport>> comparison;
 
+  private boolean isStaged;
+
   /** The question that each command of the program answers, by the command's name. */
   private final Map<String, String> questions;
 
@@ -206,6 +211,12 @@ public final class CompareCommand extends ConsoleCommand {
     super(console);
     this.comparison = comparison;
     this.questions = questions;
+  }
+
+  /** Does only the work that the outputs show, and that for the JSON last. The shell needs all. */
+  public CompareCommand inStages() {
+    isStaged = true;
+    return this;
   }
 
   /** Hands the result to the shell too, unless the result is redacted. */
@@ -230,6 +241,9 @@ public final class CompareCommand extends ConsoleCommand {
             .decodedBy(schemas.decoder(console, request.directories()));
     Set<String> fingerprints = known.given(spec.commandLine(), console::complain);
     request = privacy.settingApart(chosenFindings, privacy.settingApart(fingerprints, request));
+    if (isStaged && !showsAlternatives(detail)) {
+      request = request.withLosses(request.losses().postponing(LossOptions.Work.ANSWERS));
+    }
     Optional<StateFile> stateFile = state.given(spec.commandLine(), cluster, request.directories());
     StateSchedule.Limits limits = schedule.given(spec.commandLine(), stateFile.isPresent());
     Instant start = Instant.now();
@@ -266,7 +280,8 @@ public final class CompareCommand extends ConsoleCommand {
       int status =
           tell(
               fetched.fetch().addedTo(request),
-              run.withStoredOutcomes(console.view(), result),
+              new StagedComparison(
+                  run.withStoredOutcomes(console.view(), result), Optional.empty()),
               remembered,
               run.known(fingerprints),
               privacy,
@@ -283,22 +298,29 @@ public final class CompareCommand extends ConsoleCommand {
     }
   }
 
-  private Result<ComparisonReport> compare(ComparisonRequest request) {
-    try (ProgressLine progress = console.progress()) {
-      return comparison.apply(request, progress);
-    }
+  /** Whether an output has the other ways to do a step of the plan, with all their words. */
+  private boolean showsAlternatives(Detail detail) {
+    return detail.compareTo(Detail.SUMMARY) > 0 || output.wantsJson() || pages.wantsReport();
+  }
+
+  private StagedComparison compare(ComparisonRequest request) {
+    return withProgress(
+        progress ->
+            isStaged && output.wantsJson() && !showsAll
+                ? StagedComparison.begin(console.view(), request, progress)
+                : new StagedComparison(comparison.apply(request, progress), Optional.empty()));
   }
 
   private int tell(
       ComparisonRequest request,
-      Result<ComparisonReport> compared,
+      StagedComparison compared,
       Optional<ShownState> remembered,
       Set<String> fingerprints,
       RedactOptions.Privacy privacy,
       KeyDisclosure keys,
       Instant start,
       Detail detail) {
-    ComparisonReport report = compared.report();
+    ComparisonReport report = compared.first().report();
     output.reportFailures(
         console,
         report.failures(),
@@ -321,7 +343,7 @@ public final class CompareCommand extends ConsoleCommand {
             requiresAllReplicas,
             fingerprints,
             ReportRecipe.optionsOf(spec.commandLine().getParseResult()));
-    Result<ComparisonReport> finished = recipe.finished(console.view(), compared, start);
+    Result<ComparisonReport> finished = finish(recipe, compared.first(), start);
     if (!redact.redacts()) {
       keeper.accept(recipe, finished);
     }
@@ -337,10 +359,69 @@ public final class CompareCommand extends ConsoleCommand {
               remembered.get().summary().appliedTo(shown.report()),
               each -> Comparison.resultOf(console.view(), each));
     }
-    return ExitStatus.of(shown.report())
-        .and(write(recipe, redaction, shown, originals, remembered, keys, start, detail))
-        .and(checkChosen(shown.report()))
+    ExitStatus status =
+        ExitStatus.of(shown.report())
+            .and(write(recipe, redaction, shown, originals, remembered, keys, start, detail))
+            .and(checkChosen(shown.report()));
+    if (!output.wantsJson()) {
+      return status.code();
+    }
+    JsonSize.warning(Excerpt.of(shown, chosenFindings).report(), maxKeys, keys)
+        .ifPresent(console::advise);
+    Result<ComparisonReport> whole =
+        compared
+            .withAllFindings()
+            .map(this::withProgress)
+            .map(again -> recipe.redacted(console.view(), finish(recipe, again, start), redaction))
+            .orElse(shown);
+    whole.report().failures().stream()
+        .filter(Predicate.not(shown.report().failures()::contains))
+        .forEach(console::complain);
+    return status
+        .and(ExitStatus.of(whole.report()))
+        .and(writeJson(document(recipe, redaction, whole, keys, start), whole, remembered))
         .code();
+  }
+
+  private <T> T withProgress(Function<Progress, T> work) {
+    try (ProgressLine progress = console.progress()) {
+      return work.apply(progress);
+    }
+  }
+
+  private Result<ComparisonReport> finish(
+      ReportRecipe recipe, Result<ComparisonReport> compared, Instant start) {
+    return withProgress(progress -> recipe.finished(console.view(), compared, start, progress));
+  }
+
+  private JsonRenderer document(
+      ReportRecipe recipe,
+      Redaction redaction,
+      Result<ComparisonReport> shown,
+      KeyDisclosure keys,
+      Instant start) {
+    return new JsonRenderer(
+            tool(redaction),
+            redaction.of(RunJson.since(start, console.hostName())),
+            recipe.json(console.view(), shown.report(), redaction),
+            keys,
+            console.brokerNames())
+        .listing(maxKeys);
+  }
+
+  private ExitStatus writeJson(
+      JsonRenderer document, Result<ComparisonReport> shown, Optional<ShownState> remembered) {
+    boolean isWritten =
+        output.writeJson(
+            console,
+            json -> {
+              try (ProgressLine progress = console.progress()) {
+                document
+                    .showing(output.showsJson(console) ? Progress.NONE : progress)
+                    .render(Excerpt.of(shown, chosenFindings), remembered, json);
+              }
+            });
+    return isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }
 
   private ExitStatus checkChosen(ComparisonReport report) {
@@ -377,25 +458,18 @@ public final class CompareCommand extends ConsoleCommand {
       Detail detail) {
     RunJson run = redaction.of(RunJson.since(start, console.hostName()));
     Result<ComparisonReport> chosen = Excerpt.of(shown, chosenFindings);
-    Supplier<JsonRenderer> documents =
-        () ->
-            new JsonRenderer(
-                    tool(redaction),
-                    run,
-                    recipe.json(console.view(), shown.report(), redaction),
-                    keys,
-                    console.brokerNames())
-                .listing(maxKeys);
+    output.writeText(
+        console,
+        text ->
+            new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
+                .render(shown, remembered, text));
     boolean written =
         FormOptions.writeTo(
-            incident, console, json -> documents.get().renderIncident(chosen, remembered, json));
-    written &=
-        output.write(
+            incident,
             console,
-            json -> documents.get().render(chosen, remembered, json),
-            text ->
-                new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
-                    .render(shown, remembered, text));
+            json ->
+                document(recipe, redaction, shown, keys, start)
+                    .renderIncident(chosen, remembered, json));
     Optional<Path> stateFile = remembered.filter(ShownState::showsNames).map(ShownState::file);
     boolean allWritten =
         pages.write(

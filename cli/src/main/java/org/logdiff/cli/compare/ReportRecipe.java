@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
@@ -107,6 +108,12 @@ public record ReportRecipe(
    */
   public Result<ComparisonReport> finished(
       EvidenceView view, Result<ComparisonReport> compared, Instant at) {
+    return finished(view, compared, at, Progress.NONE);
+  }
+
+  /** The same, with the progress of the brokers' simulated starts. */
+  public Result<ComparisonReport> finished(
+      EvidenceView view, Result<ComparisonReport> compared, Instant at, Progress progress) {
     ComparisonReport report = compared.report();
     report = requiresAllReplicas ? report.requiringAllReplicas() : report;
     report = known.isEmpty() ? report : report.without(known);
@@ -119,7 +126,8 @@ public record ReportRecipe(
             request.namesNodes(),
             request.brokerNames(),
             at.toEpochMilli()),
-        known);
+        known,
+        progress);
   }
 
   /** A redacted report has fingerprints of its own, which may be known too. */

@@ -4,6 +4,7 @@ package org.logdiff.cli.console;
 public final class Interruption {
   private volatile boolean requested;
   private volatile boolean satisfied;
+  private volatile boolean isHeapExhausted;
 
   /** Thrown where a command heeds the wish. */
   public static final class Interrupted extends RuntimeException {
@@ -21,6 +22,11 @@ public final class Interruption {
   /** Nobody reads on: a command may end, and has done what was asked. */
   public void satisfy() {
     satisfied = true;
+  }
+
+  /** Whether the garbage collector takes nearly all the time, and frees next to nothing. */
+  public void setHeapExhausted(boolean isExhausted) {
+    isHeapExhausted = isExhausted;
   }
 
   /** Before the next command. */
@@ -42,8 +48,12 @@ public final class Interruption {
    * Goes on, or not.
    *
    * @throws Interrupted if the user has asked for an end
+   * @throws OutOfMemoryError if the heap is exhausted
    */
   public void check() {
+    if (isHeapExhausted) {
+      throw new OutOfMemoryError("the garbage collector makes no progress");
+    }
     if (requested) {
       throw new Interrupted();
     }

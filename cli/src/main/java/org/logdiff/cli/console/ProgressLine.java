@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.io.Writer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarConsumer;
@@ -26,6 +28,9 @@ public final class ProgressLine implements Progress, AutoCloseable {
   private static final int LONGEST_STEP = 18;
   private static final long MEBIBYTE = 1 << 20;
 
+  /** The bar counts as full from here on, since a pass need not read every planned byte. */
+  private static final double FULL = 0.99;
+
   private record Step(long bytesDone, long bytesTotal) {}
 
   private final boolean drawn;
@@ -35,6 +40,7 @@ public final class ProgressLine implements Progress, AutoCloseable {
   private final long startNanos = System.nanoTime();
   private final Map<String, Step> steps = new ConcurrentHashMap<>();
   private ProgressBar bar;
+  private boolean hasOwnLine;
   private String plannedEnding = "";
   private long plannedBytes;
   private long redrawnNanos = startNanos;
@@ -66,11 +72,31 @@ public final class ProgressLine implements Progress, AutoCloseable {
         step,
         new Step(bytesDone, bytesTotal),
         (known, now) -> now.bytesDone() > known.bytesDone() ? now : known);
-    draw(step);
+    if (isDue()) {
+      draw(step, () -> inWords(step, bytesDone / MEBIBYTE, bytesTotal / MEBIBYTE, "MiB"));
+    }
+  }
+
+  /**
+   * @throws Interruption.Interrupted if the user has asked for an end
+   */
+  @Override
+  public void counted(String step, long done, long total, String unit) {
+    interruption.check();
+    if (drawn && isDue()) {
+      draw(step, () -> inWords(step, done, total, unit));
+    }
+  }
+
+  /** As in {@code foo-0: finding the causes, 1,200 of 18,420 keys}. */
+  public static String inWords(String step, long done, long total, String unit) {
+    return String.format(
+        Locale.ROOT, "%s, %,d of %,d %s", step, Math.min(done, total), total, unit);
   }
 
   /**
    * Further passes over a partition then show by their names only, so that the bar never goes back.
+   * When the bar is full, each step that is left shows its own progress in the bar's place.
    */
   @Override
   public synchronized void planned(String stepEnding, LongSupplier bytesTotal) {
@@ -80,15 +106,16 @@ public final class ProgressLine implements Progress, AutoCloseable {
     }
   }
 
-  private synchronized void draw(String step) {
+  private synchronized boolean isDue() {
     long now = System.nanoTime();
-    long since = bar == null ? startNanos : redrawnNanos;
-    long wait = bar == null ? PATIENCE.toNanos() : REDRAW_MS * 1_000_000L;
-    if (now - since < wait) {
-      return;
-    }
-    redrawnNanos = now;
-    Duration elapsed = Duration.ofNanos(now - startNanos);
+    boolean isDue =
+        now - startNanos >= PATIENCE.toNanos() && now - redrawnNanos >= REDRAW_MS * 1_000_000L;
+    redrawnNanos = isDue ? now : redrawnNanos;
+    return isDue;
+  }
+
+  private synchronized void draw(String step, Supplier<String> ownProgress) {
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
     List<Step> counted =
         steps.entrySet().stream()
             .filter(each -> each.getKey().endsWith(plannedEnding))
@@ -96,12 +123,24 @@ public final class ProgressLine implements Progress, AutoCloseable {
             .toList();
     long bytesDone = counted.stream().mapToLong(Step::bytesDone).sum();
     long bytesTotal = Math.max(plannedBytes, counted.stream().mapToLong(Step::bytesTotal).sum());
+    boolean isOnBar = steps.containsKey(step) && step.endsWith(plannedEnding);
+    if (!isOnBar && bytesDone >= bytesTotal * FULL) {
+      closeBar();
+      new Line().accept(ending(printable.text(ownProgress.get())));
+      hasOwnLine = true;
+      return;
+    }
     if (bar == null) {
       bar = newBar(bytesDone, bytesTotal, elapsed);
     }
     bar.maxHint(bytesTotal);
     bar.stepTo(bytesDone);
     bar.setExtraMessage(" " + rate(bytesDone, elapsed) + " " + shortened(printable.text(step)));
+  }
+
+  /** A topic's name can be longer than the line, and the numbers come last. */
+  private static String ending(String line) {
+    return line.length() <= WIDTH ? line : "..." + line.substring(line.length() - WIDTH + 3);
   }
 
   /** The library's own counts in whole seconds. */
@@ -139,6 +178,14 @@ public final class ProgressLine implements Progress, AutoCloseable {
 
   @Override
   public synchronized void close() {
+    closeBar();
+    if (hasOwnLine) {
+      new Line().clear();
+      hasOwnLine = false;
+    }
+  }
+
+  private void closeBar() {
     if (bar != null) {
       bar.close();
       bar = null;

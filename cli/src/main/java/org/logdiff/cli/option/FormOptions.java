@@ -160,11 +160,31 @@ public class FormOptions {
    * @return false if a file could not be written; this has then been complained about
    */
   public boolean write(Console console, Rendering asJson, Rendering asText) {
-    boolean written = writeTo(json, console, asJson);
+    boolean written = writeJson(console, asJson);
+    writeText(console, asText);
+    return written;
+  }
+
+  /**
+   * Writes the JSON, if it is wanted.
+   *
+   * @return false if it could not be written; this has then been complained about
+   */
+  public boolean writeJson(Console console, Rendering asJson) {
+    return writeTo(json, console, asJson);
+  }
+
+  /** Prints the text at once, unless another form takes standard output. */
+  public void writeText(Console console, Rendering asText) {
     if (!hasOnlyFailures && !outputs(command).containsValue(STANDARD_OUTPUT)) {
       toConsole(console, asText);
+      console.out().flush();
     }
-    return written;
+  }
+
+  /** Whether the JSON is printed on the terminal, where no progress may be drawn over it. */
+  public boolean showsJson(Console console) {
+    return STANDARD_OUTPUT.equals(json) && console.outIsTerminal();
   }
 
   /** Results that come one by one. */

@@ -29,6 +29,24 @@ class ProgressLineTest {
   }
 
   @Test
+  void theStepsAfterAFullBarShowTheirOwnProgress() throws InterruptedException {
+    StringWriter terminal = new StringWriter();
+    try (ProgressLine line =
+        new ProgressLine(true, terminal, new Printable(true), new Interruption())) {
+      line.planned(": comparing", () -> 100);
+      line.advanced("foo-0: comparing", 100, 100);
+      Thread.sleep(1100);
+      line.counted("foo-0: finding the causes", 1200, 18_420, "keys");
+      Thread.sleep(250);
+      line.advanced("foo-0: sequences", 3 << 20, 9 << 20);
+    }
+    String drawn = terminal.toString();
+    assertTrue(drawn.contains("\rfoo-0: finding the causes, 1,200 of 18,420 keys "), drawn);
+    assertTrue(drawn.contains("\rfoo-0: sequences, 3 of 9 MiB "), drawn);
+    assertTrue(drawn.endsWith("\r" + " ".repeat(79) + "\r"), drawn);
+  }
+
+  @Test
   void withoutATerminalNothingIsDrawn() throws InterruptedException {
     StringWriter file = new StringWriter();
     try (ProgressLine line =

@@ -29,6 +29,27 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void theLimitOfCgroupV1CountsToo() throws IOException {
+    write("proc/meminfo", MEMORY);
+    write("proc/self/cgroup", "5:cpu,cpuacct:/docker/1f\n4:memory:/docker/1f\n");
+    write("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n");
+    assertEquals(2L << 30, automatic());
+    write("sys/fs/cgroup/memory/memory.limit_in_bytes", "1073741824\n");
+    assertEquals(256L << 20, automatic());
+    write("sys/fs/cgroup/memory/docker/1f/memory.limit_in_bytes", "536870912\n");
+    assertEquals(128L << 20, automatic());
+  }
+
+  @Test
+  void aUnitHasTheLowestLimitAboveIt() throws IOException {
+    write("proc/meminfo", MEMORY);
+    write("proc/self/cgroup", "0::/system.slice/logdiff.service\n");
+    write("sys/fs/cgroup/system.slice/logdiff.service/memory.max", "max\n");
+    write("sys/fs/cgroup/system.slice/memory.max", "1073741824\n");
+    assertEquals(256L << 20, automatic());
+  }
+
+  @Test
   void aServiceHasItsLimitButAtMostHalfOfTheMachine() throws IOException {
     assertEquals(4L << 30, new MemoryBudget(root).ofService(8L << 30));
     write("proc/meminfo", "MemTotal:  8388608 kB\nMemAvailable:    1024 kB\n");

@@ -266,7 +266,7 @@ public final class CutOffTails {
   private boolean mayHaveCleanedBeyond(List<Integer> losers, long offset, long cutOffset)
       throws IOException {
     for (int loser : losers) {
-      if (repeated.lastSuperseded(context.replicas().get(loser), cutOffset) > offset) {
+      if (repeated.areBetween(context.replicas().get(loser), offset, cutOffset)) {
         return false;
       }
     }

@@ -19,27 +19,39 @@ public final class RepeatedKeys {
 
   private record Cut(String replica, long offset) {}
 
+  /**
+   * @param lastSuperseded the highest offset from there on whose key occurs again; -1 if none does
+   */
+  private record Searched(long fromOffset, long lastSuperseded) {}
+
   /** Every diagnosis of one partition asks about the same few offsets. */
-  private final Map<Cut, Long> known = new HashMap<>();
+  private final Map<Cut, Searched> known = new HashMap<>();
 
   /**
-   * The highest offset of a record that another supersedes below an end; -1 if none is seen.
+   * Whether a key is seen twice between two offsets, both exclusive. Only the records between them
+   * are read, so the questions about hundreds of leader epochs together read the log about once.
    *
    * @throws IOException if the medium fails
    */
-  long lastSuperseded(Replica replica, long endOffset) throws IOException {
+  boolean areBetween(Replica replica, long offset, long endOffset) throws IOException {
     Cut cut = new Cut(replica.name(), endOffset);
-    if (!known.containsKey(cut)) {
-      known.put(cut, read(replica, endOffset));
+    long lowest = Math.max(0, endOffset - REACH);
+    Searched searched = known.getOrDefault(cut, new Searched(endOffset, -1));
+    if (searched.lastSuperseded < 0 && searched.fromOffset > Math.max(lowest, offset + 1)) {
+      long twiceAsFar = searched.fromOffset - (endOffset - searched.fromOffset);
+      long from = Math.max(lowest, Math.min(offset + 1, twiceAsFar));
+      searched = new Searched(from, lastSuperseded(replica, from, endOffset));
+      known.put(cut, searched);
     }
-    return known.get(cut);
+    return searched.lastSuperseded > offset;
   }
 
-  private static long read(Replica replica, long endOffset) throws IOException {
+  private static long lastSuperseded(Replica replica, long fromOffset, long endOffset)
+      throws IOException {
     Map<KeyHash, Long> latest = new HashMap<>();
     RecordCursor records = new RecordCursor();
     long superseded = -1;
-    Batches batches = new Batches(replica, Math.max(0, endOffset - REACH));
+    Batches batches = new Batches(replica, fromOffset);
     for (SegmentCursor batch = batches.next();
         batch != null && batch.lastOffset() < endOffset;
         batch = batches.next()) {

@@ -100,7 +100,8 @@ public final class StorySearch {
     for (int key = 0; needsEachKey && key < keys; key++) {
       stretches.noteLosses(byItself(details.evaluation().apply(key)));
     }
-    for (KeyEvaluation key : differing) {
+    for (KeyEvaluation key :
+        needsEachKey ? LazyList.of(keys, details.evaluation()::apply) : differing) {
       stretches.noteMissedOthers(byItself(key));
     }
     for (KeyEvaluation key : differing) {

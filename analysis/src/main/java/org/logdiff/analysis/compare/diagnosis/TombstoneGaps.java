@@ -26,8 +26,10 @@ final class TombstoneGaps {
   }
 
   private static Candidates without(Candidates candidates, OffsetRanges taken) {
-    return new Candidates(
-        OffsetRanges.of(candidates.ranges()).without(taken).toList(), candidates.isCut());
+    return taken.isEmpty()
+        ? candidates
+        : new Candidates(
+            OffsetRanges.of(candidates.ranges()).without(taken).toList(), candidates.isCut());
   }
 
   private static OffsetRanges certainPlaces(List<LostEnds.LostEnd> ends) {

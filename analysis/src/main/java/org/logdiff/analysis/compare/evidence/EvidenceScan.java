@@ -410,7 +410,9 @@ public final class EvidenceScan implements AutoCloseable {
             new RecordTraits(context, transactions, uncontested, gaps, outages),
             deletedSegments,
             request);
-    groups.form(new KeyProgress(request, "grouping the keys that differ", suspects.size()));
+    groups.form(
+        new KeyProgress(request, "grouping the keys that differ", suspects.size()),
+        transactions.hasOpenQuestions() || !transactions.disputed().isEmpty());
     return outages;
   }
 

@@ -71,7 +71,10 @@ public final class KeyGroups implements AutoCloseable {
     samples = new LongTable(memory, 2);
   }
 
-  void form(KeyProgress progress) throws IOException {
+  /**
+   * @param weighsKeys whether keys are counted for and against the outcome of a transaction
+   */
+  void form(KeyProgress progress, boolean weighsKeys) throws IOException {
     Map<KeySignature, Integer> firstKeys = new HashMap<>();
     try (LongTable byHash = new LongTable(memory, 3)) {
       for (int key = 0; key < histories.suspects().size(); key++) {
@@ -91,7 +94,7 @@ public final class KeyGroups implements AutoCloseable {
       }
     }
     starts.addRow(order.size());
-    chooseSamples();
+    chooseSamples(weighsKeys ? MOST_SAMPLES : FEWEST_SAMPLES);
   }
 
   /** Adds a key to its group, or leaves that to {@link #addAll}. */
@@ -139,12 +142,11 @@ public final class KeyGroups implements AutoCloseable {
   }
 
   /** The first keys of each group, its last, and some in between. */
-  private void chooseSamples() {
+  private void chooseSamples(int wanted) {
     List<Range> groups = all();
     int most =
         Math.max(
-            FEWEST_SAMPLES,
-            Math.min(MOST_SAMPLES, SAMPLES_OF_ALL_GROUPS / Math.max(1, groups.size())));
+            FEWEST_SAMPLES, Math.min(wanted, SAMPLES_OF_ALL_GROUPS / Math.max(1, groups.size())));
 
     for (Range group : groups) {
       int count = Math.min(most, group.size());

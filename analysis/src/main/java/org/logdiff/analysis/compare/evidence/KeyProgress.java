@@ -1,40 +1,43 @@
 package org.logdiff.analysis.compare.evidence;
 
-import java.util.function.LongConsumer;
-import org.logdiff.analysis.replica.Replica;
-
-/** Reports a step that goes through keys as a share of the replicas' bytes, as the passes do. */
+/** Reports how far a step has come that goes through keys. */
 public final class KeyProgress {
   private static final int KEYS_PER_REPORT = 256;
 
   private final ScanRequest request;
-  private final LongConsumer bytes;
-  private final long totalBytes;
+  private final String step;
   private final long totalKeys;
+  private final String unit;
   private long keys;
   private long reportedKeys;
 
+  /** Told of the steps of one partition. */
+  public interface Listener {
+    void counted(String step, long done, long total, String unit);
+  }
+
   public KeyProgress(ScanRequest request, String step, long totalKeys) {
-    bytes = request.progress().apply(step);
-    totalBytes = request.replicas().stream().mapToLong(Replica::sizeBytes).sum();
+    this(request, step, totalKeys, "keys");
+  }
+
+  /** For a step that goes through something else than keys. */
+  public KeyProgress(ScanRequest request, String step, long totalKeys, String unit) {
+    this.unit = unit;
     this.request = request;
+    this.step = step;
     this.totalKeys = totalKeys;
   }
 
-  /** For another step of the same comparison. */
-  public KeyProgress ofStep(String step, long total) {
-    return new KeyProgress(request, step, total);
+  /** For a step of the same comparison that goes through transactions. */
+  public KeyProgress ofStep(String other, long total) {
+    return new KeyProgress(request, other, total, "transactions");
   }
 
   public void advance(int furtherKeys) {
     keys += furtherKeys;
-    if (keys - reportedKeys >= KEYS_PER_REPORT || (keys == totalKeys && reportedKeys > 0)) {
-      bytes.accept(bytesOf(keys) - bytesOf(reportedKeys));
+    if (keys - reportedKeys >= KEYS_PER_REPORT || keys == totalKeys) {
+      request.keyProgress().counted(step, keys, totalKeys, unit);
       reportedKeys = keys;
     }
-  }
-
-  private long bytesOf(long someKeys) {
-    return (long) ((double) someKeys / totalKeys * totalBytes);
   }
 }

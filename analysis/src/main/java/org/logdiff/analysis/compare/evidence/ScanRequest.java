@@ -50,7 +50,8 @@ public record ScanRequest(
     PagePool memory,
     Listing listing,
     boolean listsTransactions,
-    Function<String, LongConsumer> progress) {
+    Function<String, LongConsumer> progress,
+    KeyProgress.Listener keyProgress) {
 
   /**
    * @param mostKeys of the suspicious keys, so many get a stored finding, if the options ask for
@@ -70,22 +71,38 @@ public record ScanRequest(
     Optional<TopicPartition> of(Replica replica) throws IOException;
   }
 
+  /** Of the suspicious keys, so many get a stored finding at most. */
+  public int storedKeys(int suspiciousKeys) {
+    long logBytes = replicas.stream().mapToLong(Replica::sizeBytes).sum();
+    return listing.options.storesFindingsOf(Math.min(suspiciousKeys, listing.mostKeys), logBytes)
+        ? listing.mostKeys
+        : 0;
+  }
+
   /** The same under another statement. */
   public ScanRequest with(OperatorStatement stated) {
-    return with(stated, observations, cluster);
+    return with(stated, observations, listing);
   }
 
   /** The same, but what earlier runs have observed rules causes out. */
   public ScanRequest decidedByObservations() {
-    return with(statement, observations.rulingOut(), cluster);
+    return with(statement, observations.rulingOut(), listing);
   }
 
   /** The same, but the findings say that the observations leave no cause. */
   public ScanRequest contradictedByObservations() {
-    return with(statement, observations.contradicting(), cluster);
+    return with(statement, observations.contradicting(), listing);
   }
 
-  private ScanRequest with(OperatorStatement stated, Observations observed, ClusterWord known) {
+  /** The same with other options for the keys of a loss. */
+  public ScanRequest with(LossOptions options) {
+    return with(
+        statement,
+        observations,
+        new Listing(options, listing.scratch, listing.mostKeys, listing.withExhibits));
+  }
+
+  private ScanRequest with(OperatorStatement stated, Observations observed, Listing listed) {
     return new ScanRequest(
         partition,
         topic,
@@ -95,14 +112,15 @@ public record ScanRequest(
         transactionUse,
         siblings,
         outlooks,
-        known,
+        cluster,
         originals,
         stated,
         observed,
         threads,
         memory,
-        listing,
+        listed,
         listsTransactions,
-        progress);
+        progress,
+        keyProgress);
   }
 }

@@ -195,7 +195,7 @@ final class FurtherFindings {
       throws IOException {
     Form form = forms.get(index);
     ScanRequest.Listing listing = request.listing();
-    int storedKeys = listing.options().storesFindings() ? listing.mostKeys() : 0;
+    int storedKeys = request.storedKeys(groups.histories().suspects().size());
     SimilarRecords<Finding> stored =
         new SimilarRecords<>(
             listing.scratch(),

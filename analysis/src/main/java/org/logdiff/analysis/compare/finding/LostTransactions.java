@@ -71,7 +71,8 @@ public final class LostTransactions {
                   walk,
                   context.ranges(),
                   request.progress().apply("reading the keys of transactions"));
-      KeyProgress progress = new KeyProgress(request, "listing the lost markers", findings.size());
+      KeyProgress progress =
+          new KeyProgress(request, "listing the lost markers", findings.size(), "findings");
       for (Finding each : findings) {
         Finding named = hasProducer(each) ? each.withDetail(detail(each, keys)) : each;
         complete.accept(

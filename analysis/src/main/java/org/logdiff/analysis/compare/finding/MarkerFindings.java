@@ -102,7 +102,8 @@ public final class MarkerFindings {
   /** All findings about end markers. */
   List<Finding> findings(ScanRequest request) throws IOException {
     Spool<Finding> findings = request.listing().spool();
-    KeyProgress progress = new KeyProgress(request, "judging the lost markers", ends.size());
+    KeyProgress progress =
+        new KeyProgress(request, "judging the lost markers", ends.size(), "markers");
     for (MarkerLoss loss : transactions.losses()) {
       if (loss.row() == MarkerCase.Q) {
         notes.add(

@@ -26,7 +26,7 @@ import org.logdiff.format.privacy.Shown;
  */
 public final class RunAnswers {
   private static final String AWAY = "--away";
-  private static final String NO_UNCLEAN_ELECTION = "--no-unclean-election";
+  static final String NO_UNCLEAN_ELECTION = "--no-unclean-election";
   private static final int ANSWERS_SHOWN = 3;
   private static final int CLAUSES_SHOWN = 3;
 
@@ -35,6 +35,10 @@ public final class RunAnswers {
 
   private final List<PartitionDraft> drafts;
   private final List<PartitionDraft> asking;
+
+  /** Those that ask, and whose answers were not postponed. */
+  private final List<PartitionDraft> tried;
+
   private final OperatorStatement statement;
   private final BrokerNames names;
   private final Set<String> asked;
@@ -53,6 +57,7 @@ public final class RunAnswers {
                     draft.premises().question() != null
                         && draft.premises().question().awaitsAnswer())
             .toList();
+    tried = asking.stream().filter(draft -> !draft.answers().isPostponed()).toList();
     asked =
         asking.stream()
             .flatMap(draft -> draft.premises().question().options().stream())
@@ -75,7 +80,7 @@ public final class RunAnswers {
   }
 
   private void add(List<String> logFolders) {
-    List<String> outcomes = asking.isEmpty() ? List.of() : outcomes();
+    List<String> outcomes = tried.isEmpty() ? List.of() : outcomes();
     List<String> stated = stated();
     for (PartitionDraft draft : drafts) {
       Premises premises = draft.premises();
@@ -129,7 +134,7 @@ public final class RunAnswers {
     List<PartitionDraft> unclean =
         drafts.stream().filter(draft -> draft.answers().showsUncleanElection()).toList();
     Set<String> uncleanTopics = unclean.stream().map(RunAnswers::topic).collect(Collectors.toSet());
-    return asking.stream().allMatch(draft -> uncleanTopics.contains(topic(draft)))
+    return tried.stream().allMatch(draft -> uncleanTopics.contains(topic(draft)))
         ? List.of()
         : List.of(
             "The evidence shows an unclean election in "
@@ -153,17 +158,16 @@ public final class RunAnswers {
             .flatMap(draft -> draft.answers().provenAway().stream())
             .collect(Collectors.toSet());
     Stream<Set<String>> deciding =
-        asking.stream()
+        tried.stream()
             .flatMap(draft -> draft.answers().results().entrySet().stream())
             .filter(
-                tried ->
-                    tried.getValue().isDecided()
-                        && tried.getKey().hadNoUncleanElection() == isClean)
-            .flatMap(tried -> tried.getKey().away().stream())
+                each ->
+                    each.getValue().isDecided() && each.getKey().hadNoUncleanElection() == isClean)
+            .flatMap(each -> each.getKey().away().stream())
             .distinct()
             .limit(MOST_LISTS_TRIED);
     Set<String> all =
-        asking.stream()
+        tried.stream()
             .flatMap(draft -> draft.answers().brokers().stream())
             .collect(Collectors.toSet());
     return Stream.concat(deciding, Stream.of(all))
@@ -180,8 +184,7 @@ public final class RunAnswers {
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
     away.addAll(some);
     away.addAll(proven);
-    asking.forEach(
-        draft -> draft.answers().shortestListWith(away, isClean).ifPresent(away::addAll));
+    tried.forEach(draft -> draft.answers().shortestListWith(away, isClean).ifPresent(away::addAll));
     return away;
   }
 
@@ -189,7 +192,7 @@ public final class RunAnswers {
   private Optional<String> result(TriedAnswers.Answer answer) {
     Map<List<String>, List<String>> byWrong = new LinkedHashMap<>();
     List<String> open = new ArrayList<>();
-    for (PartitionDraft draft : asking) {
+    for (PartitionDraft draft : tried) {
       Optional<TriedAnswers.Verdict> verdict = draft.answers().under(answer);
       if (verdict.isEmpty()) {
         return Optional.empty();
@@ -218,7 +221,7 @@ public final class RunAnswers {
   }
 
   private String where(List<String> partitions) {
-    return partitions.size() == asking.size()
+    return partitions.size() == tried.size()
         ? ""
         : " in "
             + (partitions.size() > 2

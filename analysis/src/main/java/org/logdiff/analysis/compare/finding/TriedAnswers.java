@@ -22,13 +22,15 @@ import org.logdiff.analysis.report.ReplicaSummary;
  * @param provenAway the brokers that a true {@code --away} must name
  * @param brokers all that hold a replica, as {@code --away} takes them
  * @param results of the answers that the partition does not contradict; empty if none was tried
+ * @param isPostponed whether no answer was tried because the screen does not ask the question
  */
 public record TriedAnswers(
     List<String> provenAway,
     boolean showsUncleanElection,
     List<String> brokers,
-    Map<Answer, Verdict> results) {
-  static final TriedAnswers NONE = new TriedAnswers(List.of(), false, List.of(), Map.of());
+    Map<Answer, Verdict> results,
+    boolean isPostponed) {
+  static final TriedAnswers NONE = new TriedAnswers(List.of(), false, List.of(), Map.of(), false);
 
   /** Every set of brokers is tried, so the work doubles with each. */
   private static final int MOST_BROKERS_IN_DOUBT = 4;
@@ -71,7 +73,7 @@ public record TriedAnswers(
     Premises.Question question = draft.premises().question();
 
     if (question != null && question.awaitsAnswer() && transactions <= MOST_TRANSACTIONS) {
-      for (Answer answer : answers(brokers, check, earlier)) {
+      for (Answer answer : answers(brokers, check, earlier, question)) {
         Optional<List<OperatorStatement.Outage>> outages =
             answer
                 .away()
@@ -88,12 +90,22 @@ public record TriedAnswers(
                             judged.replicasThatAre(ReplicaState.WRONG))));
       }
     }
-    return new TriedAnswers(check.brokersAway(), check.showsUncleanElection(), brokers, results);
+    return new TriedAnswers(
+        check.brokersAway(), check.showsUncleanElection(), brokers, results, false);
+  }
+
+  /** Only what the partition proves, which holds for the answers of the other partitions too. */
+  public static TriedAnswers postponed(StatementCheck check) {
+    return new TriedAnswers(
+        check.brokersAway(), check.showsUncleanElection(), List.of(), Map.of(), true);
   }
 
   /** With the shorter lists of brokers first. */
   private static List<Answer> answers(
-      List<String> brokers, StatementCheck check, OperatorStatement earlier) {
+      List<String> brokers,
+      StatementCheck check,
+      OperatorStatement earlier,
+      Premises.Question question) {
     List<String> inDoubt =
         brokers.stream().filter(broker -> !check.brokersAway().contains(broker)).toList();
     List<Set<String>> lists = new ArrayList<>();
@@ -110,7 +122,9 @@ public record TriedAnswers(
       lists.sort(Comparator.comparingInt(Set::size));
     }
     List<Answer> answers = new ArrayList<>();
-    if (!earlier.hadNoUncleanElection()) {
+    // If any partition asks about elections, the run shows only answers that rule them out.
+    if (!earlier.hadNoUncleanElection()
+        && !question.options().contains(RunAnswers.NO_UNCLEAN_ELECTION)) {
       lists.forEach(away -> answers.add(new Answer(Optional.of(away), false)));
     }
     if (!check.showsUncleanElection()) {

@@ -23,6 +23,7 @@ import org.logdiff.analysis.compare.coverage.SeparateLogs;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.ExaminedFiles;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
+import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.Observations;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
@@ -90,6 +91,7 @@ public final class PartitionJob {
   public record Work(
       JobRequest request,
       Steps progress,
+      KeyProgress.Listener keyProgress,
       long chunkBytes,
       Capacity capacity,
       Witnesses witnesses,
@@ -244,7 +246,10 @@ public final class PartitionJob {
                 new ScanRequest.Listing(
                     request.losses(), scratch, request.listedFindings(), exhibits::read),
                 request.itemized(),
-                step -> progressOf(step, replicas)),
+                step -> progressOf(step, replicas),
+                (step, done, total, unit) ->
+                    work.keyProgress()
+                        .counted(Shown.partition(partition) + ": " + step, done, total, unit)),
             work.chunkBytes(),
             notes)) {
       PartitionDraft compared = comparison.run(refutation);

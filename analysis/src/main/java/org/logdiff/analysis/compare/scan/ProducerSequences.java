@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -17,6 +18,12 @@ import org.logdiff.format.snapshot.ProducerEntry;
 public final class ProducerSequences {
   private final Map<Long, List<SequenceScan.SequencedBatch>> byProducer = new HashMap<>();
   private final List<Replica> replicas;
+  private final Map<Long, Optional<InSnapshot>> lastSnapshots = new HashMap<>();
+
+  /**
+   * @param offset of the snapshot
+   */
+  private record InSnapshot(long offset, ProducerEntry entry) {}
 
   public ProducerSequences(List<Replica> replicas) {
     this.replicas = replicas;
@@ -95,6 +102,17 @@ public final class ProducerSequences {
    * Whether a snapshot of any replica, taken later, still has this batch as the producer's last.
    */
   private boolean endsWith(long producerId, SequenceScan.SequencedBatch last) {
+    return lastSnapshots
+        .computeIfAbsent(producerId, this::inLastSnapshot)
+        .filter(
+            latest ->
+                latest.offset > last.lastOffset()
+                    && latest.entry.lastOffset() == last.lastOffset()
+                    && latest.entry.epoch() == last.producerEpoch())
+        .isPresent();
+  }
+
+  private Optional<InSnapshot> inLastSnapshot(long producerId) {
     ProducerEntry latest = null;
     long latestAt = -1;
     for (Replica replica : replicas) {
@@ -107,9 +125,6 @@ public final class ProducerSequences {
         }
       }
     }
-    return latest != null
-        && latestAt > last.lastOffset()
-        && latest.lastOffset() == last.lastOffset()
-        && latest.epoch() == last.producerEpoch();
+    return latest == null ? Optional.empty() : Optional.of(new InSnapshot(latestAt, latest));
   }
 }

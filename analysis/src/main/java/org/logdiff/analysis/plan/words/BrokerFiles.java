@@ -130,7 +130,7 @@ final class BrokerFiles {
   /** Several partitions may be spread over brokers and log dirs. It fails if none is here. */
   private static Command ofThoseHere(String program, List<String> files, String folder) {
     return Command.of("(cd " + LOG_DIR + " &&", "set -- && for name in")
-        .and(files.stream().map(Shell::path).toList())
+        .andListing(files.stream().map(Shell::path).toList(), List.of(files), List.of("$(LIST)"))
         .and("; do")
         .and("[ ! -e \"$name\" ] || set -- \"$@\" \"$name\"; done &&")
         .and(program + " \"$@\"")

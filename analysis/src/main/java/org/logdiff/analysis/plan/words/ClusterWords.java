@@ -157,7 +157,7 @@ record ClusterWords(Subject subject) {
     return (subject.has(FETCH_FROM_CLUSTER)
             ? fromCluster("logdiff")
             : Command.of("logdiff DIR DIR..."))
-        .and(subject.partitionOptions());
+        .andPartitions(subject.directories());
   }
 
   static Command fromCluster(String command) {
@@ -172,7 +172,7 @@ record ClusterWords(Subject subject) {
         .say(
             "Fetch whole copies from the running brokers. Copy a stopped broker's directories before it starts. A slim copy is not a backup.",
             fromCluster("logdiff collect --whole")
-                .and(subject.partitionOptions())
+                .andPartitions(subject.directories())
                 .and("--to " + BrokerFiles.newFolder("fetched")))
         .build();
   }

@@ -7,13 +7,28 @@ import java.util.List;
  * A command line to be pasted into a shell.
  *
  * @param parts quoted already; a line may be broken between two of them, and nowhere else
+ * @param listings the stretches of parts that name many partitions
  */
-public record Command(List<String> parts) {
+public record Command(List<String> parts, List<Listing> listings) {
   private static final String CONTINUED = " \\";
 
   public Command {
     parts = List.copyOf(parts);
+    listings = List.copyOf(listings);
   }
+
+  public Command(List<String> parts) {
+    this(parts, List.of());
+  }
+
+  /**
+   * Parts that {@link PartitionLists} can replace.
+   *
+   * @param until the index after the last of the parts
+   * @param lists of partitions, as in {@code foo-0}
+   * @param instead parts in which {@code LIST} stands for a command that prints the next list
+   */
+  public record Listing(int from, int until, List<List<String>> lists, List<String> instead) {}
 
   public static Command of(String... parts) {
     return new Command(List.of(parts));
@@ -26,7 +41,22 @@ public record Command(List<String> parts) {
   public Command and(List<String> further) {
     List<String> all = new ArrayList<>(parts);
     all.addAll(further);
-    return new Command(all);
+    return new Command(all, listings);
+  }
+
+  /** With further parts that name partitions; see {@link Listing}. */
+  Command andListing(List<String> further, List<List<String>> lists, List<String> instead) {
+    List<Listing> all = new ArrayList<>(listings);
+    all.add(new Listing(parts.size(), parts.size() + further.size(), lists, instead));
+    return new Command(and(further).parts, all);
+  }
+
+  /** With the options that make a command of logdiff take just some partitions. */
+  Command andPartitions(List<String> partitions) {
+    return andListing(
+        partitions.stream().map(name -> "-p " + Shell.word(name)).toList(),
+        List.of(partitions),
+        List.of("$(LIST | sed 's/^/-p /')"));
   }
 
   /** On one line. */

@@ -2,6 +2,7 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -165,8 +166,23 @@ public final class KafkaTools {
                             partition.partition(),
                             field,
                             value.toString().replace(" ", "")))));
+    Map<String, List<String>> byValue = new LinkedHashMap<>();
+    values.forEach(
+        (partition, value) ->
+            byValue
+                .computeIfAbsent(value.toString().replace(" ", ""), any -> new ArrayList<>())
+                .add(partition.toString()));
+    List<String> fromLists = new ArrayList<>(List.of("\"$({"));
+    byValue
+        .keySet()
+        .forEach(
+            value ->
+                fromLists.add(
+                    "LIST | sed -E 's/(.*)-(.*)/{\"topic\":\"\\1\",\"partition\":\\2,\"%s\":%s}/';"
+                        .formatted(field, value)));
+    fromLists.add("} | paste -sd, -)\"");
     return Command.of("echo", "'{\"version\":1,\"partitions\":['")
-        .and(entries)
+        .andListing(entries, List.copyOf(byValue.values()), fromLists)
         .and("']}' >" + file);
   }
 
@@ -184,12 +200,13 @@ public final class KafkaTools {
 
   /** Prints those of the partitions of which a broker has a directory. */
   Command listDirectories(int nodeId, Collection<TopicPartition> partitions) {
+    List<String> names = partitions.stream().map(Object::toString).toList();
     return tool("kafka-log-dirs")
         .and("--describe", "--broker-list " + nodeId)
-        .and("| grep -oE")
-        .and(
-            Shell.quoted(
-                "\"(" + pattern(partitions.stream().map(Object::toString).toList()) + ")\""));
+        .andListing(
+            List.of("| grep -oE", Shell.quoted("\"(" + pattern(names) + ")\"")),
+            List.of(names),
+            List.of("| grep -oF \"$(LIST | sed 's/.*/\"&\"/')\""));
   }
 
   /**

@@ -361,18 +361,7 @@ record RebuildWords(Subject subject) {
                     : "your statement of delete.retention.ms is false"))
         .say(
             "Read them from its log dir, or from the backup. Each file gets the latest committed value of every key in this replica, also from behind an open transaction.",
-            subject.targets().stream()
-                .map(
-                    target ->
-                        ClusterWords.export(target)
-                            .and("--latest --skip-open")
-                            .and(
-                                "--out "
-                                    + Shell.path(
-                                        target.partition()
-                                            + (node == null ? "" : ".broker-" + node)
-                                            + ".values.jsonl")))
-                .toList())
+            exportsOfValues((node == null ? "" : ".broker-" + node) + ".values.jsonl"))
         .say(
             subject.targets().stream().allMatch(target -> target.assessment().isInternal())
                 ? "Keep the files. Never produce records to Kafka's internal topics."
@@ -434,5 +423,30 @@ record RebuildWords(Subject subject) {
     commands.add(TOOLS.reassign(file));
     commands.addAll(List.of(then));
     return commands;
+  }
+
+  /** One command for each partition, or a loop over many. */
+  private List<Command> exportsOfValues(String suffix) {
+    List<String> names = subject.targets().stream().map(Target::partition).toList();
+    if (names.size() <= PartitionLists.FEW) {
+      return subject.targets().stream()
+          .map(
+              target ->
+                  ClusterWords.export(target)
+                      .and(
+                          "--latest --skip-open",
+                          "--out " + Shell.path(target.partition() + suffix)))
+          .toList();
+    }
+    return List.of(
+        Command.of("for name in")
+            .andListing(
+                names.stream().map(Shell::word).toList(), List.of(names), List.of("$(LIST)"))
+            .and(
+                "; do",
+                "logdiff export " + BrokerFiles.LOG_DIR,
+                "-p \"$name\"",
+                "--latest --skip-open")
+            .and("--out \"./$name" + suffix + "\"", "; done"));
   }
 }

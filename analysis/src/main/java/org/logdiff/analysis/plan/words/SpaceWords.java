@@ -150,7 +150,7 @@ final class SpaceWords {
               .say(
                   "Compaction goes on once the replica is repaired and the broker has been restarted.",
                   Command.of("logdiff check", BrokerFiles.LOG_DIRS, "--deep")
-                      .and(subject.partitionOptions()))
+                      .andPartitions(subject.directories()))
               .build();
       case MOVE_STRAY_DIRECTORIES ->
           move(

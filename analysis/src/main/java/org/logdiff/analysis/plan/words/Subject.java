@@ -225,11 +225,6 @@ record Subject(Action action, List<Action> alike) {
     return new AdviceBuilder(title).say(checks(Precondition.BROKER_STOPPED));
   }
 
-  /** The options that make a command of logdiff take just its partitions. */
-  List<String> partitionOptions() {
-    return directories().stream().map(name -> "-p " + Shell.word(name)).toList();
-  }
-
   Stream<Hazard> hazards() {
     return findings().stream().flatMap(finding -> Stream.ofNullable(finding.detail().hazard()));
   }

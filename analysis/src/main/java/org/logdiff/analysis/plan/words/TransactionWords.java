@@ -269,7 +269,7 @@ record TransactionWords(Subject subject) {
 
   private Command askCluster() {
     return ClusterWords.fromCluster("logdiff txns")
-        .and(subject.partitionOptions())
+        .andPartitions(subject.directories())
         .and("--open", "--plan");
   }
 }

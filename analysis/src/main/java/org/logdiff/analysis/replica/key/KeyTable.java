@@ -18,7 +18,12 @@ public final class KeyTable {
   /** A stripe is copied to the heap when it grows, so it must not be large. */
   private static final long MOST_STRIPE_BYTES = 8 << 20;
 
-  private static final int FEWEST_STRIPES = 64;
+  /** Each stripe that has a key takes a page, which small logs cannot fill. */
+  private static final int FEWEST_STRIPES = 2;
+
+  /** Enough that threads seldom wait for each other. */
+  private static final int USUAL_STRIPES = 64;
+
   private static final int MOST_STRIPES = 4096;
 
   private final PagePool pool;
@@ -33,7 +38,7 @@ public final class KeyTable {
   }
 
   /**
-   * @param expectedBytes about how large it can get. Each stripe that has a key takes a page
+   * @param expectedBytes about how large it can get
    */
   public KeyTable(PagePool pool, long expectedBytes) {
     this.pool = pool;
@@ -41,7 +46,11 @@ public final class KeyTable {
     long wanted =
         Long.highestOneBit(
             Math.max(1, 2 * Math.min(expectedBytes, pool.budgetBytes()) / MOST_STRIPE_BYTES));
-    int count = (int) Math.max(FEWEST_STRIPES, Math.min(MOST_STRIPES, wanted));
+    long fewest =
+        Math.min(
+            USUAL_STRIPES,
+            Long.highestOneBit(Math.max(FEWEST_STRIPES, expectedBytes / pool.pageBytes())));
+    int count = (int) Math.max(fewest, Math.min(MOST_STRIPES, wanted));
     stripeShift = Long.SIZE - Integer.numberOfTrailingZeros(count);
     stripes = new KeyStripe[count];
     for (int i = 0; i < count; i++) {

@@ -34,6 +34,9 @@ public final class BrokerNames {
   private final boolean hidesDirectories;
   private final Map<BrokerId, Named> nodes = new ConcurrentHashMap<>();
 
+  /** Each finding of the JSON names some twenty brokers. */
+  private final Map<String, BrokerId> parsed = new ConcurrentHashMap<>();
+
   /** By absolute path, the id that each given directory got first. */
   private final Map<Path, String> idsByDirectory = new ConcurrentHashMap<>();
 
@@ -75,9 +78,10 @@ public final class BrokerNames {
     if (id == null) {
       return null;
     }
-    return BrokerId.of(id) instanceof BrokerId.Directory directory
+    BrokerId broker = this == STORED ? BrokerId.of(id) : parsed.computeIfAbsent(id, BrokerId::of);
+    return broker instanceof BrokerId.Directory directory
         ? directory.name()
-        : named(id).map(Named::stored).orElse(id);
+        : Optional.ofNullable(nodes.get(broker)).map(Named::stored).orElse(id);
   }
 
   /** A value of {@code --away} that can only mean this broker. */

@@ -3,6 +3,7 @@ package org.logdiff.analysis.replica.walk;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.replica.LocatedBatches;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
 import org.logdiff.format.BigEndian;
@@ -27,7 +28,10 @@ public final class BatchLocator {
   /**
    * Headers of small batches are near each other, and to read a page is as quick as to read one.
    */
-  private final byte[] block = new byte[4 << 10];
+  private static final int BLOCK_BYTES = 4 << 10;
+
+  /** Made at the first read, which many searches do not need. */
+  private byte[] block;
 
   private ReadOnlyFile blockFile;
   private long blockPosition;
@@ -82,6 +86,22 @@ public final class BatchLocator {
   /** The batch that covers an offset, or else the next; empty as above. */
   public Optional<Located> firstEndingAtOrAbove(Replica replica, long offset) throws IOException {
     int number = replica.segmentOf(offset);
+    LocatedBatches recent = replica.segments().get(number).located();
+    Optional<LocatedBatches.Found> known = recent.endingAtOrAbove(offset);
+    if (known.isPresent()) {
+      return known.map(batch -> new Located(batch.segment(), batch.position(), batch.header()));
+    }
+    Optional<Located> found = search(replica, number, offset);
+    found.ifPresent(
+        batch ->
+            recent.add(
+                new LocatedBatches.Found(offset, batch.segment, batch.position, batch.header)));
+    return found;
+  }
+
+  private Optional<Located> search(Replica replica, int firstSegment, long offset)
+      throws IOException {
+    int number = firstSegment;
     Map.Entry<Long, Long> landmark = replica.segments().get(number).landmarks().floorEntry(offset);
     long position =
         Math.max(
@@ -100,7 +120,7 @@ public final class BatchLocator {
         if (batch.get().lastOffset() >= offset) {
           return Optional.of(new Located(segment, position, batch.get()));
         }
-        if (position - marked > 2L * block.length && batch.get().baseOffset() > highest) {
+        if (position - marked > 2L * BLOCK_BYTES && batch.get().baseOffset() > highest) {
           segment.landmarks().put(batch.get().baseOffset(), position);
           marked = position;
         }
@@ -163,7 +183,8 @@ public final class BatchLocator {
       return (int) at;
     }
     blockFile = null;
-    blockLength = (int) Math.min(block.length, file.sizeBytes() - position);
+    block = block == null ? new byte[BLOCK_BYTES] : block;
+    blockLength = (int) Math.min(BLOCK_BYTES, file.sizeBytes() - position);
     file.readFully(block, 0, blockLength, position);
     blockPosition = position;
     blockFile = file;

@@ -3,6 +3,7 @@ package org.logdiff.cli.compare.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -44,6 +45,8 @@ record EvidenceJson(
   /** Changes when a reader of the old shape would misunderstand the new one. */
   static final String SCHEMA = "logdiff-evidence/1";
 
+  private static final String WRITING = "writing the JSON";
+
   static EvidenceJson of(
       Result<ComparisonReport> result,
       ToolJson tool,
@@ -52,8 +55,13 @@ record EvidenceJson(
       KeyDisclosure keys,
       int mostKeys,
       SessionJson session,
-      StateSummaryJson state) {
+      StateSummaryJson state,
+      Progress progress) {
     ComparisonReport report = result.report();
+    long findings = JsonSize.listedFindings(report, mostKeys);
+    Runnable partitions = progress.counter(WRITING, report.partitions().size(), "partitions");
+    boolean hasLosses = findings > report.partitions().size();
+    Runnable ofFinding = hasLosses ? progress.counter(WRITING, findings, "findings") : () -> {};
     return new EvidenceJson(
         SCHEMA,
         tool,
@@ -72,7 +80,13 @@ record EvidenceJson(
         TopicJson.of(report.partitions()),
         LazyList.map(
             report.partitions(),
-            p -> PartitionJson.of(p, result.partition(p.partition()), keys, mostKeys)),
+            p -> {
+              if (!hasLosses) {
+                partitions.run();
+              }
+              return PartitionJson.of(
+                  p, result.partition(p.partition()), keys, mostKeys, ofFinding);
+            }),
         PlanJson.of(result.plan(), keys),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),

@@ -3,6 +3,7 @@ package org.logdiff.cli.compare.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -108,6 +109,7 @@ public record IncidentJson(
                             && each.report().findingsKnown() == 0
                             && each.report().notExamined().isEmpty(),
                     Collectors.mapping(PartitionSummary::report, Collectors.toList())));
+    Map<String, Integer> lossesAlike = new HashMap<>();
     return new IncidentJson(
         SCHEMA,
         tool,
@@ -119,7 +121,9 @@ public record IncidentJson(
         summary.gravestFirst().stream()
             .map(PartitionSummary::report)
             .flatMap(
-                each -> LossJson.allOf(each, result.partition(each.partition()).assessment(), keys))
+                each ->
+                    LossJson.allOf(
+                        each, result.partition(each.partition()).assessment(), keys, lossesAlike))
             .toList(),
         result.plan().actions().stream().map(ActionJson::of).toList(),
         byHealth.get(false).stream().map(ComparedJson::of).toList(),

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.Optional;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -21,6 +22,7 @@ public final class JsonRenderer {
   private final KeyDisclosure keys;
   private final BrokerNames brokerNames;
   private int mostKeys = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
+  private Progress progress = Progress.NONE;
 
   /** For a report that does not say what was requested. */
   public JsonRenderer(ToolJson tool, RunJson run, KeyDisclosure keys, BrokerNames brokerNames) {
@@ -46,6 +48,12 @@ public final class JsonRenderer {
     return this;
   }
 
+  /** Shows how many partitions or findings have been written. */
+  public JsonRenderer showing(Progress shown) {
+    progress = shown;
+    return this;
+  }
+
   public void render(Result<ComparisonReport> result, Writer out) throws IOException {
     render(result, Optional.empty(), out);
   }
@@ -55,7 +63,7 @@ public final class JsonRenderer {
       throws IOException {
     StateSummaryJson summary = state.map(StateSummaryJson::of).orElse(null);
     JsonDocument.write(
-        EvidenceJson.of(result, tool, run, request, keys, mostKeys, null, summary),
+        EvidenceJson.of(result, tool, run, request, keys, mostKeys, null, summary, progress),
         brokerNames,
         out);
   }
@@ -64,7 +72,7 @@ public final class JsonRenderer {
   public void render(Result<ComparisonReport> result, SessionJson session, Writer out)
       throws IOException {
     JsonDocument.write(
-        EvidenceJson.of(result, tool, run, request, keys, mostKeys, session, null),
+        EvidenceJson.of(result, tool, run, request, keys, mostKeys, session, null, progress),
         brokerNames,
         out);
   }

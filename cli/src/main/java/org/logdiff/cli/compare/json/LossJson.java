@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -62,6 +63,9 @@ record LossJson(
   /** Up to so many findings without a key get an entry each, although they have one cause. */
   private static final int SINGLE_ENTRIES = 10;
 
+  /** An outage hits each partition of a broker, and the proof is alike in all of them. */
+  private static final int WITH_EXAMPLES = 20;
+
   record OutageJson(String from, String until, boolean onlyPossibleOutage) {
     static OutageJson of(TimelineEntry absence, boolean isOnlyOne) {
       return new OutageJson(
@@ -104,18 +108,36 @@ record LossJson(
     }
   }
 
-  static Stream<LossJson> allOf(PartitionReport report, Assessment assessment, KeyDisclosure keys) {
+  /**
+   * @param earlier counts the document's losses by their kind and replica
+   */
+  static Stream<LossJson> allOf(
+      PartitionReport report,
+      Assessment assessment,
+      KeyDisclosure keys,
+      Map<String, Integer> earlier) {
     return FindingGroup.of(report.findings()).stream()
         .flatMap(
             group ->
                 group.first().key() != null || group.count() > SINGLE_ENTRIES
                     ? Stream.of(group)
                     : group.findings().stream().map(each -> new FindingGroup(List.of(each))))
-        .map(group -> of(group, report, assessment, keys));
+        .map(
+            group -> {
+              int alike =
+                  earlier.merge(
+                      group.first().kind().id() + " " + group.first().replica(), 1, Integer::sum);
+              return of(
+                  group, report, assessment, keys, alike <= WITH_EXAMPLES ? FindingGroup.FEW : 0);
+            });
   }
 
   private static LossJson of(
-      FindingGroup group, PartitionReport report, Assessment assessment, KeyDisclosure disclosure) {
+      FindingGroup group,
+      PartitionReport report,
+      Assessment assessment,
+      KeyDisclosure disclosure,
+      int examples) {
     List<Finding> findings = group.findings();
     Finding first = group.first();
     Loss loss = new Loss(PlacedFinding.of(report.partition(), findings, assessment));
@@ -168,10 +190,7 @@ record LossJson(
             .map(digest -> disclosure.salt().map(salt -> salt.digest(digest)).orElse(digest))
             .orElse(null),
         groups(findings, report.background().readers()),
-        findings.stream()
-            .limit(FindingGroup.FEW)
-            .map(each -> ExampleJson.of(each, disclosure))
-            .toList());
+        findings.stream().limit(examples).map(each -> ExampleJson.of(each, disclosure)).toList());
   }
 
   private static List<String> otherCauses(Finding finding) {

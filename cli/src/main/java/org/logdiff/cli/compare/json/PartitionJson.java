@@ -88,8 +88,15 @@ record PartitionJson(
     }
   }
 
+  /**
+   * @param counter runs for each finding that is written
+   */
   static PartitionJson of(
-      PartitionReport report, PartitionResult result, KeyDisclosure keys, int mostKeys) {
+      PartitionReport report,
+      PartitionResult result,
+      KeyDisclosure keys,
+      int mostKeys,
+      Runnable counter) {
     ListedFindings listed = new ListedFindings(report.findings(), mostKeys);
     Optional<Brief> brief = ReleasedRecords.brief(result);
     Optional<TimelineEntry> since = brief.map(Brief::since);
@@ -104,7 +111,12 @@ record PartitionJson(
             .toList(),
         report.transactions().listed().stream().map(TouchedTransactionJson::of).toList(),
         report.transactions().notListed(),
-        LazyList.map(listed.findings(), f -> FindingJson.of(f, keys)),
+        LazyList.map(
+            listed.findings(),
+            f -> {
+              counter.run();
+              return FindingJson.of(f, keys);
+            }),
         report.findingsNotListed() + listed.notListed(),
         report.findingsKnown(),
         report.background().readers() == null

@@ -7,6 +7,7 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.live.FetchEstimate;
 import org.logdiff.live.FetchProgress;
 
@@ -84,6 +85,16 @@ final class FetchReporter implements FetchProgress {
         elapsedMs ->
             "; now at %s, %d%%"
                 .formatted(step, Math.min(100, 100 * bytesDone / Math.max(1, bytesTotal))));
+  }
+
+  @Override
+  public synchronized void counted(String step, long done, long total, String unit) {
+    if (elapsedMs() - lastFetchedMs < SHORT_COMPARISON_MS) {
+      show();
+      return;
+    }
+    bar.counted(step, done, total, unit);
+    printIfDue(elapsedMs -> "; now at " + ProgressLine.inWords(step, done, total, unit));
   }
 
   private void show() {

@@ -1,8 +1,8 @@
 package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -11,8 +11,11 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.cli.console.Utf8Writer;
 
 /** How a document is written. All ASCII, the rest escaped, so that it is safe to look at. */
 public final class JsonDocument {
@@ -24,7 +27,12 @@ public final class JsonDocument {
    * @param names gives the stored names for the fields that are marked with {@link BrokerName}
    */
   public static void write(Object document, BrokerNames names, Writer out) throws IOException {
-    WRITER.withAttribute(BrokerNames.class, names).writeValue(out, document);
+    ObjectWriter writer = WRITER.withAttribute(BrokerNames.class, names);
+    if (out instanceof Utf8Writer ascii) {
+      writer.writeValue(ascii.bytes(), document);
+    } else {
+      writer.writeValue(out, document);
+    }
     out.write('\n');
   }
 
@@ -37,8 +45,27 @@ public final class JsonDocument {
             .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
             .build();
     mapper.getFactory().setCharacterEscapes(new EscapeDelete());
-    return mapper.writer(
-        new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")));
+    return mapper.writer(new DefaultPrettyPrinter().withObjectIndenter(new Indentation()));
+  }
+
+  /** Two blanks for each level. A third of a large document is these, so they are encoded once. */
+  private static final class Indentation implements DefaultPrettyPrinter.Indenter {
+    private final List<SerializedString> levels =
+        IntStream.range(0, 16).mapToObj(level -> new SerializedString(text(level))).toList();
+
+    private static String text(int level) {
+      return "\n" + "  ".repeat(level);
+    }
+
+    @Override
+    public void writeIndentation(JsonGenerator out, int level) throws IOException {
+      out.writeRaw(level < levels.size() ? levels.get(level) : new SerializedString(text(level)));
+    }
+
+    @Override
+    public boolean isInline() {
+      return false;
+    }
   }
 
   /** Marks the name in a record of the analysis, which knows nothing of JSON. */

@@ -13,6 +13,11 @@ import org.logdiff.cli.console.Printable;
  * printable, so nothing from the evidence can command a terminal.
  */
 public final class Page {
+  /**
+   * A longer command is broken in a pipe too, since a terminal may cut a long line that is pasted.
+   */
+  private static final int LONGEST_COMMAND = 1000;
+
   /** A part of a line in one style. */
   public record Piece(Style style, String text) {
     public static Piece plain(String text) {
@@ -95,7 +100,10 @@ public final class Page {
 
   /** A command to be pasted into a shell: each line but the last ends with a backslash. */
   public void command(int indent, Command command) throws IOException {
-    for (String line : command.lines(width() - indent)) {
+    boolean isTooLong = command.text().length() > LONGEST_COMMAND;
+    for (String line :
+        command.lines(
+            (isTooLong ? Math.min(width(), Printable.USUAL_LINE_COLUMNS) : width()) - indent)) {
       emit(" ".repeat(indent) + printable.text(line));
     }
   }

@@ -10,6 +10,7 @@ import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.PartitionLists;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.plan.words.QuestionWords;
 import org.logdiff.analysis.report.Severity;
@@ -25,6 +26,7 @@ public final class PlanSection {
 
   private final Page page;
   private final AskedKeyLines askedKeys;
+  private PartitionLists lists = new PartitionLists(List.of());
 
   public PlanSection(Page page) {
     this(page, AskedKeyLines.NONE);
@@ -53,7 +55,9 @@ public final class PlanSection {
             INDENT,
             "The comparison's --plan-script FILE writes these steps as a script that checks the cluster before each one.");
       }
-      variables(PlanWords.variables(plan));
+      List<Advice> all = plan.actionsAndAlternatives().stream().map(PlanWords::of).toList();
+      variables(PlanWords.variables(all));
+      lists(all);
     }
     int number = 1;
     for (Plan.Step step : steps) {
@@ -158,6 +162,18 @@ public final class PlanSection {
     }
   }
 
+  private void lists(List<Advice> steps) throws IOException {
+    lists = new PartitionLists(steps);
+    if (!lists.definitions().isEmpty()) {
+      page.paragraph(
+          INDENT,
+          "The commands get their partitions from these functions. Paste them into each shell that you use:");
+    }
+    for (Command definition : lists.definitions()) {
+      page.command(2 * INDENT, definition);
+    }
+  }
+
   private void inFull(Plan.Step step, int indent) throws IOException {
     for (Action action : step.actions()) {
       Advice advice = PlanWords.of(action);
@@ -178,7 +194,7 @@ public final class PlanSection {
     for (Advice.Instruction instruction : advice.instructions()) {
       page.item(indent, "- ", instruction.text());
       for (Command command : instruction.commands()) {
-        page.command(indent + INDENT, command);
+        page.command(indent + INDENT, lists.shortened(command));
       }
     }
     if (advice.risk() != null) {

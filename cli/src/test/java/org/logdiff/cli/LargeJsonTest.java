@@ -1,0 +1,131 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.StagedComparison;
+import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.generate.GenerateReplicas;
+
+/**
+ * The findings of each lost key are made after the verdict, and are the same as if made at once.
+ */
+class LargeJsonTest {
+  @TempDir static Path cluster;
+  @TempDir Path results;
+
+  @BeforeAll
+  static void loseTombstones() throws IOException {
+    GenerateReplicas.generate(
+        GenerateReplicas.options(
+            cluster.toString(),
+            "--shape",
+            "broken",
+            "--partitions",
+            "2",
+            "--records",
+            "1000",
+            "--records-per-batch",
+            "10"));
+  }
+
+  /** The last statement is contradicted, so the findings are those without it. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"-k", "--no-unclean-election --away 2", "--no-unclean-election --away none"})
+  void theJsonIsThatOfOneStage(String options) throws IOException {
+    JsonNode staged = partitions(options);
+    assertTrue(staged.at("/1/findings").size() > 80);
+    assertEquals(0, staged.at("/1/findingsNotListed").asInt());
+    // The questions quote the command line.
+    assertEquals(
+        partitions(options + " --all").toString().replace(" --all", "").replace(",\"--all\"", ""),
+        staged.toString());
+  }
+
+  private static JsonNode partitions(String options) throws IOException {
+    return JsonRun.of(Stream.concat(Stream.of(cluster), Stream.of(options.split(" "))).toArray())
+        .get("partitions");
+  }
+
+  @Test
+  void theVerdictAndTheKeysComeBeforeTheJson() throws IOException {
+    Path json = results.resolve("all.json");
+    Path keys = results.resolve("keys");
+    List<Boolean> wasJsonThere = new ArrayList<>();
+    OutputStream screen =
+        new OutputStream() {
+          @Override
+          public void write(int any) {
+            wasJsonThere.add(Files.exists(json));
+          }
+        };
+    assertEquals(
+        1,
+        Program.run(
+            new TestConsole(screen).console,
+            cluster.toString(),
+            "--json",
+            json.toString(),
+            "--keys",
+            keys.toString()));
+    assertEquals(Set.of(false), Set.copyOf(wasJsonThere));
+    assertTrue(Files.getLastModifiedTime(keys).compareTo(Files.getLastModifiedTime(json)) <= 0);
+  }
+
+  @Test
+  void onlyTheSecondStageMakesTheFindingsAndEachStepIsCounted() {
+    Set<String> ended = ConcurrentHashMap.newKeySet();
+    Progress progress =
+        new Progress() {
+          @Override
+          public void advanced(String step, long bytesDone, long bytesTotal) {}
+
+          @Override
+          public void counted(String step, long done, long total, String unit) {
+            if (done == total) {
+              ended.add(step + " in " + unit);
+            }
+          }
+        };
+    ComparisonRequest request =
+        new ComparisonRequest(List.of(List.of(cluster)), List.of(), List.of(), 1, 64 << 20, 1000);
+    try (EvidenceView view = new EvidenceView()) {
+      StagedComparison staged = StagedComparison.begin(view, request, Progress.NONE);
+      assertTrue(FurtherKeys.lackFindings(staged.first().report().partitions().get(1).findings()));
+      assertFalse(
+          FurtherKeys.lackFindings(
+              staged
+                  .withAllFindings()
+                  .orElseThrow()
+                  .apply(progress)
+                  .report()
+                  .partitions()
+                  .get(1)
+                  .findings()));
+    }
+    assertTrue(
+        ended.containsAll(
+            List.of("foo-1: listing the keys of a loss in keys", "planning in partitions")),
+        ended::toString);
+  }
+}

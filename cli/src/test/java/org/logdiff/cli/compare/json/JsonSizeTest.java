@@ -1,0 +1,65 @@
+package org.logdiff.cli.compare.json;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.cli.Program;
+import org.logdiff.cli.TestConsole;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.samples.generate.GenerateReplicas;
+
+class JsonSizeTest {
+  @TempDir Path cluster;
+  @TempDir Path results;
+
+  @Test
+  void theEstimateIsNearTheSizeOfTheFile() throws IOException {
+    ComparisonReport report = afterOutage(20_000);
+    Path json = results.resolve("all.json");
+    Program.run(
+        new TestConsole().console,
+        cluster.toString(),
+        "--max-keys",
+        "600",
+        "--json",
+        json.toString());
+    assertEquals(
+        1, JsonSize.bytes(report, 600, KeyDisclosure.of(false)) / (double) Files.size(json), 0.2);
+    assertEquals(Optional.empty(), JsonSize.warning(report, 600, KeyDisclosure.of(false)));
+  }
+
+  @Test
+  void aVeryLargeFileIsAnnounced() throws IOException {
+    String warning =
+        JsonSize.warning(afterOutage(300_000), 50_000, KeyDisclosure.of(false)).orElseThrow();
+    assertTrue(
+        warning.matches("--json will write about [\\d.]+ MiB, for [\\d,]+ findings. --incident .*"),
+        warning);
+  }
+
+  private ComparisonReport afterOutage(int records) throws IOException {
+    GenerateReplicas.generate(
+        GenerateReplicas.options(
+            cluster.toString(),
+            "--shape",
+            "broken",
+            "--records",
+            "" + records,
+            "--value-bytes",
+            "8"));
+    ComparisonRequest request =
+        new ComparisonRequest(List.of(List.of(cluster)), List.of(), List.of(), 1, 64 << 20, 1);
+    return Comparison.result(request, Progress.NONE).report();
+  }
+}
