@@ -276,8 +276,7 @@ public final class PlanScript {
         omissions.addAll(call.tombstones().omissions());
         keys.add(call.tombstones().counts());
       }
-      script.rows(
-          "step " + number + " " + script.word(title) + " " + call.function(), call.rows());
+      script.rows("step " + number + " " + script.word(title) + " " + call.function(), call.rows());
     }
 
     private static boolean isDuringPause(Action action) {
@@ -404,7 +403,9 @@ public final class PlanScript {
         AskedKeys.of(question).stream()
             .map(
                 key ->
-                    key.partition().partition() + ": " + KeyArgument.of(key.example().key().bytes()))
+                    key.partition().partition()
+                        + ": "
+                        + KeyArgument.of(key.example().key().bytes()))
             .toList();
     return new Call("ask_about_keys", keys)
         .with(text)
