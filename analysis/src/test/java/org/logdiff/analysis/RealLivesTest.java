@@ -97,11 +97,11 @@ class RealLivesTest {
   @ParameterizedTest
   @CsvSource({
     "METADATA, 10",
-    "NO_METADATA, 54",
-    "STATEMENTS, 20",
+    "NO_METADATA, 47",
+    "STATEMENTS, 19",
     "LITERAL_ANSWERS, 20",
-    "BROKER_LOGS, 13",
-    "LOGS_WITH_HOLES, 37"
+    "BROKER_LOGS, 9",
+    "LOGS_WITH_HOLES, 28"
   })
   void deadEndsDoNotBecomeMore(Knowledge knowledge, int ceiling) {
     Tally tally = tallies.get(knowledge);
