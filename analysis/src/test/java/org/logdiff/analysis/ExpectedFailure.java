@@ -23,6 +23,8 @@ record ExpectedFailure(long seed, String kind, Set<Knowledge> knowledges) {
                   Knowledge.LOGS_WITH_HOLES,
                   Knowledge.SERVER_LOGS)),
           new ExpectedFailure(
+              -294, "NO_SUCH_OUTAGE: lost-tombstone", EnumSet.of(Knowledge.LOGS_IN_UNKNOWN_WORDS)),
+          new ExpectedFailure(
               1022, "NO_SUCH_OUTAGE: lost-tombstone", EnumSet.of(Knowledge.LOGS_WITH_HOLES)),
           new ExpectedFailure(
               2411, "NO_SUCH_OUTAGE: lost-tombstone", EnumSet.of(Knowledge.LOGS_WITH_HOLES)));
