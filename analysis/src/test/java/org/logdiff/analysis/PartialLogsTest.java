@@ -169,8 +169,7 @@ class PartialLogsTest {
     ComparisonReport report =
         life.compare(
             Knowledge.BROKER_LOGS, GivenConfig.NONE.withBrokerLogs(WrittenLogs.read(logs)));
-    return Comparison.resultOf(new EvidenceView(), report).plan().actions().stream()
-        .filter(action -> action.type() == ClusterAction.DECIDE)
+    return Comparison.resultOf(new EvidenceView(), report).plan().actionsAndAlternatives().stream().filter(action -> action.type() == ClusterAction.DECIDE)
         .flatMap(action -> QuestionWords.inShort(action).stream())
         .map(Advice.Instruction::text)
         .collect(Collectors.joining(" "));

@@ -65,7 +65,7 @@ public final class Causes {
     }
     Cause first = causes.get(0);
     return first.consequence().map(" "::concat).orElse("")
-        + (first instanceof MissedRecords missed ? missed.otherBrokers(causes) : "");
+        + first.missed().map(missed -> missed.otherBrokers(causes)).orElse("");
   }
 
   boolean isInOnePartition() {

@@ -95,6 +95,11 @@ final class MissedRecords implements Cause {
   }
 
   @Override
+public Optional<MissedRecords> missed() {
+ return Optional.of(this);
+}
+
+@Override
   public Urgency urgency() {
     if (meaning != KindMeaning.MISSED) {
       return meaning == KindMeaning.AT_RISK ? Urgency.WARNING : Urgency.DIVERGES_ON_RETURN;
