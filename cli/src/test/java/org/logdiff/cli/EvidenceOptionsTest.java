@@ -233,8 +233,8 @@ class EvidenceOptionsTest {
   @ParameterizedTest
   @CsvSource({
     "--redact-topics, --redact-topics needs --redact FILE",
-    "--redact x --show-keys, --redact hides what --show-keys shows",
-    "--redact x --show-values, --redact hides what --show-values shows"
+    "--redact x --show-keys, --show-keys needs the real names and keys",
+    "--redact x --show-values, --show-values needs the real names and keys"
   })
   void contradictions(String options, String complaint) {
     TestConsole test = compare("healthy", options.split(" "));

@@ -136,7 +136,7 @@ class PageOptionsTest {
   void aScriptWithKeysIsNoRedaction() throws IOException {
     Path salt = Files.writeString(folder.resolve("salt"), "a secret of this test");
     TestConsole test = compare(2, "healthy", "--redact", salt, "--remedy-script", script);
-    assertTrue(test.err().startsWith("logdiff: --redact hides what --remedy-script shows"));
+    assertTrue(test.err().startsWith("logdiff: --remedy-script needs the real names and keys"));
   }
 
   private TestConsole compare(int status, String sample, Object... options) {

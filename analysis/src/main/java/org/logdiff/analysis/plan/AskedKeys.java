@@ -70,9 +70,7 @@ public final class AskedKeys {
       keys.chosen.add(best);
       best.traits().forEach(keys.covered::add);
     }
-    return keys.chosen.stream()
-        .sorted(Comparator.comparing(key -> key.partition().topic()))
-        .toList();
+    return List.copyOf(keys.chosen);
   }
 
   /** Two causes seldom strike at one time, so ties go to a value far from the chosen ones. */

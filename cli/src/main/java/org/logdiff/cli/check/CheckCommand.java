@@ -146,9 +146,11 @@ public final class CheckCommand extends ConsoleCommand {
             json ->
                 JsonDocument.write(
                     CheckJson.of(shown, tool(redaction)), console.brokerNames(), json),
-            text ->
-                new CheckRenderer(form.paint(console), console.printable(), detail)
-                    .render(shown, text));
+            FormOptions.endingWithVerdict(
+                console,
+                text ->
+                    new CheckRenderer(form.paint(console), console.printable(), detail)
+                        .render(shown, text)));
     written &= monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
     return ExitStatus.of(report).and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }

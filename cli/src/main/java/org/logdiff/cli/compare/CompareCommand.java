@@ -1,6 +1,5 @@
 package org.logdiff.cli.compare;
 
-import org.logdiff.analysis.bulk.LossOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.StagedComparison;
+import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
 import org.logdiff.analysis.replica.Unreadable;
@@ -460,9 +460,11 @@ public final class CompareCommand extends ConsoleCommand {
     Result<ComparisonReport> chosen = Excerpt.of(shown, chosenFindings);
     output.writeText(
         console,
-        text ->
-            new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
-                .render(shown, remembered, text));
+        FormOptions.endingWithVerdict(
+            console,
+            text ->
+                new TextRenderer(output.paint(console), console.printable(), keys, detail, showsAll)
+                    .render(shown, remembered, text)));
     boolean written =
         FormOptions.writeTo(
             incident,

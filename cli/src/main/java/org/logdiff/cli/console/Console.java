@@ -294,6 +294,13 @@ public final class Console {
     write("logdiff: " + printable.text(message) + "\n");
   }
 
+  /** Tells a person that a file is complete. Scripts and logs get no such line. */
+  public void written(String file) {
+    if (errIsTerminal) {
+      advise("Wrote " + file);
+    }
+  }
+
   /**
    * Says that a file could not be written. The last line of the run names it again.
    *

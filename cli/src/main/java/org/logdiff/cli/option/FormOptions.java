@@ -10,6 +10,7 @@ import java.util.Map;
 import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.console.TallText;
 import org.logdiff.cli.console.Utf8Writer;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
@@ -174,6 +175,15 @@ public class FormOptions {
     return writeTo(json, console, asJson);
   }
 
+  /** For a text that begins with its verdict, which a terminal must still show at the end. */
+  public static Rendering endingWithVerdict(Console console, Rendering text) {
+    return out -> {
+      TallText tall = new TallText(console, out);
+      text.to(tall);
+      tall.end();
+    };
+  }
+
   /** Prints the text at once, unless another form takes standard output. */
   public void writeText(Console console, Rendering asText) {
     if (!hasOnlyFailures && !outputs(command).containsValue(STANDARD_OUTPUT)) {
@@ -210,6 +220,7 @@ public class FormOptions {
         streaming.to(console.lines(), null);
       } else if (wantsFile()) {
         OutputFile.at(json).write(file -> streaming.to(file, console.out()));
+        console.written(json);
       } else {
         streaming.to(null, console.out());
       }
@@ -258,6 +269,7 @@ public class FormOptions {
         toConsole(console, rendering);
       } else if (file != null) {
         OutputFile.at(file).write(rendering::to, isPrivate);
+        console.written(file);
       }
       return true;
     } catch (IOException e) {

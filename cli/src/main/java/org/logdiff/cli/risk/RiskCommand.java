@@ -30,6 +30,7 @@ import org.logdiff.cli.option.CapacityOptions;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.DetailOptions;
+import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.KnownOption;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.MonitoringOptions;
@@ -271,12 +272,14 @@ public final class RiskCommand extends ConsoleCommand {
             console,
             json ->
                 JsonDocument.write(ForecastJson.of(result, tool()), console.brokerNames(), json),
-            text ->
-                new ForecastRenderer(
-                        new Page(text, output.paint(console), console.printable()),
-                        detail,
-                        MetadataRisk.repeated(command))
-                    .render(result));
+            FormOptions.endingWithVerdict(
+                console,
+                text ->
+                    new ForecastRenderer(
+                            new Page(text, output.paint(console), console.printable()),
+                            detail,
+                            MetadataRisk.repeated(command))
+                        .render(result)));
     written &=
         monitoring.write(
             console,
@@ -335,9 +338,11 @@ public final class RiskCommand extends ConsoleCommand {
             console,
             json ->
                 JsonDocument.write(RiskJson.of(result, tool, keys), console.brokerNames(), json),
-            text ->
-                new RiskRenderer(output.paint(console), console.printable(), keys, detail)
-                    .render(result, text));
+            FormOptions.endingWithVerdict(
+                console,
+                text ->
+                    new RiskRenderer(output.paint(console), console.printable(), keys, detail)
+                        .render(result, text)));
     written &= monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
     return written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
   }

@@ -144,7 +144,11 @@ public final class StartCommand extends ConsoleCommand {
             brokers(directories),
             brokers(beside),
             brokerLogs.addedTo(
-                config.given(spec.commandLine(), console.view(), Stream.concat(brokers(directories).stream(), brokers(beside).stream()).toList()),
+                config.given(
+                    spec.commandLine(),
+                    console.view(),
+                    Stream.concat(brokers(directories).stream(), brokers(beside).stream())
+                        .toList()),
                 spec.commandLine(),
                 redact.redacts(),
                 console::complain),
@@ -231,9 +235,11 @@ public final class StartCommand extends ConsoleCommand {
         form.write(
             console,
             json -> JsonDocument.write(StartJson.of(shown, tool), console.brokerNames(), json),
-            text ->
-                new StartRenderer(form.paint(console), console.printable(), detail)
-                    .render(shown, text));
+            FormOptions.endingWithVerdict(
+                console,
+                text ->
+                    new StartRenderer(form.paint(console), console.printable(), detail)
+                        .render(shown, text)));
     isWritten &=
         monitoring.write(console, () -> RunSummary.of(report), ExitStatus.of(report).code());
     return ExitStatus.of(report).and(isWritten ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();

@@ -300,13 +300,15 @@ public final class TxnsCommand extends ConsoleCommand {
             json ->
                 JsonDocument.write(
                     SurveyJson.of(result, tool(redaction)), console.brokerNames(), json),
-            text ->
-                new SurveyRenderer(
-                        output.paint(console),
-                        console.printable(),
-                        detail,
-                        listed(detail, SURVEYED_ON_SCREEN))
-                    .render(result, filter(), text));
+            FormOptions.endingWithVerdict(
+                console,
+                text ->
+                    new SurveyRenderer(
+                            output.paint(console),
+                            console.printable(),
+                            detail,
+                            listed(detail, SURVEYED_ON_SCREEN))
+                        .render(result, filter(), text)));
     return (written ? status : ExitStatus.NOT_DONE).code();
   }
 

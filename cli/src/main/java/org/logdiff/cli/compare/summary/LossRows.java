@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.assess.ExtraValues;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.text.KeyLine;
@@ -79,7 +80,7 @@ public record LossRows(List<OfReplica> lists, Optional<String> rest, boolean hid
                   placed.partition(),
                   finding.replica(),
                   finding.kind(),
-                  placed.isOnlyProbable(),
+                  ExtraValues.isInDoubt(finding),
                   Symptom.stuckAt(finding).isPresent(),
                   MissedKinds.choice(finding).isPresent()),
               any -> new ArrayList<>())

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.ExtraValues;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
@@ -35,7 +36,7 @@ public final class LossWords {
 
   /** The same for all losses of one list, as in {@code Missing on broker 2}. */
   String heading() {
-    boolean isProbable = loss.first().isOnlyProbable();
+    boolean isProbable = isProbable();
     return isBehind()
         ? (isProbable ? "Probably needed by " : "Still needed by ") + loss.replica()
         : (isProbable ? "Probably missing on " : "Missing on ") + loss.replica();
@@ -48,7 +49,10 @@ public final class LossWords {
 
   /** Sentences. */
   String effect() {
-    return Phrases.capital(loss.kind().isMarker() ? effectOfMarker() : effectOfTombstone());
+    String effect = loss.kind().isMarker() ? effectOfMarker() : effectOfTombstone();
+    return isProbable()
+        ? "If so, " + Character.toLowerCase(effect.charAt(0)) + effect.substring(1)
+        : Phrases.capital(effect);
   }
 
   /** The transactional id and the keys of a marker, as sentences for its proof. */
@@ -62,6 +66,10 @@ public final class LossWords {
   /** Whether {@code --show-keys} would show more. */
   boolean hidesKeys() {
     return lostKeys.examples().stream().anyMatch(key -> keys.hides(key.bytes()));
+  }
+
+  private boolean isProbable() {
+    return ExtraValues.isInDoubt(loss.first().finding());
   }
 
   private boolean isBehind() {

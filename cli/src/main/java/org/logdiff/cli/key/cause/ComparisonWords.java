@@ -15,7 +15,6 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.output.json.Names;
-import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.format.privacy.Shown;
 
@@ -103,15 +102,8 @@ public final class ComparisonWords {
       answer.advise(
           "See what each broker's cleaner has done with the key: logdiff clean DIR... -p "
               + Shown.partition(history.partition())
-              + " --key "
-              + keyArgument(history));
+              + " --key KEY");
     }
-  }
-
-  /** The answer may be passed on, so it has only the key's hash. clean takes no redacted hash. */
-  private static String keyArgument(KeyHistory history) {
-    KeyDisclosure hidden = KeyDisclosure.of(false);
-    return hidden.salt().isPresent() ? "KEY" : hidden.shortDigest(history.key());
   }
 
   /** The sentence of an example has the offsets of another key. */

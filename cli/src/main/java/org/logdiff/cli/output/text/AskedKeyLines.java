@@ -1,7 +1,10 @@
 package org.logdiff.cli.output.text;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.report.Words;
@@ -26,15 +29,22 @@ public final class AskedKeyLines {
     if (keys == null) {
       return Optional.of("logdiff compare -k names the keys.");
     }
+    Map<String, List<String>> byTopic =
+        asked.stream()
+            .collect(
+                Collectors.groupingBy(
+                    key -> key.partition().topic(),
+                    TreeMap::new,
+                    Collectors.mapping(this::name, Collectors.toList())));
     boolean isHidden = asked.stream().anyMatch(key -> keys.hides(key.example().key().bytes()));
     return Optional.of(
-        Words.and(asked.stream().map(this::name).toList())
+        byTopic.entrySet().stream()
+                .map(each -> Words.and(each.getValue()) + " in topic " + each.getKey())
+                .collect(Collectors.joining("; "))
             + (isHidden ? " (-k shows the " + (asked.size() == 1 ? "key)" : "keys)") : ""));
   }
 
   private String name(AskedKeys.Key key) {
-    return key.partition().topic()
-        + " "
-        + keys.inShort(key.partition().partition(), key.example().key(), List.of());
+    return keys.inShort(key.partition().partition(), key.example().key(), List.of());
   }
 }

@@ -24,10 +24,10 @@ sealed interface Cause permits MissedRecords, ValuesOnlyOnSome, FindingsOfKind {
 
   Urgency urgency();
 
-/** The gravest tombstones or markers among the findings that one broker has missed. */
-default Optional<MissedRecords> missed() {
- return Optional.empty();
-}
+  /** The gravest tombstones or markers among the findings that one broker has missed. */
+  default Optional<MissedRecords> missed() {
+    return Optional.empty();
+  }
 
   /**
    * Orders causes, within a run and across the clusters of a fleet. A lower number is graver. The

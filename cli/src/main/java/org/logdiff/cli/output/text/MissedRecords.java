@@ -95,11 +95,11 @@ final class MissedRecords implements Cause {
   }
 
   @Override
-public Optional<MissedRecords> missed() {
- return Optional.of(this);
-}
+  public Optional<MissedRecords> missed() {
+    return Optional.of(this);
+  }
 
-@Override
+  @Override
   public Urgency urgency() {
     if (meaning != KindMeaning.MISSED) {
       return meaning == KindMeaning.AT_RISK ? Urgency.WARNING : Urgency.DIVERGES_ON_RETURN;
@@ -175,10 +175,10 @@ public Optional<MissedRecords> missed() {
           broker
               + " is probably wrong"
               + (gravest.isOnLeader()
-                  ? ", and is the leader: " + symptom.words()
+                  ? ", and is the leader. If it is wrong, " + symptom.words()
                   : isLeaderKnown(gravest)
-                      ? ". If it becomes the leader, " + symptom.future()
-                      : ". If it is the leader, " + symptom.words())
+                      ? ". If it is wrong and becomes the leader, " + symptom.future()
+                      : ". If it is wrong and the leader, " + symptom.words())
               + ".");
     }
     if (gravest.isOnLeader()) {

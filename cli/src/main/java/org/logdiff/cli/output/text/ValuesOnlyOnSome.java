@@ -101,21 +101,21 @@ final class ValuesOnlyOnSome implements Cause {
   }
 
   @Override
-public Optional<MissedRecords> missed() {
- return missed;
-}
+  public Optional<MissedRecords> missed() {
+    return missed;
+  }
 
-@Override
+  @Override
   public Urgency urgency() {
     return missed.map(MissedRecords::urgency).orElse(Urgency.LEAVES_VERDICT_OPEN);
   }
 
   @Override
-public int gravity() {
- return missed.map(MissedRecords::gravity).orElseGet(Cause.super::gravity);
-}
+  public int gravity() {
+    return missed.map(MissedRecords::gravity).orElseGet(Cause.super::gravity);
+  }
 
-@Override
+  @Override
   public Optional<String> consequence() {
     return missed.isPresent()
         ? missed.get().consequence()
