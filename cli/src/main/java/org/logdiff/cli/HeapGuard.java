@@ -17,8 +17,10 @@ final class HeapGuard {
   /** One collection of a large heap can take seconds. */
   private static final int INTERVALS = 5;
 
-  private static final double MOST_COLLECTING = 0.9;
-  private static final double FULL = 0.8;
+  /** A full heap stays between this share and nine tenths for long before it fails. */
+  private static final double MOST_COLLECTING = 0.75;
+
+  private static final double FULL = 0.85;
 
   private final Deque<Reading> readings = new ArrayDeque<>();
 

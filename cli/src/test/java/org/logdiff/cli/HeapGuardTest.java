@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class HeapGuardTest {
   @Test
   void aFullHeapThatIsOnlyCollectedIsExhaustedWithinSeconds() {
-    assertEquals(5, firstExhaustedSecond(950, 0.97));
+    assertEquals(5, firstExhaustedSecond(800, 0.97));
   }
 
   @Test
