@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.replica.finding.Fingerprint;
 import org.logdiff.analysis.report.Finding;
@@ -215,9 +217,12 @@ public final class FurtherKeys {
     return this == other
         || (other instanceof FurtherKeys that
             && members.size() == that.members.size()
-            && LazyList.map(members, Member::valueOffset)
-                .equals(LazyList.map(that.members, Member::valueOffset))
-            && LazyList.map(members, Member::key).equals(LazyList.map(that.members, Member::key)));
+            && IntStream.range(0, members.size())
+                .allMatch(i -> isSameValue(members.get(i), that.members.get(i))));
+  }
+
+  private static boolean isSameValue(Member one, Member other) {
+    return one.valueOffset == other.valueOffset && Objects.equals(one.key, other.key);
   }
 
   @Override

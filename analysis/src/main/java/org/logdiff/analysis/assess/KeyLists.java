@@ -1,5 +1,6 @@
 package org.logdiff.analysis.assess;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,9 +59,13 @@ public final class KeyLists {
     if (earlier.isEmpty()) {
       return findings;
     }
+    Map<String, Finding> byFingerprint = new HashMap<>();
+    earlier.forEach(each -> byFingerprint.put(each.fingerprint(), each));
     List<Map.Entry<Finding, String>> all =
         FurtherKeys.each(
-            findings,
+            findings.stream()
+                .filter(each -> !hasSameKeys(each, byFingerprint.get(each.fingerprint())))
+                .toList(),
             each -> Map.entry(each, each.fingerprint()),
             (example, member) -> Map.entry(example, member.fingerprint().get()));
     Set<String> examples =
@@ -72,5 +77,17 @@ public final class KeyLists {
             .map(each -> each.getKey().fingerprint())
             .collect(Collectors.toSet());
     return findings.stream().filter(each -> examples.contains(each.fingerprint())).toList();
+  }
+
+  /**
+   * The fingerprint of a further key differs from that of its example only by the key and the
+   * value's offset, and to compare those is far cheaper than to compute the fingerprints.
+   *
+   * @param earlier with the same fingerprint; null if there is none
+   */
+  private static boolean hasSameKeys(Finding finding, Finding earlier) {
+    return earlier != null
+        && finding.key() != null
+        && finding.detail().further().equals(earlier.detail().further());
   }
 }
