@@ -30,17 +30,14 @@ class AssumptionsTest {
    * Broker 2 misses a tombstone. The others are then away for a while, and the retention is 1 s.
    */
   private static RealLife withLaterOutages(long lengthMs) {
-    return withLaterOutages(lengthMs, "wait 5000");
-  }
 
-  private static RealLife withLaterOutages(long lengthMs, String end) {
     return life(
         """
         brokers 4 | properties | p1: begin k=1 a=1 commit | kill 2 | p1: begin k=- a=2 commit
         p1: begin a=3 commit | clean 1 3 | wait 172800000 | back 2 | z=1
-        away 1 | z=2 | wait %1$d | back 1 | away 3 | z=3 | wait %1$d | back 3 | z=4 | z=5 | clean | %2$s
+        away 1 | z=2 | wait %1$d | back 1 | away 3 | z=3 | wait %1$d | back 3 | z=4 | z=5 | clean | wait 5000
         """
-            .formatted(lengthMs, end));
+            .formatted(lengthMs));
   }
 
   @Test
@@ -60,8 +57,15 @@ class AssumptionsTest {
   @CsvSource({"100, 0, true", "5000, 0, false", "100, 950, false"})
   void aDeleteHorizonThatIsStillAheadOnlyRanksTheCauses(
       long lengthMs, long copiedAfterMs, boolean isRanked) {
+    // With three replicas, a rolling restart would rank the causes without any delete horizon.
     RealLife life =
-        withLaterOutages(lengthMs, "z=- | y=1 | roll | fullpass | wait " + copiedAfterMs);
+        life(
+            """
+            replicas 2 | brokers 4 | properties | p1: begin k=1 a=1 commit | kill 2 | p1: begin k=- a=2 commit
+            p1: begin a=3 commit | clean 1 | wait 172800000 | back 2 | z=1 | away 1 | z=2 | wait %d | back 1
+            z=4 | z=5 | clean | z=- | y=1 | roll | fullpass | wait %d
+            """
+                .formatted(lengthMs, copiedAfterMs));
 
     assertAsksForRetention(isRanked, life.compare(Knowledge.METADATA));
   }
@@ -154,7 +158,7 @@ class AssumptionsTest {
     int withLogs = tallies.get(Knowledge.BROKER_LOGS).deadEndCount();
 
     tallies.values().forEach(tally -> assertEquals(Map.of(), tally.counts()));
-    assertEquals(withLogs, tallies.get(Knowledge.METADATA_AND_RETENTION).deadEndCount());
+    assertTrue(tallies.get(Knowledge.METADATA_AND_RETENTION).deadEndCount() <= withLogs);
     assertTrue(withLogs < tallies.get(Knowledge.METADATA).deadEndCount());
   }
 

@@ -931,7 +931,9 @@ class WrittenHistoriesTest {
   /** Had 8 been committed, 1 would have lost a value for no reason, which weighs more. */
   @Test
   void f_whatNoCleanerDoesWeighsMoreThanWhatIsStillToGoWrong() {
+    // One truncation on kafka3 would explain as much as two missed tombstones.
     finds(
+        new OperatorStatement(true, Optional.empty()),
         """
         replicas 3 | p2: begin | p2: [k2=v6 k4=- k4=v8] | cut 1 | p2: commit | p3: begin | k4=v13
         cut 2 | [k4=-]snappy | p1: abort | p3: abort | roll 3 | pass 3 | wait 1000 | fullpass 3
