@@ -19,6 +19,7 @@
         <!-- One for each kind of loss, and those of the manual's examples (ShippedSamplesTest). -->
         <include>samples/captured/behind/**</include>
         <include>samples/captured/healthy-after-outage/**</include>
+        <include>samples/captured/last-surviving-marker/**</include>
         <include>samples/captured/lost-abort-marker-librdkafka/**</include>
         <include>samples/captured/lost-abort-marker-tv2-killed/**</include>
         <include>samples/captured/lost-commit-marker-gravestone-tv2-killed/**</include>

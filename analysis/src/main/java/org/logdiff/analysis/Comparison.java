@@ -11,6 +11,7 @@ import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.compare.job.ComparisonInParts;
 import org.logdiff.analysis.compare.job.Sequel;
+import org.logdiff.analysis.compare.job.StagedComparison;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.Result;
@@ -176,6 +177,16 @@ public final class Comparison {
     ClusterComparison.Outcomes outcomes =
         cluster.compare(cluster.partitions(), progress, chunkBytes, sequel);
     return resultOf(reportOf(cluster.failures(), cluster.notes(), outcomes, uncompared), outcomes);
+  }
+
+  /**
+   * Runs the first stage of a comparison whose verdict does not wait for each lost key's finding.
+   */
+  @Internal
+  @SuppressWarnings("exports")
+  public static StagedComparison inStages(
+      EvidenceView view, ComparisonRequest request, Progress progress) {
+    return ComparisonStages.begin(view, request, progress);
   }
 
   /** Tells the progress how much there is to read in some partitions. */

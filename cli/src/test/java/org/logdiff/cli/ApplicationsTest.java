@@ -101,9 +101,9 @@ class ApplicationsTest {
     String screen = run(TestConsole.screen(), cluster, STATEMENTS);
     assertHas(
         screen.replaceAll("\\s+", " "),
-        "wrong lacks partitions effect",
+        "wrong replica missing records partitions effect on consumers",
         "was out of the ISR from 20",
-        "Hit most, of 6 topics: b (6 findings)",
+        "6 topics are affected, most of all b (6 missing)",
         "gets no committed offset for foo-0");
     assertFalse(screen.contains("To mute"), screen);
   }

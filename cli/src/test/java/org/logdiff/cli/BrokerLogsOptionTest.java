@@ -302,7 +302,7 @@ class BrokerLogsOptionTest {
     String text = run(1);
     assertTrue(
         text.matches(
-            "(?s).*depends on it\\.\\s+The brokers' server.log and state-change.log can tell: add --broker-logs PATH\\. Logs seem to lie in \\S*3\\.9\\.1/logs\\..*"),
+            "(?s).*depends on it\\.\\s+The brokers' server.log and state-change.log can tell, if they reach back to each broker's last start before 20.*: add --broker-logs PATH\\. There seem to be such logs in \\S*3\\.9\\.1/logs\\..*"),
         text);
   }
 

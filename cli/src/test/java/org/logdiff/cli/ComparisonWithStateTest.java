@@ -69,7 +69,11 @@ class ComparisonWithStateTest {
     expect(3, cluster.watch(), "no run has compared");
 
     Run found =
-        expect(1, cluster.compare("--budget=4000"), "Broker 2 is wrong", "keeps the value at 1");
+        expect(
+            1,
+            cluster.compare("--budget=4000"),
+            "Broker 2 is wrong",
+            "the deleted value (offset 1)");
     assertEquals(List.of("orders-4"), compared(found));
     assertFalse(Files.readString(cluster.state).contains("secret"));
     expect(1, cluster.watch(), "no comparison has proven a repair");

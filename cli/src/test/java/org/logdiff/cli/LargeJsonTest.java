@@ -1,5 +1,6 @@
 package org.logdiff.cli;
 
+import org.logdiff.analysis.Comparison;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.StagedComparison;
+import org.logdiff.analysis.compare.job.StagedComparison;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.generate.GenerateReplicas;
@@ -110,7 +111,7 @@ class LargeJsonTest {
     ComparisonRequest request =
         new ComparisonRequest(List.of(List.of(cluster)), List.of(), List.of(), 1, 64 << 20, 1000);
     try (EvidenceView view = new EvidenceView()) {
-      StagedComparison staged = StagedComparison.begin(view, request, Progress.NONE);
+      StagedComparison staged = Comparison.inStages(view, request, Progress.NONE);
       assertTrue(FurtherKeys.lackFindings(staged.first().report().partitions().get(1).findings()));
       assertFalse(
           FurtherKeys.lackFindings(

@@ -514,7 +514,7 @@ class LauncherIT {
   private static void assertFindsTheLoss(Outcome outcome) {
     assertEquals("", outcome.err());
     assertEquals(1, outcome.status());
-    assertTrue(outcome.out().contains("keeps the value at 1"), outcome.out());
+    assertTrue(outcome.out().contains("the deleted value (offset 1)"), outcome.out());
   }
 
   @Test

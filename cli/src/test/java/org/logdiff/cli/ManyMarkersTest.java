@@ -139,7 +139,7 @@ class ManyMarkersTest {
         List.of(
             markers + " ABORT markers",
             markers + " producers",
-            "and " + (markers * KEYS_EACH - 2) + " more.")) {
+            "wrote " + markers * KEYS_EACH + " keys")) {
       assertTrue(text.contains(words), text);
     }
   }

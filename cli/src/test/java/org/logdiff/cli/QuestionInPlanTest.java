@@ -31,16 +31,27 @@ class QuestionInPlanTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"compare", "risk", "start"})
-  void thePlanEndsWithACommandThatDecides(String command) throws IOException {
+  void thePlanAsksAboutKeysOrElseHasACommandThatDecides(String command) throws IOException {
     copy(VANISHED_ABORT);
-    List<JsonNode> asking = actions(run(command, "--json", "-"));
-    assertEquals("decide", asking.get(asking.size() - 1).at("/type").asText());
-    assertTrue(asking.stream().noneMatch(each -> each.at("/effect").asText().equals("destroys")));
+    String json = run(command, "--json", "-");
+    List<JsonNode> asking = actions(json);
+    int question = types(asking).indexOf("ask-about-keys");
+    JsonNode aboutThePast =
+        new ObjectMapper()
+            .readTree(json).at("/plan/steps").findValues("alternatives").stream()
+                .map(each -> each.path(0))
+                .filter(each -> each.at("/type").asText().equals("decide"))
+                .findFirst()
+                .orElseThrow();
+
+    assertEquals(1, asking.get(question).at("/targets/0/keys").size());
+    assertTrue(
+        asking.subList(0, question).stream()
+            .noneMatch(each -> each.at("/effect").asText().equals("destroys")));
     assertTrue(types(asking).stream().noneMatch(type -> type.startsWith("choose-")));
 
     List<String> printed = new ArrayList<>();
-    asking
-        .get(asking.size() - 1)
+    aboutThePast
         .findValue("instructions")
         .findValues("commands")
         .forEach(all -> all.forEach(each -> printed.add(each.asText())));
@@ -48,7 +59,7 @@ class QuestionInPlanTest {
     assertTrue(last.startsWith("logdiff " + command) && last.endsWith(" --away BROKERS"), last);
     List<String> answer = List.of(last.replace("BROKERS", "2").split(" "));
     List<JsonNode> answered = actions(run(answer.subList(1, answer.size())));
-    assertFalse(types(answered).contains("decide"));
+    assertFalse(types(answered).contains("decide") || types(answered).contains("ask-about-keys"));
     assertEquals(
         List.of("kafka2"),
         answered.stream()
@@ -72,11 +83,26 @@ class QuestionInPlanTest {
   }
 
   @Test
-  void theScreenHasTheCommand() throws IOException {
+  void theScreenLeadsWithTheDifferenceAndAsksNothingAboutThePast() throws IOException {
     copy(VANISHED_ABORT);
-    String screen = run("compare");
+    String screen = run("compare", "-k");
+
     assertTrue(
-        screen.contains("logdiff compare " + String.join(" ", brokers) + " --away BROKERS"),
+        screen.matches(
+            "(?s).*1 key has a value only on .*should exist today:\\s+\"[a-z]+\" in topic foo.*"),
+        screen);
+    assertFalse(
+        screen.contains("--away") || screen.contains("--broker-logs") || screen.contains("correct"),
+        screen);
+    assertFalse(run("compare").contains("\" in topic foo"));
+  }
+
+  @Test
+  void thePlanHasTheCommandForThePast() throws IOException {
+    copy(VANISHED_ABORT);
+    String screen = run("compare", "--plan");
+    assertTrue(
+        screen.contains("logdiff compare " + String.join(" ", brokers) + " --plan --away BROKERS"),
         screen);
     assertTrue(screen.contains("--cannot-answer"), screen);
   }
@@ -84,7 +110,7 @@ class QuestionInPlanTest {
   @Test
   void answersWithOppositeResultsAreBothShownAndNeitherIsRecommended() throws IOException {
     copy(VANISHED_ABORT);
-    String screen = run("compare").replaceAll(" \\(kafka\\d\\)", "");
+    String screen = run("compare", "--plan").replaceAll(" \\(kafka\\d\\)", "");
     assertTrue(screen.contains("If the answers name just broker 2: broker 2 is wrong."), screen);
     assertTrue(
         screen.contains(
@@ -129,8 +155,8 @@ class QuestionInPlanTest {
   @Test
   void anAnswerThatTheFilesContradictIsReplaced() throws IOException {
     copy(VANISHED_ABORT);
-    String screen = run("compare", "--away=1");
-    assertTrue(screen.contains(brokers.get(2) + " --away BROKERS"), screen);
+    String screen = run("compare", "--away=1", "--plan");
+    assertTrue(screen.contains(brokers.get(2) + " --plan --away BROKERS"), screen);
     assertTrue(
         screen.contains(
             "contradict it: if it were true, nothing could explain why the replicas differ."),
@@ -171,7 +197,10 @@ class QuestionInPlanTest {
     }
     List<String> asking = types(actions(run("start", "--json", "-")));
     assertTrue(asking.contains("save-discarded-directories"), asking::toString);
-    assertFalse(asking.contains("recreate-topics"), asking::toString);
+    assertTrue(
+        asking.contains("ask-about-keys")
+            && asking.indexOf("ask-about-keys") < asking.indexOf("recreate-topics"),
+        asking::toString);
     List<String> answered = types(actions(run("start", "--away", "2", "--json", "-")));
     assertTrue(answered.contains("recreate-topics"), answered::toString);
   }

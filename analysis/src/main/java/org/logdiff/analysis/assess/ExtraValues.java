@@ -97,6 +97,7 @@ public record ExtraValues(
             .noneMatch(
                 each ->
                     each.mayBeOfIncompleteCopy()
+                        || each.detail().has(Detail.Fact.NO_CAUSE_FITS)
                         || KindTable.of(each).divergence() != Divergence.NONE);
   }
 

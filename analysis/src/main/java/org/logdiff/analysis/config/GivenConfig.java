@@ -1,5 +1,6 @@
 package org.logdiff.analysis.config;
 
+import org.logdiff.analysis.replica.intake.ForeignDescription;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;

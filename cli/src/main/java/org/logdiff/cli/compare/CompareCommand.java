@@ -17,7 +17,7 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.HeldReplicas;
 import org.logdiff.analysis.Progress;
-import org.logdiff.analysis.StagedComparison;
+import org.logdiff.analysis.compare.job.StagedComparison;
 import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.plan.Results;
@@ -307,7 +307,7 @@ public final class CompareCommand extends ConsoleCommand {
     return withProgress(
         progress ->
             isStaged && output.wantsJson() && !showsAll
-                ? StagedComparison.begin(console.view(), request, progress)
+                ? Comparison.inStages(console.view(), request, progress)
                 : new StagedComparison(comparison.apply(request, progress), Optional.empty()));
   }
 

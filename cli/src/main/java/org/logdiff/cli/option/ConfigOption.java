@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.logdiff.analysis.config.ForeignDescription;
+import org.logdiff.analysis.replica.intake.ForeignDescription;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.InvalidConfigException;
 import org.logdiff.analysis.replica.identity.IdentitiesOnDisk;

@@ -232,11 +232,17 @@ final class MarkerKinds {
     if (coordinator.mayBeElsewhere(producerId)) {
       missing.add("all brokers' __transaction_state-*");
     }
-    if (siblings.mayBeElsewhere(producerId)) {
+    // A fetch keeps only a part of the cluster at a time, so it cannot tell which partitions it
+    // lacks.
+    boolean isFetched = context.replicas().stream().anyMatch(each -> each.fetched().isPresent());
+    if (!isFetched && siblings.mayBeElsewhere(producerId)) {
       missing.add(
           "any other partitions that producer "
               + producerId
               + " writes to, including __consumer_offsets-*");
+    }
+    if (missing.isEmpty() && isFetched) {
+      return "the fetched logs no longer show which it was";
     }
     return missing.isEmpty()
         ? "the given files, with __transaction_state-* and the other partitions, no longer show which it was"

@@ -40,20 +40,6 @@ import org.logdiff.cli.output.text.Wrapping;
  * of the resources beside this class, which says what rows it takes.
  */
 public final class PlanScript {
-  private static final List<String> VARIABLES =
-      List.of(
-          "",
-          "Settings, as environment variables:",
-          "    BACKUP_DIR        where the backups go; they need space for all replicas (default: beside FILE)",
-          "    STATE_DIR         default: a directory for the cluster in ~/.local/state/logdiff",
-          "    WAIT_SECONDS      how long to wait for a replica to catch up (default: 3600)",
-          "    READ_TIMEOUT_MS   how long a consumer waits for a record (default: 15000)",
-          "    LOGDIFF           the logdiff program, or none to run its steps yourself",
-          "    FETCH_OPTIONS     more options for logdiff, such as --class-path for a login plug-in",
-          "    LOGDIFF_STATE     the state file that the last comparison updates, or none",
-          "    BROKER_LOG_DIRS   the log dirs of a stopped broker on this host, joined by commas",
-          "    TOPIC_NAMESPACE   under Strimzi, the namespace of the KafkaTopic resources",
-          "");
 
   private final ToolJson tool;
   private final RunJson run;
@@ -108,7 +94,7 @@ public final class PlanScript {
             ""));
     script.comment(
         "It needs Kafka's tools 3.2 or later on the PATH, and runs logdiff if that is there too. It checks its ACLs first and the cluster before each step, and stops with status 1 if something is not as the step needs it. It shows what it can neither do nor see, and asks you to confirm. After a stop or an interruption, run it again. All scripts for one cluster keep their progress and the cluster's earlier state in STATE_DIR.");
-    script.comment(VARIABLES);
+    script.comment(ScriptText.resource("plan-variables.txt").lines().toList());
     script.comment(
         "The function \"steps\" below has the partitions, brokers and keys of each step. Read as far as the line \""
             + ScriptText.COMMON_PART

@@ -171,16 +171,21 @@ final class ScriptText {
     line("}");
   }
 
+  /** The text of a resource beside this class. */
+  static String resource(String name) throws IOException {
+    try (InputStream in = ScriptText.class.getResourceAsStream(name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
   /** Nothing runs before the last line, so a script that was cut short does nothing. */
   void end(String... resources) throws IOException {
     line("");
     line("# ==== " + COMMON_PART);
     for (String name : resources) {
-      try (InputStream in = ScriptText.class.getResourceAsStream(name)) {
-        String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        // The first line is for shellcheck, where it is given the resource alone.
-        out.append(text.substring(text.indexOf('\n')));
-      }
+      String text = resource(name);
+      // The first line is for shellcheck, where it is given the resource alone.
+      out.append(text.substring(text.indexOf('\n')));
     }
     line("");
     line("main \"$@\"");

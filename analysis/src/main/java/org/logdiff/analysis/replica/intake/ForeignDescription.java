@@ -1,8 +1,7 @@
-package org.logdiff.analysis.config;
+package org.logdiff.analysis.replica.intake;
 
 import java.io.Serializable;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.format.Internal;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -14,7 +13,6 @@ import org.logdiff.format.privacy.Shown;
  * @param found what the replicas have in its place: an id, a broker or a partition's number
  * @param isWholeText whether nothing of the text is used, because none of its topics fits
  */
-@Internal
 public record ForeignDescription(
     int text, Sign sign, String topic, String described, String found, boolean isWholeText)
     implements Serializable {
@@ -27,12 +25,12 @@ public record ForeignDescription(
     PARTITION_COUNT
   }
 
-  ForeignDescription forWholeText() {
+  public ForeignDescription forWholeText() {
     return new ForeignDescription(text, sign, topic, described, found, true);
   }
 
   /** Whether an id differs. The other signs can also be left by a reassignment or by time. */
-  boolean hasOtherId() {
+  public boolean hasOtherId() {
     return sign == Sign.CLUSTER_ID || sign == Sign.TOPIC_ID;
   }
 
