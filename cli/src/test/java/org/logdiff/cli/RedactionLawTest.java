@@ -90,7 +90,7 @@ class RedactionLawTest {
   private static final String KEY = "key K 0 1 2 --verbose --json FILE";
 
   private static final Pattern HASH_OR_TIME =
-      Pattern.compile("\\b[0-9a-f]{8,}\\b(\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+");
+      Pattern.compile("\\b[0-9a-f]{8,}\\b(\\.\\d+)?|\\d{4}-\\d\\d-\\d\\d(</span>)?[T ][\\d:.]+");
 
   private enum Mishap {
     NONE,

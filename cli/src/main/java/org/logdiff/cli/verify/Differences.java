@@ -157,6 +157,9 @@ final class Differences {
       if (isOfThisBuild) { // a report of an earlier build lacks the later fields
         now.fieldNames().forEachRemaining(fields::add);
       }
+      if (!isOfThisBuild && isAmongTheCandidates(value.path("offset"), now)) {
+        fields.removeAll(List.of("offset", "candidateOffsets"));
+      }
       fields.forEach(field -> compare(path + "/" + field, then.member(field), now.path(field)));
     } else if (value.isArray() && now.isArray()) {
       if (IDENTIFIERS.containsKey(path)) {
@@ -170,6 +173,19 @@ final class Differences {
             && (isOfThisBuild || !now.isMissingNode() || JUDGEMENT.contains(path))) {
       found.add(new Problem(then.pointer(), contrast(value, now)));
     }
+  }
+
+  /** Another build may have named the likeliest offset of a loss where this one gives a range. */
+  private static boolean isAmongTheCandidates(JsonNode offset, JsonNode finding) {
+    return offset.isNumber()
+        && finding.path("offset").isNull()
+        && finding
+            .path("candidateOffsets")
+            .valueStream()
+            .anyMatch(
+                range ->
+                    range.path(0).asLong() <= offset.asLong()
+                        && offset.asLong() <= range.path(1).asLong());
   }
 
   private void compareInOrder(String path, Place then, JsonNode now) {

@@ -289,10 +289,11 @@ class BrowsingTest {
 
   @Test
   void theBytesOfALossAreThoseOfTheRecordThatItsFindingCites() {
-    String shown = out("lost-tombstone", "finding 1 > /dev/null; hex");
-    assertTrue(shown.contains("cites offset 1: the value that should be deleted."), shown);
+    String shown = out("lost-group-offsets", "finding 2 > /dev/null; hex");
+    assertTrue(shown.contains("cites offset 0: the value that should be deleted."), shown);
     assertTrue(shown.contains("baseOffset"), shown);
-    assertFalse(out("lost-tombstone", "finding 1 > /dev/null; hex 3").contains("baseOffset"));
+    assertFalse(
+        out("lost-group-offsets", "finding 2 > /dev/null; hex 2").contains("baseOffset"));
   }
 
   @Test

@@ -69,12 +69,10 @@ public final class LossTable {
     }
     table.render(page, 2);
     page.blank();
-    page.paragraph(2, outages());
-    page.paragraph(2, topics());
     MissedRecords all = new MissedRecords(findings);
     page.paragraph(
         2,
-        (all.whoIsCorrect()
+        (outages() + " " + topics() + " " + all.whoIsCorrect()
                 + all.leadersAsOfMs()
                     .map(ms -> " The evidence is from " + Times.readable(ms) + ".")
                     .orElse(""))
