@@ -1,14 +1,14 @@
 package org.logdiff.analysis.config;
 
-import org.logdiff.analysis.replica.intake.ForeignDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.logdiff.analysis.replica.intake.ForeignDescription.Sign;
 import org.logdiff.analysis.replica.identity.ReplicaIdentities;
+import org.logdiff.analysis.replica.intake.ForeignDescription;
+import org.logdiff.analysis.replica.intake.ForeignDescription.Sign;
 import org.logdiff.format.KafkaUuid;
 
 /**

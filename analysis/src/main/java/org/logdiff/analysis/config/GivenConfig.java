@@ -1,6 +1,5 @@
 package org.logdiff.analysis.config;
 
-import org.logdiff.analysis.replica.intake.ForeignDescription;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +24,7 @@ import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.fetched.ObservedHistory;
 import org.logdiff.analysis.replica.identity.ReplicaIdentities;
+import org.logdiff.analysis.replica.intake.ForeignDescription;
 import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.analysis.witness.TopicConfigSynonyms;
 import org.logdiff.format.Internal;

@@ -23,13 +23,18 @@ record OutlookJson(
     Long markerBeforeOffset,
     boolean abandoned,
     List<MissingStateJson> missingState,
-    List<PendingOffsetsJson> pendingOffsets, List<ShortIsrJson> shortIsrs) {
+    List<PendingOffsetsJson> pendingOffsets,
+    List<ShortIsrJson> shortIsrs) {
 
   record MissingStateJson(String why, List<Integer> partitions) {}
 
   record PendingOffsetsJson(String group, List<String> partitions) {}
 
-  record ShortIsrJson(Integer statePartition, List<Integer> isr, List<Integer> outOfIsr, Integer minInsyncReplicas) {}
+  record ShortIsrJson(
+      Integer statePartition,
+      List<Integer> isr,
+      List<Integer> outOfIsr,
+      Integer minInsyncReplicas) {}
 
   static OutlookJson of(Outlook outlook) {
     OpenData data = outlook.data();
@@ -54,6 +59,12 @@ record OutlookJson(
             .toList(),
         data.pendingOffsets().stream()
             .map(each -> new PendingOffsetsJson(each.group(), each.partitions()))
-            .toList(), outlook.shortIsrs().stream().map(each -> new ShortIsrJson(each.statePartition(), each.isr(), each.awaited(), each.minIsr())).toList());
+            .toList(),
+        outlook.shortIsrs().stream()
+            .map(
+                each ->
+                    new ShortIsrJson(
+                        each.statePartition(), each.isr(), each.awaited(), each.minIsr()))
+            .toList());
   }
 }

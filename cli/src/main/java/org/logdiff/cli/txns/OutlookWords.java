@@ -45,7 +45,9 @@ final class OutlookWords {
   /** Whether waiting helps, and why. */
   static String waiting(Outlook outlook) {
     return reason(outlook)
-        + (outlook.waitsForIsr() || outlook.shortIsrs().isEmpty() ? "" : " " + Phrases.capital(shortIsrs(outlook)) + ".")
+        + (outlook.waitsForIsr() || outlook.shortIsrs().isEmpty()
+            ? ""
+            : " " + Phrases.capital(shortIsrs(outlook)) + ".")
         + (outlook.abortsAtMs() == null || isOfThisOne(outlook)
             ? ""
             : " The same producer has a later transaction here, which times out at "
@@ -58,7 +60,8 @@ final class OutlookWords {
   private static boolean isOfThisOne(Outlook outlook) {
     return switch (outlook.reason()) {
       case RUNNING, NO_TIMEOUT, NO_COORDINATOR, EPOCH_EXHAUSTED, COORDINATOR_CHANGED -> true;
-      case COORDINATOR_LATE, COORDINATOR_OFFLINE, BELOW_MIN_ISR, MIN_ISR_UNKNOWN -> outlook.abortsAtMs() != null;
+      case COORDINATOR_LATE, COORDINATOR_OFFLINE, BELOW_MIN_ISR, MIN_ISR_UNKNOWN ->
+          outlook.abortsAtMs() != null;
       default -> false;
     };
   }
@@ -194,7 +197,8 @@ final class OutlookWords {
 
   private static String afterIsr(Outlook outlook) {
     return outlook.isMarkerPending()
-        ? "The coordinator writes the marker by itself as soon as enough replicas are in sync." + outcome(outlook)
+        ? "The coordinator writes the marker by itself as soon as enough replicas are in sync."
+            + outcome(outlook)
         : "The transaction can neither commit nor abort until enough replicas are in sync.";
   }
 

@@ -1,12 +1,12 @@
 package org.logdiff.cli.txns;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.Map;
-import java.util.HashMap;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.transaction.health.Abort;
@@ -100,7 +100,11 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
         !lost.isEmpty() || report.blocked().get(0).worst().isStuck() ? Style.BAD : Style.WARNING,
         lost
             + "Open transactions%s hold back the last stable offset in %d of %s. %s."
-                .formatted(of, held, examined + heldOn(report), Phrases.capital(String.join("; ", clauses))));
+                .formatted(
+                    of,
+                    held,
+                    examined + heldOn(report),
+                    Phrases.capital(String.join("; ", clauses))));
   }
 
   /** The blocked brokers, if they are the same in all blocked partitions. */
@@ -108,7 +112,9 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
     Map<String, Set<Broker>> byPartition = new HashMap<>();
     Set<Broker> others = new LinkedHashSet<>();
     for (BlockedPartition each : report.blocked()) {
-      byPartition.computeIfAbsent(each.partition(), any -> new LinkedHashSet<>()).addAll(each.heldOn());
+      byPartition
+          .computeIfAbsent(each.partition(), any -> new LinkedHashSet<>())
+          .addAll(each.heldOn());
       others.addAll(each.notHeldOn());
     }
     Set<Set<Broker>> different = Set.copyOf(byPartition.values());

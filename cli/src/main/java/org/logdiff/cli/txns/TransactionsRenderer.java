@@ -116,7 +116,9 @@ public final class TransactionsRenderer {
             stuck.get().data().firstOffset(),
             stuck.get().waiting() == Outlook.Waiting.OVERDUE
                 ? "is overdue"
-                : stuck.get().waitsForIsr() ? "cannot end until the ISR is restored" : "will not end by itself",
+                : stuck.get().waitsForIsr()
+                    ? "cannot end until the ISR is restored"
+                    : "will not end by itself",
             replica.name(),
             symptom.words());
   }

@@ -292,8 +292,7 @@ class BrowsingTest {
     String shown = out("lost-group-offsets", "finding 2 > /dev/null; hex");
     assertTrue(shown.contains("cites offset 0: the value that should be deleted."), shown);
     assertTrue(shown.contains("baseOffset"), shown);
-    assertFalse(
-        out("lost-group-offsets", "finding 2 > /dev/null; hex 2").contains("baseOffset"));
+    assertFalse(out("lost-group-offsets", "finding 2 > /dev/null; hex 2").contains("baseOffset"));
   }
 
   @Test

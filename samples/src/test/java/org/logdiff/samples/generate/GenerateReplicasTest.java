@@ -1,6 +1,5 @@
 package org.logdiff.samples.generate;
 
-import java.util.TreeMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.FileRecords;
@@ -69,15 +69,20 @@ class GenerateReplicasTest {
     GenerateReplicas.generate(options("a", Shape.BROKEN, "--partitions", "2", "--epochs", "40"));
     for (String partition : List.of("foo-0", "foo-1")) {
       List<String> lines =
-          Files.readAllLines(directory.resolve("a/kafka2/" + partition + "/leader-epoch-checkpoint"));
+          Files.readAllLines(
+              directory.resolve("a/kafka2/" + partition + "/leader-epoch-checkpoint"));
       assertEquals("40", lines.get(1));
       TreeMap<Long, Integer> epochs = new TreeMap<>();
-      lines.stream().skip(2).map(line -> line.split(" ")).forEach(each -> epochs.put(Long.valueOf(each[1]), Integer.valueOf(each[0])));
+      lines.stream()
+          .skip(2)
+          .map(line -> line.split(" "))
+          .forEach(each -> epochs.put(Long.valueOf(each[1]), Integer.valueOf(each[0])));
       assertEquals(40, epochs.size());
       for (Path log : logs(directory.resolve("a/kafka2"))) {
         try (FileRecords records = FileRecords.open(log.toFile(), false)) {
           for (RecordBatch batch : records.batches()) {
-            assertEquals(epochs.floorEntry(batch.baseOffset()).getValue(), batch.partitionLeaderEpoch());
+            assertEquals(
+                epochs.floorEntry(batch.baseOffset()).getValue(), batch.partitionLeaderEpoch());
           }
         }
       }

@@ -290,7 +290,8 @@ class TransactionSurveyTest {
       WrittenBroker blocked = committed.get().running().isr("foo", isr);
       assertOutlook(Reason.BELOW_MIN_ISR, restore, blocked);
       // An ISR from before the partition's last marker explains nothing.
-      assertEquals(Reason.COORDINATOR_LATE, survey(blocked.goesOn(HOUR)).blocked().get(0).worst().reason());
+      assertEquals(
+          Reason.COORDINATOR_LATE, survey(blocked.goesOn(HOUR)).blocked().get(0).worst().reason());
       assertOutlook(Reason.BELOW_MIN_ISR, restore, blocked.metadataEnds(2 * HOUR));
       assertFalse(hangsByCheck(blocked));
     }

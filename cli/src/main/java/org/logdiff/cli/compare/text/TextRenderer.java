@@ -116,20 +116,20 @@ public final class TextRenderer {
   }
 
   private static void losses(LossRows losses, Page page) throws IOException {
- for (LossRows.OfReplica list : losses.lists()) {
- page.blank();
- page.heading(2, Paint.Style.STRONG, list.heading());
- for (LossRows.Row row : list.rows()) {
- page.spaced(2, "- ", row.missing());
- page.spaced(4, "", row.effect());
-}
-}
- if (losses.rest().isPresent()) {
- page.paragraph(2, losses.rest().get());
-}
-}
+    for (LossRows.OfReplica list : losses.lists()) {
+      page.blank();
+      page.heading(2, Paint.Style.STRONG, list.heading());
+      for (LossRows.Row row : list.rows()) {
+        page.spaced(2, "- ", row.missing());
+        page.spaced(4, "", row.effect());
+      }
+    }
+    if (losses.rest().isPresent()) {
+      page.paragraph(2, losses.rest().get());
+    }
+  }
 
-private void healthy(List<PartitionSummary> partitions, PartitionText sections, Page page)
+  private void healthy(List<PartitionSummary> partitions, PartitionText sections, Page page)
       throws IOException {
     page.blank();
     if (showsAll || partitions.size() <= MOST_SHOWN) {

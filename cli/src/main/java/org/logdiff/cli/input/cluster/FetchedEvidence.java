@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.logdiff.analysis.Comparison;
@@ -40,7 +41,6 @@ import org.logdiff.live.Scope;
 import org.logdiff.live.ScratchSpace;
 import org.logdiff.live.StreamedComparison;
 import picocli.CommandLine;
-import java.util.Set;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -102,11 +102,12 @@ public final class FetchedEvidence implements AutoCloseable {
       EvidenceView view, PartitionSelection selection, List<List<Path>> beside) {
     GivenReplicas given = new GivenReplicas(view, beside);
     return new FetchPlan(
-        selection,
-        partition -> true,
-        (partition, node, leader) -> !given.has(node, partition),
-        false,
-        pace(view)).inCluster(given.clusterIds());
+            selection,
+            partition -> true,
+            (partition, node, leader) -> !given.has(node, partition),
+            false,
+            pace(view))
+        .inCluster(given.clusterIds());
   }
 
   /** The other replicas of the compacted partitions that stopped brokers have. */
@@ -123,11 +124,12 @@ public final class FetchedEvidence implements AutoCloseable {
       Predicate<TopicPartition> isWanted,
       GivenReplicas given) {
     return new FetchPlan(
-        selection,
-        isWanted,
-        (partition, node, leader) -> !given.has(node, partition),
-        options.wantsCoordinators(),
-        pace(view)).inCluster(given.clusterIds());
+            selection,
+            isWanted,
+            (partition, node, leader) -> !given.has(node, partition),
+            options.wantsCoordinators(),
+            pace(view))
+        .inCluster(given.clusterIds());
   }
 
   /**

@@ -245,8 +245,11 @@ public final class Causes {
   private Optional<String> doubt() {
     return Stream.of(
             openCause(),
-            assumption(Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, "a broker had no outage if its files show none"),
-            assumption(Fact.RETENTION_WAS_STATED, "delete.retention.ms was never lower than --config says"))
+            assumption(
+                Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, "a broker had no outage if its files show none"),
+            assumption(
+                Fact.RETENTION_WAS_STATED,
+                "delete.retention.ms was never lower than --config says"))
         .flatMap(Optional::stream)
         .reduce((first, second) -> first + "; " + second);
   }
@@ -259,12 +262,17 @@ public final class Causes {
                 .filter(Causes::isGrave)
                 .flatMap(cause -> cause.findings().stream())
                 .filter(placed -> placed.finding().detail().has(fact))
-                .filter(placed -> placed.assessment() != null && !placed.assessment().correct().isEmpty())
+                .filter(
+                    placed ->
+                        placed.assessment() != null && !placed.assessment().correct().isEmpty())
                 .toList());
     return where.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the answer" + (isInOnePartition() ? "" : " for " + Phrases.partitions(where)) + " assumes that " + words);
+            "the answer"
+                + (isInOnePartition() ? "" : " for " + Phrases.partitions(where))
+                + " assumes that "
+                + words);
   }
 
   private Optional<String> openCause() {

@@ -72,7 +72,11 @@ public final class LossTable {
     MissedRecords all = new MissedRecords(findings);
     page.paragraph(
         2,
-        (outages() + " " + topics() + " " + all.whoIsCorrect()
+        (outages()
+                + " "
+                + topics()
+                + " "
+                + all.whoIsCorrect()
                 + all.leadersAsOfMs()
                     .map(ms -> " The evidence is from " + Times.readable(ms) + ".")
                     .orElse(""))
