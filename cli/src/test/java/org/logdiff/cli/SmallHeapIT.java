@@ -36,7 +36,7 @@ class SmallHeapIT {
   void thousandsOfLostMarkersHaveTheSameAnswerInAnyHeap() throws Exception {
     generate(
         "--shape lost-aborts --records 20000 --producers 4000 --records-per-batch 5 --value-bytes 8");
-    assertSameInAnyHeap("and 19998 more.");
+    assertSameInAnyHeap("The transactions wrote 20000 keys");
   }
 
   @Test
