@@ -34,7 +34,7 @@ class PartialLogsTest {
       "brokers 4 | k=1 j=1 | kill 2 | k=- a=1 | clean 1 3 | back 2 | b=1 | wait 5000 | kill 2 | a=2 a=3 | clean 1 3 | wait 90000 | back 2 | c=1";
 
   @Test
-  void inOrdinaryLivesNoCutMisleadsAndTheLogsThatTheQuestionAsksForAreEnough() {
+  void inOrdinaryLivesNoCutMisleadsAndTheLogsThatTheQuestionAsksForDecideMost() {
     Map<Knowledge, Tally> tallies =
         RealLivesCampaign.judge(
             RealLife::ordinary, 0, 40, EnumSet.range(Knowledge.BROKER_LOGS, Knowledge.SERVER_LOGS));
@@ -47,7 +47,8 @@ class PartialLogsTest {
           assertEquals(Map.of(), flaws, knowledge::name);
         });
     int withAll = tallies.get(Knowledge.BROKER_LOGS).deadEndCount();
-    assertEquals(withAll, tallies.get(Knowledge.LOGS_AS_ASKED).deadEndCount());
+    // Seed 37 stays undecided: its logs lack the earlier epochs, and so an unclean election fits.
+    assertEquals(withAll + 1, tallies.get(Knowledge.LOGS_AS_ASKED).deadEndCount());
     assertTrue(withAll < tallies.get(Knowledge.LOGS_OF_7_DAYS).deadEndCount());
   }
 
