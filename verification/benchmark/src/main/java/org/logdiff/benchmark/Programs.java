@@ -130,7 +130,8 @@ final class Programs {
         """;
     List<String> words = new ArrayList<>(List.of("bash", "-c", script, "bash"));
     words.addAll(List.of(brokers));
-    return new Program(DUMP_AND_DIFF, words, Map.of("JAVA", java, "CLASSPATH", classPath), DUMP_RUNS);
+    return new Program(
+        DUMP_AND_DIFF, words, Map.of("JAVA", java, "CLASSPATH", classPath), DUMP_RUNS);
   }
 
   /** What shows each record, on one segment. */

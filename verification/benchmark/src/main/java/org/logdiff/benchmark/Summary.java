@@ -30,7 +30,19 @@ final class Summary {
         "of two processes",
         "dump to logdiff",
         "peak MiB");
-    header(outages, "shape", "MiB", "bare, CPU s", "stated, CPU s", "correct brokers, CPU s", "JSON, CPU s", "dump and diff, CPU s", "bare to stated", "stated to correct", "JSON to bare", "peak MiB");
+    header(
+        outages,
+        "shape",
+        "MiB",
+        "bare, CPU s",
+        "stated, CPU s",
+        "correct brokers, CPU s",
+        "JSON, CPU s",
+        "dump and diff, CPU s",
+        "bare to stated",
+        "stated to correct",
+        "JSON to bare",
+        "peak MiB");
     header(
         checked,
         "shape",
@@ -112,7 +124,19 @@ final class Summary {
     double stated = cpu(results, Programs.STATED);
     double correct = cpu(results, Programs.CORRECT);
     double json = cpu(results, Programs.LOGDIFF_JSON);
-    line(outages, workload, bytes / MIB, bare, stated, correct, json, cpu(results, Programs.DUMP_AND_DIFF), bare / stated, stated / correct, json / bare, peakMib(results, Programs.LOGDIFF));
+    line(
+        outages,
+        workload,
+        bytes / MIB,
+        bare,
+        stated,
+        correct,
+        json,
+        cpu(results, Programs.DUMP_AND_DIFF),
+        bare / stated,
+        stated / correct,
+        json / bare,
+        peakMib(results, Programs.LOGDIFF));
   }
 
   private void addBeside(Workload workload, long bytes, Map<String, List<Measurement>> results) {
