@@ -184,7 +184,7 @@ public final class Comparison {
    */
   @Internal
   @SuppressWarnings("exports")
-  public static StagedComparison inStages(
+  public static StagedComparison<Progress> inStages(
       EvidenceView view, ComparisonRequest request, Progress progress) {
     return ComparisonStages.begin(view, request, progress);
   }

@@ -37,14 +37,15 @@ final class ComparisonStages {
   }
 
   /** Runs the first stage. */
-  static StagedComparison begin(EvidenceView view, ComparisonRequest request, Progress progress) {
+  static StagedComparison<Progress> begin(
+      EvidenceView view, ComparisonRequest request, Progress progress) {
     ComparisonStages stages = new ComparisonStages(view, new ClusterComparison(view, request));
     LossOptions losses = request.losses();
     Result<ComparisonReport> first =
         stages.compare(
             stages.cluster.partitions(), losses.postponing(LossOptions.Work.FINDINGS), progress);
     List<TopicPartition> postponed = losses.storesFindings() ? stages.postponed() : List.of();
-    return new StagedComparison(
+    return new StagedComparison<>(
         first,
         postponed.isEmpty()
             ? Optional.empty()

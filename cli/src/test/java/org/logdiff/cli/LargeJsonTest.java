@@ -111,7 +111,7 @@ class LargeJsonTest {
     ComparisonRequest request =
         new ComparisonRequest(List.of(List.of(cluster)), List.of(), List.of(), 1, 64 << 20, 1000);
     try (EvidenceView view = new EvidenceView()) {
-      StagedComparison staged = Comparison.inStages(view, request, Progress.NONE);
+      StagedComparison<Progress> staged = Comparison.inStages(view, request, Progress.NONE);
       assertTrue(FurtherKeys.lackFindings(staged.first().report().partitions().get(1).findings()));
       assertFalse(
           FurtherKeys.lackFindings(

@@ -280,7 +280,7 @@ public final class CompareCommand extends ConsoleCommand {
       int status =
           tell(
               fetched.fetch().addedTo(request),
-              new StagedComparison(
+              new StagedComparison<>(
                   run.withStoredOutcomes(console.view(), result), Optional.empty()),
               remembered,
               run.known(fingerprints),
@@ -303,17 +303,17 @@ public final class CompareCommand extends ConsoleCommand {
     return detail.compareTo(Detail.SUMMARY) > 0 || output.wantsJson() || pages.wantsReport();
   }
 
-  private StagedComparison compare(ComparisonRequest request) {
+  private StagedComparison<Progress> compare(ComparisonRequest request) {
     return withProgress(
         progress ->
             isStaged && output.wantsJson() && !showsAll
                 ? Comparison.inStages(console.view(), request, progress)
-                : new StagedComparison(comparison.apply(request, progress), Optional.empty()));
+                : new StagedComparison<>(comparison.apply(request, progress), Optional.empty()));
   }
 
   private int tell(
       ComparisonRequest request,
-      StagedComparison compared,
+      StagedComparison<Progress> compared,
       Optional<ShownState> remembered,
       Set<String> fingerprints,
       RedactOptions.Privacy privacy,

@@ -2,7 +2,6 @@ package org.logdiff.analysis.compare.job;
 
 import java.util.Optional;
 import java.util.function.Function;
-import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
 
@@ -11,9 +10,10 @@ import org.logdiff.analysis.report.ComparisonReport;
  * than the verdict, so a second stage compares the partitions with large losses again, and makes
  * them. Each stage's result is whole by itself, so the files may change between the stages.
  *
+ * @param <P> the type that is told the progress, which belongs to a package above this one
  * @param first has the verdict, the plan and all keys, but may lack the findings of most keys
  * @param withAllFindings runs the second stage; empty if the first result lacks nothing
  */
-public record StagedComparison(
+public record StagedComparison<P>(
     Result<ComparisonReport> first,
-    Optional<Function<Progress, Result<ComparisonReport>>> withAllFindings) {}
+    Optional<Function<P, Result<ComparisonReport>>> withAllFindings) {}
