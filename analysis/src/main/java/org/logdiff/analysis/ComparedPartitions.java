@@ -66,7 +66,7 @@ final class ComparedPartitions {
             new NotExamined(
                 null,
                 Shown.partition(partition),
-                "whether a replica has missed a marker is not decided; compare all replicas with logdiff DIR DIR...",
+                "whether a replica has missed a marker is not decided; run logdiff on the log dirs of all brokers",
                 false));
       }
     }

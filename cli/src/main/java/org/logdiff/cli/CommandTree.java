@@ -156,6 +156,10 @@ final class CommandTree {
     return List.copyOf(COMMANDS.keySet());
   }
 
+  static boolean isCommand(String word) {
+    return COMMANDS.containsKey(word) || COMPARISON.contains(word);
+  }
+
   /** The question that each command answers, by the command's name. */
   static Map<String, String> questions() {
     Map<String, String> questions = new LinkedHashMap<>();
@@ -225,6 +229,7 @@ final class CommandTree {
       refuseTwoValues(command);
       FormOptions.recogniseStandardOutput(command);
       console.use(BrokerNames.byNodeId(command.hasMatchedOption("--redact")));
+      console.use(RunInputs.of(command, console));
       Shown.Scope names = Shown.begin();
       try {
         return ReadingOptions.atPace(command, console, new Last(parsed));

@@ -152,7 +152,8 @@ class LossRowsTest {
     }
     String screen = run(brokers);
     assertTrue(screen.contains("a tombstone or ABORT marker"), screen);
-    assertTrue(screen.contains("__transaction_state-* for the transaction's outcome"), screen);
+    assertTrue(
+        screen.contains("transaction's outcome, add all brokers' __transaction_state-*"), screen);
   }
 
   @Test

@@ -42,7 +42,10 @@ class ManyFindingsTest {
     write(cluster, "foo-0", 3000);
     String text =
         run(1, "--json", results.resolve("json"), "--remedy-script", results.resolve("script"));
-    Golden.check("text/many-keys.txt", text.replace(cluster.toString(), "CLUSTER"));
+    // Where a command with the directories is broken depends on the length of their path.
+    Golden.check(
+        "text/many-keys.txt",
+        text.replace(cluster.toString(), "CLUSTER").replaceAll("\\\\\n +(?=CLUSTER|-p foo-0)", ""));
     JsonNode partition =
         new ObjectMapper().readTree(results.resolve("json").toFile()).at("/partitions/0");
     assertEquals(3000, Set.copyOf(partition.findValuesAsText("fingerprint")).size());

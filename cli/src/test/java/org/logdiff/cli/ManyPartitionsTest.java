@@ -77,7 +77,7 @@ class ManyPartitionsTest {
       assertEquals("[1,3]", each.get("replicas").toString());
     }
     assertEquals("\"foo-17\"\n", paste("kafka-log-dirs.sh", ""));
-    assertTrue(List.of(paste("logdiff DIR DIR...", "").split("\\s")).containsAll(NAMES));
+    assertTrue(List.of(paste("logdiff " + cluster, "").split("\\s")).containsAll(NAMES));
     assertEquals(PARTITIONS, paste("logdiff export", "").lines().distinct().count());
     assertEquals(NAMES, paste("cp -a", "ls copy.*").lines().collect(Collectors.toSet()));
   }

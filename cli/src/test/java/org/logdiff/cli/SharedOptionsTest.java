@@ -102,7 +102,9 @@ class SharedOptionsTest {
     Run run = run(SAMPLE + "kafka1");
     assertEquals(2, run.status);
     assertTrue(
-        run.err.contains("logdiff check DIR") && run.err.contains("logdiff start DIR"), run.err);
+        run.err.contains("logdiff check " + SAMPLE + "kafka1\n")
+            && run.err.contains("logdiff start " + SAMPLE + "kafka1\n"),
+        run.err);
   }
 
   @ParameterizedTest

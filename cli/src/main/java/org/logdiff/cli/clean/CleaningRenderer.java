@@ -15,6 +15,8 @@ import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ConfigOrigin;
 import org.logdiff.analysis.config.ConfigValue;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
@@ -55,10 +57,11 @@ public final class CleaningRenderer {
       }
       if (isBlocked(report)) {
         String partition = report.partition().orElseThrow();
-        page.paragraph(
+        page.offer(
             INDENT,
-            "This is urgent if the transaction hangs: then %s. To find out, and for the plan, run logdiff txns DIR -p %s"
-                .formatted(Symptom.in(partition, Symptom.STUCK).words(), partition));
+            "This is urgent if the transaction hangs: then %s. To find out, and for the plan, run:"
+                .formatted(Symptom.in(partition, Symptom.STUCK).words()),
+            Command.of("logdiff txns", Command.DIRS, "-p " + Shell.word(partition)));
       }
       if (detail == Detail.VERBOSE) {
         replica(report, page);

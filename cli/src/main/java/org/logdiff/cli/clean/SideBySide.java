@@ -11,6 +11,8 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.cleaner.table.CleanerTable;
 import org.logdiff.analysis.cleaner.table.CleanerTables;
 import org.logdiff.analysis.cleaner.table.TableRequest;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
@@ -59,7 +61,9 @@ record SideBySide(
             .toList();
     if (report.partitions().isEmpty() || report.partitions().get(0).replicas().isEmpty()) {
       if (report.failures().isEmpty()) {
-        console.complain("the replicas could not be compared; logdiff DIR DIR... says why");
+        console.complain(
+            "the replicas could not be compared; to see why, run: "
+                + console.printable().inputs().lineOf("logdiff"));
       }
       return ExitStatus.NOT_DONE;
     }
@@ -137,9 +141,10 @@ record SideBySide(
           "The comparison found no lost tombstone or marker to show. --key KEY and --explain OFFSET show any record, and with one broker --records lists a whole pass.");
     }
     if (ExitStatus.of(report) != ExitStatus.CLEAN) {
-      page.paragraph(
+      page.offer(
           INDENT,
-          "The verdict is " + verdict + ". For the findings and the plan: logdiff DIR DIR...");
+          "The verdict is " + verdict + ". For the findings and the plan, run:",
+          Command.comparison().and("-p " + Shell.word(report.partitions().get(0).partition())));
     }
     new NotExaminedSection(page, "what is shown may be wrong").render(notes, detail);
   }

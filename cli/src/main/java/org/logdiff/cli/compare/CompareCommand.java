@@ -334,7 +334,8 @@ public final class CompareCommand extends ConsoleCommand {
         && isOneBroker(console.view(), request)) {
       console.advise("Add the other brokers' log dirs. With only one you can run:");
       for (String name : List.of("check", "start", "txns", "inspect")) {
-        console.advise("  logdiff %-12s %s".formatted(name + " DIR", questions.get(name)));
+        console.advise("  " + questions.get(name));
+        console.advise("    " + console.printable().inputs().lineOf("logdiff " + name));
       }
     }
     ReportRecipe recipe =
@@ -479,6 +480,7 @@ public final class CompareCommand extends ConsoleCommand {
                 page ->
                     new HtmlReport(tool(redaction), run, keys, console.brokerNames())
                         .provingAll(showsAll || !chosenFindings.isEmpty())
+                        .with(console.printable().inputs())
                         .with(
                             PageCleaners.read(
                                 console,

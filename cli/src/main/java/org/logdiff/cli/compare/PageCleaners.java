@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.cleaner.table.CleanerTables;
 import org.logdiff.analysis.cleaner.table.TableRequest;
+import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.replica.Unreadable;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
@@ -74,7 +75,14 @@ public final class PageCleaners {
       }
     }
     if (withLoss.size() > MOST_TABLES) {
-      omissions.add("For the other partitions, run logdiff clean DIR DIR... --partition NAME.");
+      omissions.add(
+          "For each of the other partitions, run: "
+              + console
+                  .printable()
+                  .inputs()
+                  .in(Command.of("logdiff clean", Command.ALL_BROKERS, "--partition NAME"))
+                  .command()
+                  .text());
     }
     return new CleanerSection(grids, List.copyOf(omissions));
   }

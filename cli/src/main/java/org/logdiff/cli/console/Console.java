@@ -259,6 +259,11 @@ public final class Console {
     printable = printable.with(names);
   }
 
+  /** Sets the inputs of the command that is about to run. */
+  public void use(GivenInputs inputs) {
+    printable = printable.with(inputs);
+  }
+
   /** What the running command calls its brokers, in its requests and in its output. */
   public BrokerNames brokerNames() {
     return printable.brokerNames();

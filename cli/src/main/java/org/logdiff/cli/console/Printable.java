@@ -19,6 +19,7 @@ public final class Printable {
   private final int screenColumns;
   private final int lineColumns;
   private final BrokerNames brokerNames;
+  private final GivenInputs inputs;
 
   public Printable(boolean unicode) {
     this(unicode, 0, USUAL_LINE_COLUMNS);
@@ -29,10 +30,16 @@ public final class Printable {
    * @param lineColumns after which text is wrapped
    */
   Printable(boolean unicode, int screenColumns, int lineColumns) {
-    this(unicode, screenColumns, lineColumns, BrokerNames.STORED);
+    this(unicode, screenColumns, lineColumns, BrokerNames.STORED, GivenInputs.UNKNOWN);
   }
 
-  private Printable(boolean unicode, int screenColumns, int lineColumns, BrokerNames brokerNames) {
+  private Printable(
+      boolean unicode,
+      int screenColumns,
+      int lineColumns,
+      BrokerNames brokerNames,
+      GivenInputs inputs) {
+    this.inputs = inputs;
     this.brokerNames = brokerNames;
     this.lineColumns = lineColumns;
     this.screenColumns = screenColumns;
@@ -40,12 +47,21 @@ public final class Printable {
   }
 
   Printable unwrapped() {
-    return new Printable(unicode, 0, UNWRAPPED, brokerNames);
+    return new Printable(unicode, 0, UNWRAPPED, brokerNames, inputs);
   }
 
   /** The same for a text about the brokers of these names. */
   public Printable with(BrokerNames names) {
-    return new Printable(unicode, screenColumns, lineColumns, names);
+    return new Printable(unicode, screenColumns, lineColumns, names, inputs);
+  }
+
+  Printable with(GivenInputs given) {
+    return new Printable(unicode, screenColumns, lineColumns, brokerNames, given);
+  }
+
+  /** Completes the commands that a text offers. */
+  public GivenInputs inputs() {
+    return inputs;
   }
 
   /** Knows the directories of the brokers that a text mentions. */

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.replica.BrokerId;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -339,11 +341,14 @@ final class RiskSection {
           0,
           "Comparing the replicas finds "
               + Phrases.count(risk.errorsElsewhere(), "error", "errors")
-              + " here. For the proof, run: logdiff DIR DIR... --verbose --partition "
-              + risk.partition());
+              + " here:");
       for (FindingGroup group : FindingGroup.of(risk.errors())) {
         page.item(2, "- ", group.first().kind().id() + ": " + group.summary());
       }
+      page.offer(
+          0,
+          "For the proof, run:",
+          Command.comparison().and("-p " + Shell.word(risk.partition()), "--verbose"));
     }
   }
 }

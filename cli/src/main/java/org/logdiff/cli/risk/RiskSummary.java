@@ -258,7 +258,7 @@ final class RiskSummary {
                     + (tombstones > 0
                         ? "keeps deleted keys for good."
                         : "never learns how the transaction ended.")
-                : ", which another replica still has. Once that compacts "
+                : ", which another replica still has. Once that replica compacts "
                     + (all.size() == 1 ? "it" : "them")
                     + " away, the proof is gone."),
         points);

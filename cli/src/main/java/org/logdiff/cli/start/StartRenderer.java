@@ -24,6 +24,7 @@ import org.logdiff.analysis.check.start.LoadedLog;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Result;
+import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.readiness.Recovery;
 import org.logdiff.analysis.readiness.StartReport;
 import org.logdiff.analysis.report.Finding;
@@ -109,7 +110,7 @@ public final class StartRenderer {
     }
     if (!report.otherErrors().isEmpty() && detail != Detail.QUIET) {
       page.blank();
-      page.paragraph(2, onOtherBrokers(placed(report.otherErrors())));
+      page.offer(2, onOtherBrokers(placed(report.otherErrors())), Command.comparison());
     }
     Plan plan = result.plan();
     new PlanSection(page).render(plan, detail);
@@ -216,7 +217,7 @@ public final class StartRenderer {
         + " in "
         + Phrases.partitions(PlacedFinding.partitions(errors))
         + (brokers.isEmpty() ? "" : ", on " + Words.some(brokers, FindingGroup.FEW))
-        + ". They may affect consumers now: run logdiff DIR... on all these directories.";
+        + ". They may affect consumers now. To find out, run:";
   }
 
   private Summary summary(
@@ -531,7 +532,7 @@ public final class StartRenderer {
       throws IOException {
     list(title, errors.stream().map(StartRenderer::line).toList(), page);
     if (!errors.isEmpty()) {
-      page.paragraph(2, "For the proof, compare the same directories: logdiff DIR... --verbose");
+      page.offer(2, "For the proof, run:", Command.comparison().and("--verbose"));
     }
   }
 

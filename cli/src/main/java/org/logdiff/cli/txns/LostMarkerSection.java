@@ -2,6 +2,8 @@ package org.logdiff.cli.txns;
 
 import java.io.IOException;
 import java.util.List;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.health.LostMarker;
@@ -46,10 +48,14 @@ record LostMarkerSection(List<LostMarker> lost) {
       page.item(2, "- ", "and " + (lost.size() - most) + " more: --limit N lists them.");
     }
     List<String> partitions = lost.stream().map(LostMarker::partition).distinct().toList();
-    page.paragraph(
+    page.offer(
         2,
-        "The comparison has the proof and the repair: logdiff DIR..."
-            + (partitions.size() == 1 ? " -p " + partitions.get(0) : ""));
+        "The comparison has the proof and the repair:",
+        Command.comparison()
+            .and(
+                partitions.size() == 1
+                    ? List.of("-p " + Shell.word(partitions.get(0)))
+                    : List.of()));
     page.blank();
   }
 }

@@ -75,7 +75,9 @@ final class TimeoutSection {
     } else {
       Abort last = withRecords.get(withRecords.size() - 1);
       recovery(
-          isFetched ? "DIR -p " + Shell.word(last.partition()) : Shell.path(last.directory()),
+          isFetched
+              ? List.of("DIR", "-p " + Shell.word(last.partition()))
+              : List.of(Shell.path(last.directory())),
           new OffsetRange(last.data().firstOffset(), last.data().lastOffset()),
           last.data().producerId(),
           withRecords.size() > 1);
@@ -85,20 +87,21 @@ final class TimeoutSection {
   /**
    * @param source the words that select the partition
    */
-  void recovery(String source, OffsetRange offsets, long producerId, boolean isExample)
+  void recovery(List<String> source, OffsetRange offsets, long producerId, boolean isExample)
       throws IOException {
     page.paragraph(
         INDENT,
         CONSEQUENCE
             + " Until retention or compaction removes them, export gets them back"
-            + (isFetched ? " from a copy that logdiff collect --whole has made" : "")
+            + (isFetched ? " from a copy DIR that logdiff collect --whole has made" : "")
             + (isExample ? ", for example:" : ":"));
     page.command(
         2 * INDENT,
-        Command.of(
-            "logdiff export " + source,
-            "--isolation read_uncommitted",
-            "--offsets " + offsets.first() + ".." + offsets.last(),
-            "--producer " + producerId));
+        Command.of("logdiff export")
+            .and(source)
+            .and(
+                "--isolation read_uncommitted",
+                "--offsets " + offsets.first() + ".." + offsets.last(),
+                "--producer " + producerId));
   }
 }

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.transaction.health.AbortCause;
 import org.logdiff.analysis.transaction.health.WholeFates;
@@ -118,7 +119,7 @@ public record WholeTransactionsRenderer(
     page.blank();
     new TimeoutSection(page, false)
         .recovery(
-            "DIR -p " + Shell.word(part.partition()),
+            List.of(Command.DIRS, "-p " + Shell.word(part.partition())),
             part.data(),
             last.producerId(),
             timedOut.size() > 1
@@ -269,6 +270,8 @@ public record WholeTransactionsRenderer(
             .map(Part::replica)
             .distinct()
             .toList();
-    return brokers.size() == 1 ? " as " + brokers.get(0) + " alone serves them" : "";
+    return brokers.size() == 1
+        ? " on " + brokers.get(0) + ", the only broker with their records here"
+        : "";
   }
 }

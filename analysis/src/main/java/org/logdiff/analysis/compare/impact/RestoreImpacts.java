@@ -83,8 +83,7 @@ final class RestoreImpacts {
     return loss.impact(
         Impact.Kind.STREAMS_RESTORE,
         NamedText.of(
-            "Judging by its name, this is a Kafka Streams changelog: restoring the state store"
-                + " from this replica ",
+            "Restoring a Kafka Streams state store from this replica ",
             Words.and(faults(loss).stream().map(fault -> fault.store).toList()),
             "."));
   }
@@ -99,10 +98,7 @@ final class RestoreImpacts {
     return loss.impact(
         Impact.Kind.CONNECT_RESTORE,
         NamedText.of(
-            "Judging by its records, this is Kafka Connect's "
-                + name
-                + " topic: a worker that starts",
-            " and reads this replica ",
+            "A Kafka Connect worker that starts and reads this replica of its " + name + " topic ",
             Words.and(faults(loss).stream().map(fault -> fault.in(topic)).toList()),
             topic == ConnectTopic.CONFIGS ? connectors(loss) : "",
             "."));

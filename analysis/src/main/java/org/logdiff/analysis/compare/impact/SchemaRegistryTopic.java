@@ -40,9 +40,9 @@ final class SchemaRegistryTopic {
         loss.impact(
             Impact.Kind.SCHEMA_REGISTRY_RESTORE,
             NamedText.of(
-                "Judging by its ",
+                "By its ",
                 isByName ? "name" : "records",
-                ", this is the topic of a Schema Registry.",
+                ", this looks like the topic of a Schema Registry.",
                 lacksRecords
                     ? " An instance that starts and reads this replica lacks schemas or settings."
                         + " Consumers then cannot deserialize records with those schema ids, and a"

@@ -27,7 +27,7 @@ record ApplicationWords(Subject subject) {
             "Check the consumer groups that are stored in " + subject.partitions(),
             "The coordinator loads a partition again when its leadership moves, so no broker needs a restart.")
         .say(
-            "The report names the groups under \"Effect on applications\". To see all their names and offsets after the repair, compare the backup with --verbose --show-keys.")
+            "The report names the groups. To see all their names and offsets after the repair, compare the backup with --verbose --show-keys.")
         .sayIf(
             subject.has(RESTART_BLOCKED_CONSUMERS),
             "Groups in "

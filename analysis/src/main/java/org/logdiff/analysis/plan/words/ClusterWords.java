@@ -145,7 +145,9 @@ record ClusterWords(Subject subject) {
     }
     return advice
         .say(
-            "Take new copies when all replicas are in the ISR.",
+            subject.has(FETCH_FROM_CLUSTER)
+                ? "Wait until all replicas are in the ISR."
+                : "Take new copies when all replicas are in the ISR, and give their paths if those differ.",
             accepted.isEmpty() ? compare() : compare().and("--known replaced-markers.txt"))
         .sayIf(
             subject.has(Provision.FINISH_BY_NEXT_PLAN),
@@ -154,9 +156,7 @@ record ClusterWords(Subject subject) {
   }
 
   private Command compare() {
-    return (subject.has(FETCH_FROM_CLUSTER)
-            ? fromCluster("logdiff")
-            : Command.of("logdiff DIR DIR..."))
+    return (subject.has(FETCH_FROM_CLUSTER) ? fromCluster("logdiff") : Command.comparison())
         .andPartitions(subject.directories());
   }
 
@@ -189,11 +189,11 @@ record ClusterWords(Subject subject) {
                     && target.findings().stream().anyMatch(ClusterWords::isFoundForPlan));
     String what = partitions.isEmpty() ? "other partitions" : partitions;
     if (findings.stream().anyMatch(each -> each.kind() == FindingKind.START_LOSES_RECORDS)) {
-      return "its start would lose records of " + what;
+      return "a start would lose records of " + what;
     }
     return findings.stream().anyMatch(each -> each.kind().isOfStart())
-        ? "its start would fail"
-        : "records of " + what + " are not accounted for";
+        ? "a start would fail"
+        : "records of " + what + " may be missing from its files";
   }
 
   /** The report has no other place for them. */
@@ -349,7 +349,7 @@ record ClusterWords(Subject subject) {
                         : "Start "
                             + subject.broker()
                             + (truncates
-                                ? ", which as a follower deletes the records that only it has"
+                                ? "; a follower deletes the records that the leader lacks"
                                 : ""))
             .say(
                 "Simulate its start first, with the other nodes' log dirs after --beside. If that reports anything other than a loss that you have accepted above, follow its plan first.",
@@ -403,7 +403,7 @@ record ClusterWords(Subject subject) {
             .say(
                 "No replica is known to be correct, and writing keys again does not repair this. "
                     + subject.checks(COPIES_SAVED)
-                    + " Then list what each replica has that the others lack.",
+                    + " Then list what each replica has that the others lack. For OTHER_DIR... give the log dirs of the other replicas.",
                 subject.targets().stream()
                     .map(target -> export(target).and("--not-on OTHER_DIR..."))
                     .toList())

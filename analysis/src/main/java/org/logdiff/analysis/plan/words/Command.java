@@ -10,6 +10,12 @@ import java.util.List;
  * @param listings the stretches of parts that name many partitions
  */
 public record Command(List<String> parts, List<Listing> listings) {
+  /** A part that stands for the log dirs of the run that prints the command. */
+  public static final String DIRS = "DIR...";
+
+  /** The same in a command that needs the log dirs of all brokers. */
+  public static final String ALL_BROKERS = "DIR DIR...";
+
   private static final String CONTINUED = " \\";
 
   public Command {
@@ -32,6 +38,11 @@ public record Command(List<String> parts, List<Listing> listings) {
 
   public static Command of(String... parts) {
     return new Command(List.of(parts));
+  }
+
+  /** The comparison of all brokers. */
+  public static Command comparison() {
+    return of("logdiff", ALL_BROKERS);
   }
 
   public Command and(String... further) {

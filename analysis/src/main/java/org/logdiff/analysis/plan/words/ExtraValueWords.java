@@ -62,7 +62,7 @@ record ExtraValueWords(Subject subject) {
     Premises.Answer known = known();
     if (known.commandLine().isEmpty()
         || known.commandLine().stream().anyMatch(Set.of("start", "risk")::contains)) {
-      return Command.of("logdiff DIR DIR...", SAVING).andPartitions(subject.directories());
+      return Command.comparison().and(SAVING).andPartitions(subject.directories());
     }
     List<String> words = new ArrayList<>();
     for (Iterator<String> given = known.commandLine().iterator(); given.hasNext(); ) {

@@ -60,7 +60,7 @@ record NoteWords(Subject subject) {
           note(
               "Find the missing segments of " + partitions + " on " + broker,
               "If this is a copy, see whether the broker has the files, and copy them too. If they were moved away or are in a backup, put them back while the broker is stopped.",
-              "Otherwise compare the replicas with logdiff DIR DIR..., and follow that plan: a follower does not fetch a gap again. If there is no other replica, the records are lost: tell the topic's consumers, and give the finding's fingerprint to --known.",
+              "Otherwise run logdiff on the log dirs of all brokers, and follow that plan: a follower does not fetch a gap again. If there is no other replica, the records are lost: tell the topic's consumers, and give the finding's fingerprint to --known.",
               "If the missing segments are the first ones and another replica still has them, the comparison may report nothing. That replica deletes the segments once this broker is the leader. To keep them, run logdiff salvage --with-deleted with that replica after --beside.");
       case CHECK_STRAY_DIRECTORIES ->
           note(
@@ -137,7 +137,8 @@ record NoteWords(Subject subject) {
                   subject.directories().stream()
                       .map(
                           name ->
-                              Command.of("logdiff txns DIR", "-p " + Shell.word(name), "--open"))
+                              Command.of(
+                                  "logdiff txns", Command.DIRS, "-p " + Shell.word(name), "--open"))
                       .toList())
               .build();
       case CHECK_DISK ->
@@ -155,9 +156,12 @@ record NoteWords(Subject subject) {
                   + subject.writingAgain("Write again what is missing.")
                   + " Then give the fingerprint to --known.");
       case ASK_ABOUT_TRANSACTION ->
-          note(
-              "Check how applications were affected by the transactions in " + partitions,
-              "Consumers may have got part of a transaction, or records that were to be aborted. logdiff txns DIR DIR... --producer ID shows all of it.");
+          new AdviceBuilder(
+                  "Check how applications were affected by the transactions in " + partitions)
+              .say(
+                  "Consumers may have got part of a transaction, or records that were to be aborted. To see the whole transaction, give its producer id for ID.",
+                  Command.of("logdiff txns", Command.ALL_BROKERS, "--producer ID"))
+              .build();
       case CHECK_GROUP_OFFSETS ->
           note(
               "Check the committed offsets of the groups that read " + partitions,

@@ -160,7 +160,7 @@ public final class QuestionWords {
     }
     advice.say(
         (inquiry.sinceMs() != null && inquiry.isByProducerClock()
-                ? "Go further back if a producer's clock may have been ahead. "
+                ? "If a producer's clock may have been ahead, look further back in time. "
                 : "")
             + howToAnswer(),
         command(asksOutages ? "--away BROKERS" : "ANSWER"));
@@ -188,7 +188,7 @@ public final class QuestionWords {
 
   private String howToAnswer() {
     if (!asksOutages) {
-      return "If not, write --no-unclean-election in place of ANSWER. If so, write --cannot-answer.";
+      return "If neither happened, write --no-unclean-election in place of ANSWER. Otherwise write --cannot-answer.";
     }
     return "For BROKERS, give all brokers from (a) and (b), and any that you are unsure about."
         + (asksElections ? " Add --no-unclean-election only if the answer to (c) is no." : "");
@@ -202,7 +202,7 @@ public final class QuestionWords {
   static Command again(Premises.Answer known, String option) {
     List<String> parts = new ArrayList<>(List.of("logdiff"));
     if (known.commandLine().isEmpty()) {
-      parts.add("DIR DIR...");
+      parts.add(Command.ALL_BROKERS);
     }
     known.commandLine().stream().map(Shell::word).forEach(parts::add);
     // After "--" every argument is a directory.

@@ -169,9 +169,9 @@ record TransactionWords(Subject subject) {
 
   Advice askCoordinator() {
     return new AdviceBuilder(
-            "Get the coordinator's present state for the undecided transaction in "
+            "Ask the coordinator about the open transaction in "
                 + subject.partitions()
-                + "; do not abort that transaction before")
+                + ", and do not abort it until then")
         .say(
             "The transaction may be healthy, and its producer may still commit it. Check that every partition of __transaction_state has a leader. Bring back the brokers of those that have none.",
             TOOLS.describe(List.of(TransactionCoordinatorLog.TOPIC)))
@@ -220,7 +220,9 @@ record TransactionWords(Subject subject) {
         .say(
             "Every replica lacks the marker. Give the log dirs of all brokers, because txns first checks with the coordinator's log that the producer has no transaction running.",
             subject.directories().stream()
-                .map(name -> Command.of("logdiff txns DIR DIR...", "-p " + Shell.word(name)))
+                .map(
+                    name ->
+                        Command.of("logdiff txns", Command.ALL_BROKERS, "-p " + Shell.word(name)))
                 .toList())
         .build();
   }

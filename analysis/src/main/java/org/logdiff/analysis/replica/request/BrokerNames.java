@@ -93,6 +93,14 @@ public final class BrokerNames {
     return id;
   }
 
+  /** How many brokers have been opened so far. Controllers count only if there is no broker. */
+  public int count() {
+    List<BrokerId> all = idsByDirectory.values().stream().distinct().map(BrokerId::of).toList();
+    long brokers =
+        all.stream().filter(id -> !(id instanceof BrokerId.Node node) || node.isBroker()).count();
+    return brokers == 0 ? all.size() : (int) brokers;
+  }
+
   /** Whether an id is the node id of a given broker. */
   public boolean isByNodeId(String id) {
     return named(id).isPresent();

@@ -52,7 +52,7 @@ final class FindingArticle {
     html.element("span", "#" + number, "class", "number").text(" ");
     html.element("span", severity, "class", "badge " + severity).text(" ");
     html.text(finding.kind().id() + " in " + placed.partition() + where(finding)).endLine();
-    html.element("p", finding.summary(), "class", "summary");
+    html.prose("p", placed.sentence(), "class", "summary");
     if (finding.key() != null) {
       html.element("p", "Key: " + keys.of(finding), "class", "key");
     }

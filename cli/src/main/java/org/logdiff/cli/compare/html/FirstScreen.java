@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.cli.compare.summary.LossRows;
 import org.logdiff.cli.compare.summary.PartitionSummary;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.html.PlanList;
 import org.logdiff.cli.output.text.AskedKeyLines;
@@ -19,8 +20,10 @@ final class FirstScreen {
 
   private final HtmlWriter html;
   private final AskedKeyLines askedKeys;
+  private final GivenInputs inputs;
 
-  FirstScreen(HtmlWriter html, AskedKeyLines askedKeys) {
+  FirstScreen(HtmlWriter html, AskedKeyLines askedKeys, GivenInputs inputs) {
+    this.inputs = inputs;
     this.html = html;
     this.askedKeys = askedKeys;
   }
@@ -58,7 +61,7 @@ final class FirstScreen {
     }
     html.endLine();
     if (!plan.steps().isEmpty()) {
-      new PlanList(html, askedKeys).write(plan);
+      new PlanList(html, askedKeys, inputs).write(plan);
     }
     html.begin("div", "class", "present");
     paragraphs(paragraphs.subList(above, paragraphs.size()));

@@ -14,6 +14,7 @@ import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.CoverageLines;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.compare.summary.Tallies;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.html.PageHead;
@@ -42,6 +43,7 @@ public final class HtmlReport {
   private final RunJson run;
   private final KeyDisclosure keys;
   private boolean provesAll;
+  private GivenInputs inputs = GivenInputs.UNKNOWN;
   private CleanerSection cleaners = CleanerSection.NONE;
   private final BrokerNames brokerNames;
 
@@ -61,6 +63,12 @@ public final class HtmlReport {
   /** Adds the decisions of the brokers' cleaners. */
   public HtmlReport with(CleanerSection section) {
     cleaners = section;
+    return this;
+  }
+
+  /** Completes the plan's commands. */
+  public HtmlReport with(GivenInputs given) {
+    inputs = given;
     return this;
   }
 
@@ -94,7 +102,7 @@ public final class HtmlReport {
     FindingsByCause findings =
         new FindingsByCause(comparison.causes(), ordered.subList(0, sections), provesAll);
     failures(html, report.failures());
-    new FirstScreen(html, new AskedKeyLines(keyLine))
+    new FirstScreen(html, new AskedKeyLines(keyLine), inputs)
         .write(
             summary,
             comparison.rows(keyLine),

@@ -65,7 +65,7 @@ final class PartitionHtml {
     if (!facts.isEmpty()) {
       html.begin("dl", "class", "brief");
       for (PartitionSummary.Fact fact : facts) {
-        html.element("dt", fact.label()).prose("dd", Times.readableIn(fact.text()));
+        html.element("dt", fact.label()).afterLabel("dd", Times.readableIn(fact.text()));
       }
       html.endLine();
     }

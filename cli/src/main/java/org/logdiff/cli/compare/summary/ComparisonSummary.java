@@ -283,32 +283,36 @@ public final class ComparisonSummary {
       Impact impact = each.getValue();
       if (points.size() < most && told.add(impact.kind())) {
         points.add(
-            (namesPartitions ? each.getKey() + ", " : "")
-                + (impact.isLeader()
-                    ? namesPartitions ? "now" : "Now"
-                    : (namesPartitions ? "if " : "If ") + impact.replica() + " is the leader")
-                + ": "
-                + Times.readableIn(keys.of(impact.statement())));
+            where(each.getKey(), impact) + ": " + Times.readableIn(keys.of(impact.statement())));
         hidesNames |= keys.hidesNames(impact.statement());
       }
     }
     List<String> hints = new ArrayList<>();
     long count = unwell.stream().mapToLong(each -> each.background().impacts().size()).sum();
     if (count > points.size()) {
-      hints.add((count - points.size()) + (isAboveProof ? " more below" : " more with --verbose"));
+      hints.add(
+          Phrases.count(count - points.size(), "more effect", "more effects")
+              + (isAboveProof ? " below" : " with --verbose"));
     }
     if (hidesNames) {
       hints.add("names with --show-keys");
     }
-    return points.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Paragraph(
-                Style.PLAIN,
-                "Effect on applications"
-                    + (hints.isEmpty() ? "" : " (" + String.join("; ", hints) + ")")
-                    + ":",
-                points));
+    String hint = hints.isEmpty() ? "" : " (" + String.join("; ", hints) + ")";
+    return switch (points.size()) {
+      case 0 -> Optional.empty();
+      case 1 -> Optional.of(new Paragraph(points.get(0) + hint));
+      default ->
+          Optional.of(new Paragraph(Style.PLAIN, "Effect on applications" + hint + ":", points));
+    };
+  }
+
+  private String where(String partition, Impact impact) {
+    if (impact.isLeader()) {
+      return namesPartitions
+          ? "In " + partition + " on " + impact.replica()
+          : "On " + impact.replica() + ", the leader";
+    }
+    return "If " + impact.replica() + (namesPartitions ? " leads " + partition : " is the leader");
   }
 
   /** Where the metadata log was asked for by itself, or something is wrong with it. */
@@ -342,6 +346,7 @@ public final class ComparisonSummary {
                 .max(Comparator.comparingInt(each -> each.stated().size()))
                 .stream())
         .map(Premises::inWords)
+        .map(Times::readableIn)
         .reduce((one, other) -> one + " " + other);
   }
 

@@ -10,6 +10,7 @@ import org.logdiff.analysis.assess.ExtraValues;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.replica.BrokerId;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
@@ -50,6 +51,11 @@ public final class LossWords {
   /** Sentences. */
   String effect() {
     String effect = loss.kind().isMarker() ? effectOfMarker() : effectOfTombstone();
+    // The name of a directory keeps its case.
+    if (effect.startsWith(loss.replica())
+        && BrokerId.of(loss.replica()) instanceof BrokerId.Directory) {
+      return (isProbable() ? "If so, " : "") + effect;
+    }
     return isProbable()
         ? "If so, " + Character.toLowerCase(effect.charAt(0)) + effect.substring(1)
         : Phrases.capital(effect);

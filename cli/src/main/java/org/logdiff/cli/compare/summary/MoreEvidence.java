@@ -40,8 +40,9 @@ final class MoreEvidence {
     return unnamed.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "Add all brokers' __transaction_state-* for the "
-                + (isKindOpen ? "transaction's outcome." : "transactional id."));
+            "To learn the "
+                + (isKindOpen ? "transaction's outcome" : "transactional id")
+                + ", add all brokers' __transaction_state-*.");
   }
 
   /** A plan that ends with a question says itself where the history is. */
@@ -57,12 +58,10 @@ final class MoreEvidence {
   private static String history(PlacedFinding loss) {
     Assessment partition = loss.assessment();
     String period =
-        " back to "
-            + loss.finding().timeline().stream()
-                .findFirst()
-                .map(first -> Times.readable(first.fromMs()))
-                .orElse("before the outage")
-            + ".";
+        loss.finding().timeline().stream()
+            .findFirst()
+            .map(first -> " that reach back to " + Times.readable(first.fromMs()) + ".")
+            .orElse(" that cover it.");
     boolean mayHaveMetadataLog =
         partition.facts().comparison().coverage().unknown().stream()
             .anyMatch(
@@ -70,9 +69,9 @@ final class MoreEvidence {
                     each.kind().equals(EvidenceKind.METADATA.id())
                         && each.replicas().size() == partition.replicas().size());
     if (!mayHaveMetadataLog) {
-      return "To date the outage, add --broker-logs" + period;
+      return "To see when the outage was, add --broker-logs" + period;
     }
-    return "To date the outage, add "
+    return "To see when the outage was, add "
         + (partition.isFetched() ? "--bootstrap-controller" : "__cluster_metadata-0")
         + " or --broker-logs"
         + period;

@@ -71,7 +71,7 @@ public final class ReaderLines {
                       case HAS_READ -> "Already read wrong data: ";
                       case MAY_HAVE_READ -> "May have read wrong data: ";
                       case MAY_MISS_TOMBSTONE -> "May keep deleted keys, even after a rebuild: ";
-                      default -> "At risk of getting stuck, if it uses read_committed: ";
+                      default -> "May get stuck with read_committed: ";
                     }
                     + (each.getValue().size() == 1 ? "group " : "groups ")
                     + Words.some(each.getValue(), GROUPS_IN_SHORT)

@@ -4,15 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.deletion.KeyAnswer;
+import org.logdiff.analysis.plan.words.Command;
 
 /** An answer in whole sentences, for the text and the JSON alike. */
 public final class Answer {
   private final String cause;
   private final Optional<KeyAnswer> facts;
   private final List<String> details = new ArrayList<>();
-  private final List<String> advice = new ArrayList<>();
+  private final List<Step> advice = new ArrayList<>();
   private String summary = "";
   private Optional<ByteDifference> difference = Optional.empty();
+
+  /** Sentences of advice. If they offer a command, they end with a colon. */
+  public record Step(String text, Optional<Command> command) {
+    /** On one line. */
+    public String inWords() {
+      return text + command.map(each -> " " + each.text()).orElse("");
+    }
+  }
 
   /**
    * @param facts empty for an answer that is not about one stored key
@@ -38,7 +47,12 @@ public final class Answer {
   }
 
   Answer advise(String sentences) {
-    advice.add(sentences);
+    advice.add(new Step(sentences, Optional.empty()));
+    return this;
+  }
+
+  Answer advise(String sentences, Command command) {
+    advice.add(new Step(sentences, Optional.of(command)));
     return this;
   }
 
@@ -58,7 +72,7 @@ public final class Answer {
     return details;
   }
 
-  public List<String> advice() {
+  public List<Step> advice() {
     return advice;
   }
 

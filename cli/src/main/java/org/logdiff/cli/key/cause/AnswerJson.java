@@ -40,7 +40,7 @@ public record AnswerJson(
         answer.cause(),
         answer.summary(),
         answer.details(),
-        answer.advice(),
+        answer.advice().stream().map(Answer.Step::inWords).toList(),
         answer.facts().map(KeyAnswer::withValue).orElse(List.of()).stream()
             .map(each -> written(each, each.value().orElseThrow(), keys))
             .toList(),

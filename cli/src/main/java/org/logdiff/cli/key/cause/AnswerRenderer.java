@@ -93,8 +93,11 @@ public final class AnswerRenderer {
       page.heading(2, Paint.Style.STRONG, "What to do");
     }
     int number = 0;
-    for (String step : answer.advice()) {
-      page.item(2, ++number + ". ", step);
+    for (Answer.Step step : answer.advice()) {
+      page.item(2, ++number + ". ", step.text());
+      if (step.command().isPresent()) {
+        page.command(7, step.command().get());
+      }
     }
   }
 

@@ -17,6 +17,8 @@ import org.logdiff.analysis.deletion.StoredKey;
 import org.logdiff.analysis.deletion.TopicFacts;
 import org.logdiff.analysis.deletion.Write;
 import org.logdiff.analysis.inspect.Explained.Outcome;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.decode.NumberKeys;
 import org.logdiff.cli.output.json.Names;
@@ -101,8 +103,8 @@ public final class AnswerWords {
                         any -> new ArrayList<>())
                     .add(broker));
     answer.advise(
-        "Compare the replicas, to learn whether one is only behind or is wrong, and for the plan: logdiff DIR... -p "
-            + Shown.partition(subject.partition()));
+        "Compare the replicas, to learn whether one is only behind or is wrong, and for the plan:",
+        Command.comparison().and(partitionOption()));
     return "What consumers get for this key depends on the leader, because the replicas of %s differ: %s."
         .formatted(
             Shown.partition(subject.partition()),
@@ -137,7 +139,7 @@ public final class AnswerWords {
         .detail("The tombstone was written by " + writer(tombstone) + ".")
         .detail(
             "A consumer with read_uncommitted, which is the Java client's default, sees the deletion until the cleaner removes the aborted tombstone. When it reads the topic again after that, the key is back.")
-        .advise("Find out why the transaction was aborted: " + txns("--aborted"))
+        .advise("Find out why the transaction was aborted:", txns("--aborted"))
         .advise("If the key is still to be deleted, delete it again with the application.");
     return "Consumers with read_committed get %s, because the tombstone at offset %d was aborted with its transaction."
         .formatted(theValue(), tombstone.offset());
@@ -149,7 +151,7 @@ public final class AnswerWords {
         .detail("The tombstone was written by " + writer(tombstone) + ".")
         .detail(
             "A consumer with read_uncommitted sees the deletion already. If the transaction is aborted, the value stays.")
-        .advise("Find out whether waiting helps: " + txns("--open"));
+        .advise("Find out whether waiting helps:", txns("--open"));
     return "Consumers with read_committed get %s, because the tombstone at offset %d is in a transaction that is still open."
         .formatted(theValue(), tombstone.offset());
   }
@@ -207,14 +209,14 @@ public final class AnswerWords {
         .advise(
             "Set isolation.level=read_committed for the consumers that must not see this value.");
     if (isOpen) {
-      answer.advise("Find out whether the transaction will end: " + txns("--open"));
+      answer.advise("Find out whether the transaction will end:", txns("--open"));
     }
     return "Consumers with read_committed get no value for this key, but those with read_uncommitted get the value at %s, which %s."
         .formatted(at(subject, value), isOpen ? "is in an open transaction" : "was aborted");
   }
 
   private String beyondStable() {
-    answer.advise("Find out whether waiting helps: " + txns("--open"));
+    answer.advise("Find out whether waiting helps:", txns("--open"));
     return "Consumers with read_committed do not get the tombstone at %s yet, because an earlier transaction in that partition is still open."
         .formatted(at(subject, tombstone()));
   }
@@ -261,8 +263,8 @@ public final class AnswerWords {
         .advise(
             "A consumer must apply tombstones, because compaction is never immediate. The key is deleted for one that does.")
         .advise(
-            "If the value must leave the disk, get the steps for each broker that has it: logdiff usage DIR -p %s --config server.properties"
-                .formatted(Shown.partition(subject.partition())));
+            "If the value must leave the disk, get the steps for each broker that has it, with that broker's log dir for DIR:",
+            Command.of("logdiff usage DIR", partitionOption(), "--config server.properties"));
     return summary
         + "the cleaner has not removed that value yet"
         + (clean.isEmpty() ? "" : " on " + Words.and(subject.deletedValueOn()))
@@ -324,8 +326,12 @@ public final class AnswerWords {
     }
   }
 
-  private String txns(String option) {
-    return "logdiff txns DIR... -p " + Shown.partition(subject.partition()) + " " + option;
+  private String partitionOption() {
+    return "-p " + Shell.word(Shown.partition(subject.partition()));
+  }
+
+  private Command txns(String option) {
+    return Command.of("logdiff txns", Command.DIRS, partitionOption(), option);
   }
 
   private String writer(Write write) {

@@ -9,6 +9,8 @@ import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.deletion.KeyCause;
 import org.logdiff.analysis.inspect.Explained;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Severity;
@@ -94,15 +96,14 @@ public final class ComparisonWords {
     }
     // Other advice may rest on a record that the wrong replica alone takes for committed.
     answer.advice().clear();
+    String selected = "-p " + Shell.word(Shown.partition(history.partition()));
     answer.advise(
-        "Follow the plan of the comparison, and then look at the key again: logdiff DIR... -p "
-            + Shown.partition(history.partition())
-            + " --plan");
+        "Follow the plan of the comparison, and then look at the key again:",
+        Command.comparison().and(selected, "--plan"));
     if (!losses.isEmpty()) {
       answer.advise(
-          "See what each broker's cleaner has done with the key: logdiff clean DIR... -p "
-              + Shown.partition(history.partition())
-              + " --key KEY");
+          "See what each broker's cleaner has done with the key:",
+          Command.of("logdiff clean", Command.DIRS, selected, "--key KEY"));
     }
   }
 

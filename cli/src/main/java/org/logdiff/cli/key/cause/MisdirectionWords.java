@@ -12,6 +12,7 @@ import org.logdiff.analysis.deletion.PartitionCounts.Choice;
 import org.logdiff.analysis.deletion.PartitionCounts.Fit;
 import org.logdiff.analysis.deletion.Partitioner;
 import org.logdiff.analysis.deletion.StoredKey;
+import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
@@ -124,8 +125,11 @@ public final class MisdirectionWords {
                 "Ask the application's owner whether this value should be gone: a key that was moved on purpose can leave the same records. Only if so, delete it with its own key bytes in %s. Add --remedy-script FILE for a script that checks the cluster and does that."
                     .formatted(Shown.partition(subject.partition()))));
     answer.advise(
-        "List the topic's other values of this kind: logdiff key --misdirected DIR... -t "
-            + Shell.word(Shown.topic(facts.topic().name())));
+        "List the topic's other values of this kind:",
+        Command.of(
+            "logdiff key --misdirected",
+            Command.DIRS,
+            "-t " + Shell.word(Shown.topic(facts.topic().name()))));
     List<Fit> fits = facts.fits(subject);
     if (fits.isEmpty() || !fits.get(0).isByAddedPartitions()) {
       answer.advise(

@@ -9,6 +9,8 @@ import org.logdiff.analysis.deletion.KeyAnswer;
 import org.logdiff.analysis.deletion.KeyCause;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.TopicFacts;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.privacy.Shown;
 
@@ -65,7 +67,13 @@ public final class TopicWords {
               "The replicas differ on "
                   + Phrases.count(disputed, "key", "keys")
                   + " of this kind, which the list leaves out.")
-          .advise("Compare the replicas, and repair them first: logdiff DIR... -t TOPIC");
+          .advise(
+              "Compare the replicas, and repair them first:",
+              Command.comparison()
+                  .and(
+                      diagnosis.topics().stream()
+                          .map(topic -> "-t " + Shell.word(Shown.topic(topic.name())))
+                          .toList()));
     }
     if (diagnosis.topics().stream().anyMatch(TopicFacts::hasGaps)) {
       answer.detail(

@@ -103,6 +103,11 @@ public final class HtmlWriter {
     return element(element, brokers.inProse(sentences), attributes);
   }
 
+  /** The same for the text of a label such as "Wrong", which begins no sentence. */
+  public HtmlWriter afterLabel(String element, String text) throws IOException {
+    return element(element, brokers.afterLabel(text));
+  }
+
   /** A paragraph in smaller, softer type. */
   public HtmlWriter note(String text) throws IOException {
     return element("p", text, "class", "note");

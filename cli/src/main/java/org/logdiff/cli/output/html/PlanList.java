@@ -7,18 +7,21 @@ import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.text.AskedKeyLines;
 
 /** A plan on an HTML page, as a list of steps that unfold. */
 public final class PlanList {
   private final HtmlWriter html;
   private final AskedKeyLines askedKeys;
+  private final GivenInputs inputs;
 
   public PlanList(HtmlWriter html) {
-    this(html, AskedKeyLines.NONE);
+    this(html, AskedKeyLines.NONE, GivenInputs.UNKNOWN);
   }
 
-  public PlanList(HtmlWriter html, AskedKeyLines askedKeys) {
+  public PlanList(HtmlWriter html, AskedKeyLines askedKeys, GivenInputs inputs) {
+    this.inputs = inputs;
     this.askedKeys = askedKeys;
     this.html = html;
   }
@@ -64,7 +67,11 @@ public final class PlanList {
     for (Advice.Instruction instruction : advice.instructions()) {
       html.element("p", instruction.text());
       for (Command command : instruction.commands()) {
-        html.element("pre", command.text(), "class", "command");
+        GivenInputs.Pasted pasted = inputs.in(command);
+        html.element("pre", pasted.command().text(), "class", "command");
+        if (pasted.note().isPresent()) {
+          html.element("p", pasted.note().get());
+        }
       }
     }
     if (advice.risk() != null) {

@@ -24,19 +24,28 @@ public final class BrokerMentions {
 
   /** The text with its names completed. */
   public String inProse(String text) {
-    return NODE_ID
-        .matcher(text)
-        .replaceAll(name -> Matcher.quoteReplacement(completed(text, name)));
+    return completed(text, true);
   }
 
-  private String completed(String text, MatchResult name) {
+  /** The same for a text that follows a label such as "Wrong:", and so begins no sentence. */
+  public String afterLabel(String text) {
+    return completed(text, false);
+  }
+
+  private String completed(String text, boolean isSentence) {
+    return NODE_ID
+        .matcher(text)
+        .replaceAll(name -> Matcher.quoteReplacement(completed(text, name, isSentence)));
+  }
+
+  private String completed(String text, MatchResult name, boolean isSentence) {
     String before = text.substring(0, name.start());
     if (before.indexOf('"') >= 0) {
       return name.group(); // keys, groups and directories are quoted, and must stay as they are
     }
     String plain = name.group();
     String shown =
-        before.isEmpty() || before.endsWith(". ")
+        (isSentence && before.isEmpty()) || before.endsWith(". ")
             ? Character.toUpperCase(plain.charAt(0)) + plain.substring(1)
             : plain;
     boolean hasRoom =

@@ -330,8 +330,13 @@ public final class Causes {
               + (grave.size() > 1 ? "in every case " : "")
               + "why");
     }
-    if (!open.isEmpty() && open.stream().allMatch(PlacedFinding::isAskedAbout)) {
-      return Optional.of("the cause is not proven, so nothing is deleted before the answer");
+    boolean asks =
+        causes.stream()
+            .filter(Causes::isGrave)
+            .flatMap(cause -> cause.findings().stream())
+            .anyMatch(PlacedFinding::isAskedAbout);
+    if (asks && open.stream().allMatch(PlacedFinding::isAskedAbout)) {
+      return Optional.of("the cause is not proven, so the plan asks before it deletes a value");
     }
     return open.isEmpty()
         ? Optional.empty()

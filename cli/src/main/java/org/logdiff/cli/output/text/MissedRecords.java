@@ -178,7 +178,7 @@ final class MissedRecords implements Cause {
                   ? ", and is the leader. If it is wrong, " + symptom.words()
                   : isLeaderKnown(gravest)
                       ? ". If it is wrong and becomes the leader, " + symptom.future()
-                      : ". If it is wrong and the leader, " + symptom.words())
+                      : ". If so, " + symptom.words() + " whenever it is the leader")
               + ".");
     }
     if (gravest.isOnLeader()) {
@@ -403,8 +403,7 @@ final class MissedRecords implements Cause {
             + ", or "
             + broker
             + " copied its replica from a broker that had missed "
-            + it
-            + "."
+            + (findings.size() > 1 ? "them." : "it.")
         : "The leader" + missed + ".";
   }
 
@@ -414,7 +413,7 @@ final class MissedRecords implements Cause {
         .map(placed -> placed.finding().fault())
         .allMatch(fault -> fault != null && fault.event() == LifeEvent.MADE_ANEW)) {
       return broker
-          + " was reassigned or rebuilt, and fetched from a leader that had these losses.";
+          + " was reassigned or rebuilt, and fetched from a leader that already lacked the records.";
     }
     Optional<String> outages = outages();
     if (outages.isPresent()) {
@@ -589,7 +588,7 @@ final class MissedRecords implements Cause {
                     ? ", but as the preferred leader it can take over at any time."
                     : ". As the preferred leader it can take over "
                         + preferred
-                        + (led == 0 ? "" : " more")
+                        + (led == 0 ? " of them" : " more")
                         + " at any time."));
   }
 

@@ -1,25 +1,38 @@
 package org.logdiff.cli.output.text;
 
+import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
 
-/** The command that answers what a reader asks next, after a comparison. */
-final class NextCommand {
-  private NextCommand() {}
+/**
+ * The command that answers what a reader asks next, after a comparison.
+ *
+ * @param tip sentences that lead to the command
+ */
+record NextCommand(String tip, Command command) {
+  private static final String KEYS = "--keys - lists the affected keys. ";
 
-  /** A sentence; empty if no other command knows more. */
-  static Optional<String> after(PlacedFinding gravest) {
+  /** Empty if no other command knows more. */
+  static Optional<NextCommand> after(PlacedFinding gravest) {
+    List<String> partition =
+        gravest.partition() == null ? List.of() : List.of("-p " + Shell.word(gravest.partition()));
     return Optional.ofNullable(
         switch (KindTable.of(gravest.finding()).followUp()) {
-          case KEYS -> "Tip: --keys - lists the affected keys; logdiff key KEY DIR... traces one.";
+          case KEYS -> of(KEYS + "This traces one:", "key KEY", List.of());
           case KEYS_AND_TRANSACTIONS ->
-              "Tip: --keys - lists the affected keys, and logdiff txns DIR the transactions.";
-          case TRANSACTIONS ->
-              "Tip: logdiff txns DIR -p " + gravest.partition() + " lists transactions.";
-          case RISK -> "Tip: logdiff risk DIR... shows what else compaction is about to remove.";
-          case START -> "Tip: logdiff start DIR simulates the whole start, and starts nothing.";
-          case CHECK -> "Tip: logdiff check DIR verifies the broker's other files.";
+              of(KEYS + "This lists the transactions:", "txns", partition);
+          case TRANSACTIONS -> of("this lists the transactions:", "txns", partition);
+          case RISK -> of("this shows what else compaction is about to remove:", "risk", List.of());
+          case START ->
+              of("this simulates the whole start, and starts nothing:", "start", List.of());
+          case CHECK -> of("this verifies the brokers' other files:", "check", List.of());
           case NONE -> null;
         });
+  }
+
+  private static NextCommand of(String tip, String name, List<String> options) {
+    return new NextCommand("Tip: " + tip, Command.of("logdiff " + name, Command.DIRS).and(options));
   }
 }

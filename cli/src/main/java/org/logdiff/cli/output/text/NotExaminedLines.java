@@ -138,15 +138,13 @@ public final class NotExaminedLines {
 
   /** The same in one sentence, without the reasons. */
   public String othersInShort() {
-    List<String> parts = new ArrayList<>();
-    int items = skipped.values().stream().mapToInt(alike -> alike.items.size()).sum();
-    if (items > 0) {
-      parts.add(Phrases.count(items, "minor item", "minor items") + " not examined");
+    if (skipped.isEmpty()) {
+      return "--verbose has "
+          + Phrases.count(remarks.size(), "note", "notes")
+          + " on how the input was read.";
     }
-    if (!remarks.isEmpty()) {
-      parts.add(Phrases.count(remarks.size(), "note", "notes") + " on how the input was read");
-    }
-    return Words.and(parts) + ": see --verbose.";
+    return "--verbose lists the details that were not examined"
+        + (remarks.isEmpty() ? "." : ", and notes on the input.");
   }
 
   private static List<String> lines(String lead, Map<String, Alike> byReason) {

@@ -44,6 +44,13 @@ public final class NotExaminedSection {
    * @param room lines for what does not affect the verdict
    */
   public void render(NotExaminedLines gaps, Detail detail, int room) throws IOException {
+    if (!renderWhatFits(gaps, detail, room)) {
+      page.paragraph(2, gaps.othersInShort());
+    }
+  }
+
+  /** The same without a word of what has no room. Returns whether all had room. */
+  boolean renderWhatFits(NotExaminedLines gaps, Detail detail, int room) throws IOException {
     List<String> open = gaps.open();
     if (!open.isEmpty()) {
       page.heading(2, Style.WARNING, "Not examined, so " + consequence + ":");
@@ -58,12 +65,13 @@ public final class NotExaminedSection {
       page.paragraph(2, line);
     }
     if (detail == Detail.QUIET || gaps.others().isEmpty()) {
-      return;
+      return true;
     }
     boolean fits = gaps.others().stream().mapToInt(line -> page.lines(2, line)).sum() <= room;
-    for (String line : fits ? gaps.others() : List.of(gaps.othersInShort())) {
+    for (String line : fits ? gaps.others() : List.<String>of()) {
       page.paragraph(2, line);
     }
+    return fits;
   }
 
   /** As a section of its own; nothing if everything was examined as it was given. */

@@ -41,9 +41,12 @@ final class OutageTimes {
         return "since " + Times.readable(fromMs) + (mayBeEarlier ? " (or earlier)" : "");
       }
       if ((mayBeEarlier && untilMs - fromMs < MOST_CATCH_UP_MS)
-          || (mayBeLater && fromMs == untilMs)) {
+          || (mayBeLater && Times.readable(fromMs).equals(Times.readable(untilMs)))) {
         return (!mayBeLater ? "until " : mayBeEarlier ? "around " : "for some time after ")
             + Times.readable(untilMs);
+      }
+      if (!mayBeEarlier && !mayBeLater && Times.readable(fromMs).equals(Times.readable(untilMs))) {
+        return "for less than a second at " + Times.readable(fromMs);
       }
       return "from "
           + (mayBeEarlier

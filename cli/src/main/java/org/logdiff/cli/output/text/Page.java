@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.replica.request.BrokerNames;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
@@ -65,7 +66,9 @@ public final class Page {
     String shownLead = printable.text(lead);
     String before = " ".repeat(indent) + shownLead;
     int from = Printable.columns(before);
-    for (String line : Wrapping.of(printable.text(brokers.inProse(text)), width() - from)) {
+    String prose =
+        lead.stripTrailing().endsWith(":") ? brokers.afterLabel(text) : brokers.inProse(text);
+    for (String line : Wrapping.of(printable.text(prose), width() - from)) {
       emit(before + line);
       before = " ".repeat(from);
     }
@@ -99,13 +102,24 @@ public final class Page {
   }
 
   /** A command to be pasted into a shell: each line but the last ends with a backslash. */
-  public void command(int indent, Command command) throws IOException {
+  public void command(int indent, Command general) throws IOException {
+    GivenInputs.Pasted pasted = printable.inputs().in(general);
+    Command command = pasted.command();
     boolean isTooLong = command.text().length() > LONGEST_COMMAND;
     for (String line :
         command.lines(
             (isTooLong ? Math.min(width(), Printable.USUAL_LINE_COLUMNS) : width()) - indent)) {
       emit(" ".repeat(indent) + printable.text(line));
     }
+    if (pasted.note().isPresent()) {
+      paragraph(indent, pasted.note().get());
+    }
+  }
+
+  /** A sentence that ends with a colon, and below it the command that it offers. */
+  public void offer(int indent, String sentence, Command command) throws IOException {
+    paragraph(indent, sentence);
+    command(indent + 2, command);
   }
 
   /** A line that has been laid out to fit. */

@@ -116,7 +116,7 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
   }
 
   /** The finding's summary as a sentence. A broker's name keeps its case. */
-  String sentence() {
+  public String sentence() {
     String text = Times.readableIn(finding.summary());
     String word = text.split(" ", 2)[0];
     boolean isName =

@@ -25,6 +25,9 @@ public final class SummaryText {
   /** A usual terminal, less the line of the next prompt. */
   private static final int SCREEN_LINES = 23;
 
+  /** What was not examined, how sure the answer is, and the tips. */
+  private static final int FOOT_LINES = 3;
+
   private static final int MOST_FAILURES = 3;
 
   private final Page page;
@@ -78,7 +81,10 @@ public final class SummaryText {
     }
     new PlanSection(page, askedKeys).render(plan, detail);
     int free = SCREEN_LINES - page.heightOnTerminal() - 1;
-    if (limits(summary, causes.errors() > 0 ? Math.max(1, free - 1) : room(summary))) {
+    boolean hasErrors = causes.errors() > 0;
+    // Beside an error nobody takes silence for health, and the last line points to --verbose.
+    boolean isTerse = hasErrors && free < FOOT_LINES + (causes.rest().isPresent() ? 1 : 0);
+    if (limits(summary, hasErrors ? Math.max(1, free - 1) : room(summary), isTerse)) {
       if (!causes.isCertain() || page.heightOnTerminal() + 2 <= SCREEN_LINES) {
         howSure(causes.certainty());
       }
@@ -91,9 +97,10 @@ public final class SummaryText {
   public void tips(Causes causes) throws IOException {
     if (causes.hasErrorsOrWarnings()) {
       page.blank();
-      Optional<String> next = causes.gravest().flatMap(NextCommand::after);
+      Optional<NextCommand> next = causes.gravest().flatMap(NextCommand::after);
       if (next.isPresent()) {
-        page.heading(2, Style.FAINT, next.get());
+        page.heading(2, Style.FAINT, next.get().tip());
+        page.command(4, next.get().command());
       }
       page.heading(2, Style.FAINT, background(causes));
       fingerprints(causes.fingerprints());
@@ -112,7 +119,7 @@ public final class SummaryText {
     paragraphs(summary, false);
     new PlanSection(page, askedKeys).render(plan, detail);
     page.blank();
-    unfinished(summary, 0);
+    unfinished(summary, 0, false);
     howSure(summary.causes().certainty());
     if (page.linesOnTerminal() < CROWDED_LINES) {
       page.heading(2, Style.FAINT, "All causes, and the proof: --verbose.");
@@ -158,7 +165,7 @@ public final class SummaryText {
    * @param room lines for what was not examined and does not affect the verdict
    */
   public void foot(Summary summary, int room) throws IOException {
-    if (limits(summary, room)) {
+    if (limits(summary, room, false)) {
       howSure(summary.causes().certainty());
       page.heading(2, Style.FAINT, "Proof: --verbose. " + background(summary.causes()));
       fingerprints(summary.causes().fingerprints());
@@ -166,12 +173,12 @@ public final class SummaryText {
   }
 
   /** Prints what was left out. Returns whether tips should follow. */
-  private boolean limits(Summary summary, int room) throws IOException {
+  private boolean limits(Summary summary, int room, boolean isTerse) throws IOException {
     boolean hasTips = summary.causes().hasErrorsOrWarnings() && detail != Detail.QUIET;
     if (hasTips) {
       page.blank();
     }
-    unfinished(summary, room);
+    unfinished(summary, room, isTerse);
     return hasTips;
   }
 
@@ -189,13 +196,18 @@ public final class SummaryText {
   }
 
   /** The findings without a paragraph, and what was not done or not examined. */
-  private void unfinished(Summary summary, int room) throws IOException {
+  private void unfinished(Summary summary, int room, boolean isTerse) throws IOException {
     Optional<String> rest = summary.causes().rest();
     if (rest.isPresent() && detail != Detail.QUIET) {
       page.paragraph(2, rest.get());
     }
     failures(summary.failures());
-    new NotExaminedSection(page).render(summary.notExamined(), detail, room);
+    NotExaminedSection gaps = new NotExaminedSection(page);
+    if (isTerse) {
+      gaps.renderWhatFits(summary.notExamined(), detail, room);
+    } else {
+      gaps.render(summary.notExamined(), detail, room);
+    }
   }
 
   /** They have gone to standard error too, but a stored report must not lack them. */

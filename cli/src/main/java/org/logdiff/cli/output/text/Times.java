@@ -24,6 +24,9 @@ public final class Times {
   private static final Pattern ONE_DAY =
       Pattern.compile("(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:\\d\\d) UTC to \\1 ");
 
+  private static final Pattern ONE_SECOND =
+      Pattern.compile("from ([\\d-]{10} [\\d:]{8} UTC) to \\1");
+
   private Times() {}
 
   /** As in {@code 2026-11-30T21:41:21.425Z}; the number itself for -1 and what no year has. */
@@ -43,10 +46,13 @@ public final class Times {
     return exact.length() == COLUMNS ? day(exact) + " " + clock(exact) + " UTC" : exact;
   }
 
-  /** As in {@code 2026-11-30 21:41:21 to 21:41:27 UTC}: a day is named once. */
+  /** As in {@code 2026-11-30 21:41:21 to 21:41:27 UTC}: a day is named once, and so is a second. */
   public static String readable(long fromMs, long untilMs) {
     String from = of(fromMs);
     String until = of(untilMs);
+    if (readable(fromMs).equals(readable(untilMs))) {
+      return readable(fromMs);
+    }
     if (from.length() != COLUMNS || until.length() != COLUMNS) {
       return readable(fromMs) + " to " + readable(untilMs);
     }
@@ -59,7 +65,10 @@ public final class Times {
 
   /** A sentence with the exact times in it made readable. */
   public static String readableIn(String sentence) {
-    return ONE_DAY.matcher(EXACT.matcher(sentence).replaceAll("$1 $2 UTC")).replaceAll("$1 $2 to ");
+    String readable = EXACT.matcher(sentence).replaceAll("$1 $2 UTC");
+    return ONE_DAY
+        .matcher(ONE_SECOND.matcher(readable).replaceAll("at $1"))
+        .replaceAll("$1 $2 to ");
   }
 
   private static String day(String exact) {

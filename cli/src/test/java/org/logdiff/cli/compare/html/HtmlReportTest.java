@@ -28,6 +28,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.Golden;
 import org.logdiff.cli.PageSource;
 import org.logdiff.cli.output.text.EffectLines;
+import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.samples.Samples;
 import org.w3c.dom.Document;
@@ -64,7 +65,8 @@ class HtmlReportTest {
         page.getElementsByTagName("article").getLength());
     String text = page.getDocumentElement().getTextContent();
     for (Finding finding : report.partitions().get(0).findings()) {
-      assertTrue(text.contains(finding.summary()), finding.summary());
+      String title = new PlacedFinding("foo-0", finding, null).sentence();
+      assertTrue(text.contains(title), title);
       assertTrue(text.contains(finding.fingerprint()));
       finding.reasoning().forEach(step -> assertTrue(text.contains(step.statement())));
       EffectLines.of(finding).forEach(effect -> assertTrue(text.contains(effect)));

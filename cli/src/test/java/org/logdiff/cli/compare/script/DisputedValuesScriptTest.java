@@ -130,11 +130,8 @@ class DisputedValuesScriptTest {
     Matcher printed = Pattern.compile("logdiff (.*disputed-values.jsonl.*)").matcher(plan);
     assertTrue(printed.find(), plan);
     Path file = directory.resolve("values");
-    onCopies(
-        printed
-            .group(1)
-            .replace("DIR DIR...", "1 2 3")
-            .replace("disputed-values.jsonl", file.toString()));
+    onCopies(printed.group(1).replace("disputed-values.jsonl", file.toString()));
+
     assertEquals(VALUES.size(), Files.readAllLines(file).size());
     assertFalse(Files.exists(out));
   }

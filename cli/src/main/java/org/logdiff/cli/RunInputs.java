@@ -1,0 +1,84 @@
+package org.logdiff.cli;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.GivenInputs;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Finds among the arguments of a run those that a following command needs too. */
+final class RunInputs {
+  private static final List<String> OPTIONS =
+      List.of(
+          GivenInputs.CLUSTER,
+          "--command-config",
+          "--class-path",
+          "--bootstrap-controller",
+          "--controller-config",
+          "--config",
+          "--broker-logs",
+          "--ignore-ids");
+
+  private static final Set<String> DIRECTORY_LABELS = Set.of("DIR", "PATH");
+
+  /** A pipe cannot be read again, and few commands take a single file of a segment. */
+  private static final Pattern UNFIT =
+      Pattern.compile("-|/dev/(stdin|fd/\\d+)|(.*[/\\\\])?\\d{20}\\.[a-z.]+");
+
+  private RunInputs() {}
+
+  static GivenInputs of(ParseResult run, Console console) {
+    List<String> directories = directories(run);
+    if (run.hasMatchedOption("--redact")
+        || directories.stream().anyMatch(UNFIT.asMatchPredicate())) {
+      return GivenInputs.UNKNOWN;
+    }
+    List<GivenInputs.Option> options = new ArrayList<>();
+    for (String name : OPTIONS) {
+      OptionSpec option = run.matchedOption(name);
+      if (option != null && option.arity().max() == 0) {
+        options.add(new GivenInputs.Option(name, null));
+      } else if (option != null) {
+        option.originalStringValues().stream()
+            .filter(value -> !UNFIT.matcher(value).matches())
+            .forEach(value -> options.add(new GivenInputs.Option(name, value)));
+      }
+    }
+    Map<String, CommandSpec> commands = new HashMap<>();
+    return new GivenInputs(
+        directories.stream().map(each -> CommandTree.isCommand(each) ? "./" + each : each).toList(),
+        options,
+        (command, option) ->
+            commands
+                    .computeIfAbsent(
+                        command, name -> CommandTree.command(name, console).getCommandSpec())
+                    .findOption(option)
+                != null,
+        console.brokerNames()::count);
+  }
+
+  private static List<String> directories(ParseResult run) {
+    List<ArgSpec> arguments = new ArrayList<>();
+    // With --misdirected, the argument in the place of the key is a directory too.
+    run.commandSpec().positionalParameters().stream()
+        .filter(
+            each ->
+                DIRECTORY_LABELS.contains(each.paramLabel())
+                    || run.hasMatchedOption("--misdirected"))
+        .forEach(arguments::add);
+    if (run.hasMatchedOption("--beside")) {
+      arguments.add(run.matchedOption("--beside"));
+    }
+    return arguments.stream()
+        .flatMap(each -> each.originalStringValues().stream())
+        .distinct()
+        .toList();
+  }
+}

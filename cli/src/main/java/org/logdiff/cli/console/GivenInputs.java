@@ -1,0 +1,98 @@
+package org.logdiff.cli.console;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.IntSupplier;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
+
+/**
+ * The directories or the cluster that a run was given. They take the place of {@link Command#DIRS}
+ * and {@link Command#ALL_BROKERS} in the commands that people read. JSON keeps the placeholders,
+ * because it must not depend on where the evidence lies.
+ */
+public final class GivenInputs {
+  /** Leaves the placeholders in place, as under {@code --redact}. */
+  public static final GivenInputs UNKNOWN =
+      new GivenInputs(List.of(), List.of(), (command, option) -> false, () -> 0);
+
+  /** The option that names a running cluster. */
+  public static final String CLUSTER = "--bootstrap-server";
+
+  private static final String OTHERS = "OTHER_DIR...";
+
+  private final List<String> directories;
+  private final List<Option> options;
+  private final BiPredicate<String, String> takes;
+  private final IntSupplier brokers;
+
+  /**
+   * An option that says where the evidence is, or how to read it.
+   *
+   * @param value null for a flag
+   */
+  public record Option(String name, String value) {
+    private String text() {
+      return value == null ? name : name + " " + Shell.word(value);
+    }
+  }
+
+  /**
+   * A command as it is shown.
+   *
+   * @param note says what to write in place of a placeholder that is left
+   */
+  public record Pasted(Command command, Optional<String> note) {}
+
+  /**
+   * @param takes whether the command of a name has an option
+   * @param brokers how many brokers the run has found in the directories so far
+   */
+  public GivenInputs(
+      List<String> directories,
+      List<Option> options,
+      BiPredicate<String, String> takes,
+      IntSupplier brokers) {
+    this.directories = directories.stream().map(Shell::path).toList();
+    this.options = List.copyOf(options);
+    this.takes = takes;
+    this.brokers = brokers;
+  }
+
+  /** A command that takes nothing but the inputs, on one line. */
+  public String lineOf(String command) {
+    return in(Command.of(command, Command.DIRS)).command().text();
+  }
+
+  /** The command with the inputs in place of its placeholder, if it has one. */
+  public Pasted in(Command command) {
+    List<String> parts = new ArrayList<>(command.parts());
+    int place = Math.max(parts.indexOf(Command.DIRS), parts.indexOf(Command.ALL_BROKERS));
+    boolean hasCluster = options.stream().anyMatch(option -> option.name().equals(CLUSTER));
+    if (place < 0 || (directories.isEmpty() && !hasCluster)) {
+      return new Pasted(command, Optional.empty());
+    }
+    String[] words = parts.get(0).split(" ", -1);
+    String name = words.length > 1 ? words[1] : "compare";
+    boolean fetches = hasCluster && takes.test(name, CLUSTER);
+    String placeholder = parts.remove(place);
+    // txns reads either a cluster or directories.
+    List<String> inputs = new ArrayList<>(fetches && name.equals("txns") ? List.of() : directories);
+    Optional<String> note = Optional.empty();
+    if (!fetches && directories.isEmpty()) {
+      inputs.add(placeholder);
+      note = Optional.of("For " + placeholder + " give the brokers' log dirs, or copies of them.");
+    } else if (!fetches && placeholder.equals(Command.ALL_BROKERS) && brokers.getAsInt() < 2) {
+      inputs.add(OTHERS);
+      note = Optional.of("For " + OTHERS + " give the log dirs of the other brokers.");
+    }
+    options.stream()
+        .filter(option -> takes.test(name, option.name()))
+        .map(Option::text)
+        .forEach(inputs::add);
+    parts.addAll(place, inputs);
+    return new Pasted(new Command(parts), note);
+  }
+}

@@ -1,0 +1,171 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.cli.console.GivenInputs;
+import org.logdiff.samples.Samples;
+
+/** A printed command of logdiff has the user's inputs, and works when it is pasted into a shell. */
+class PastedCommandsTest {
+  private static final String TOMBSTONE = "lost-tombstone";
+  private static final String STUCK = "stuck-lso-tv2-killed";
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "lost-abort-marker-tv2-killed, 1 2 3 --verbose",
+    "tombstone-gone-before-catch-up, 1 2 3 --verbose",
+    "last-surviving-tombstone, risk 1 2 3 --verbose",
+    "lost-tombstone, start 2 --beside 1 3 --verbose",
+    "lost-tombstone, clean 1 2 3 -p foo-0",
+    "stuck-lso-tv2-killed, txns 1 2 3 --open"
+  })
+  void everyCommandWithTheDirectoriesRuns(String sample, String command) throws Exception {
+    String text = run(TestConsole.screen(), words(copy(sample), command)).out();
+
+    assertFalse(text.contains("DIR..."), text);
+    List<String> printed = commandsWithInputs(text);
+    assertFalse(printed.isEmpty(), text);
+    for (String each : printed) {
+      TestConsole pasted = TestConsole.pipe();
+      assertNotEquals(2, Program.run(pasted.console, split(each)), () -> each + pasted.err());
+      assertFalse(pasted.out().isEmpty(), each);
+    }
+  }
+
+  @Test
+  void anArchiveIsNamedAsItWasGiven() throws Exception {
+    Path archive = folder.resolve("all brokers.tgz");
+    String sample = Samples.named(STUCK).directory().toString();
+    bash(
+        "tar czf %s -C %s kafka1 kafka2 kafka3".formatted(Shell.path(archive), Shell.path(sample)));
+
+    String text = run(TestConsole.screen(), "txns", archive.toString(), "--open").out();
+
+    String[] pasted = split(commandsWithInputs(text).get(0));
+    assertEquals(List.of(archive.toString(), "-p", "foo-0"), List.of(pasted));
+    assertEquals(1, Program.run(TestConsole.pipe().console, pasted));
+  }
+
+  @Test
+  void aComparisonAsksForTheBrokersThatWereNotGiven() throws IOException {
+    Path sample = copy(STUCK);
+    String text = run(TestConsole.pipe(), words(sample, "check 2 --plan")).out();
+
+    String given = "logdiff " + Shell.path(sample.resolve("kafka2"));
+    assertTrue(text.contains(given + " OTHER_DIR... -p foo-0\n"), text);
+    assertTrue(text.contains("For OTHER_DIR... give the log dirs of the other brokers."), text);
+  }
+
+  @Test
+  void settingsGoOnlyToTheCommandsThatTakeThem() throws Exception {
+    String[] words =
+        words(copy("lost-abort-marker-tv2-killed"), "1 2 3 -v -c cleanup.policy=compact");
+    List<String> printed = commandsWithInputs(run(TestConsole.pipe(), words).out());
+
+    assertEquals(
+        List.of(true, false),
+        printed.stream().map(each -> each.contains(" --config cleanup.policy=compact ")).toList(),
+        printed::toString);
+    assertTrue(printed.get(1).startsWith("logdiff txns "), printed::toString);
+  }
+
+  @Test
+  void aClusterTakesThePlaceOfTheDirectories() {
+    GivenInputs inputs =
+        new GivenInputs(
+            List.of(),
+            List.of(new GivenInputs.Option(GivenInputs.CLUSTER, "[::1]:9092")),
+            (command, option) -> !command.equals("clean"),
+            () -> 0);
+
+    assertEquals(
+        "logdiff --bootstrap-server '[::1]:9092'",
+        inputs.in(Command.comparison()).command().text());
+    GivenInputs.Pasted clean = inputs.in(Command.of("logdiff clean", Command.DIRS));
+    assertEquals("logdiff clean DIR...", clean.command().text());
+    assertTrue(clean.note().orElseThrow().startsWith("For DIR... give"));
+  }
+
+  @Test
+  void thePageHasTheDirectoriesAndTheJsonDoesNot() throws IOException {
+    Path sample = copy(TOMBSTONE);
+    String page = run(TestConsole.pipe(), words(sample, "1 2 3 --report -")).out();
+    String json = run(TestConsole.pipe(), words(sample, "1 2 3 --json -")).out();
+
+    assertFalse(page.contains("DIR..."));
+    assertTrue(json.contains("\"logdiff DIR DIR... -p foo-0\""));
+  }
+
+  @Test
+  void aRedactedReportKeepsThePlaceholder() throws IOException {
+    Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef0123");
+    String[] words =
+        Stream.concat(
+                Stream.of(words(copy(TOMBSTONE), "1 2 3 -v")),
+                Stream.of("--redact", secret.toString()))
+            .toArray(String[]::new);
+    String text = run(TestConsole.pipe(), words).out();
+
+    assertTrue(text.contains("logdiff DIR DIR... -p foo-0"), text);
+    assertFalse(text.contains(folder.toString()), text);
+  }
+
+  /** Into a folder whose name a shell, the wrapping and the naming of brokers could all spoil. */
+  private Path copy(String sample) throws IOException {
+    return Samples.named(sample).copyTo(folder.resolve("it's  broker 2 $HOME")).directory();
+  }
+
+  private static String[] words(Path sample, String command) {
+    return Stream.of(command.split(" "))
+        .map(word -> word.matches("\\d") ? sample.resolve("kafka" + word).toString() : word)
+        .toArray(String[]::new);
+  }
+
+  private static TestConsole run(TestConsole test, String... words) {
+    assertNotEquals(2, Program.run(test.console, words), test::err);
+    return test;
+  }
+
+  /**
+   * With their continuation lines. The commands for a broker's host use shell variables instead.
+   */
+  private List<String> commandsWithInputs(String text) {
+    List<String> commands = new ArrayList<>();
+    for (String line : text.split("(?<!\\\\)\n", -1)) {
+      if (line.strip().startsWith("logdiff ") && line.contains(folder.toString())) {
+        commands.add(line.strip());
+      }
+    }
+    return commands;
+  }
+
+  /** The arguments that a shell makes of a command. */
+  private static String[] split(String command) throws Exception {
+    return bash("logdiff() { printf '%s\\n' \"$@\"; }\n" + command).lines().toArray(String[]::new);
+  }
+
+  private static String bash(String script) throws Exception {
+    Process shell = new ProcessBuilder("bash", "-c", script).redirectErrorStream(true).start();
+    String out = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, shell.waitFor(), out);
+    return out;
+  }
+}
