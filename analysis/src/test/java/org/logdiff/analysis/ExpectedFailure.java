@@ -27,10 +27,6 @@ record ExpectedFailure(long seed, String kind, Set<Knowledge> knowledges) {
           new ExpectedFailure(
               1022, "NO_SUCH_OUTAGE: lost-tombstone", EnumSet.of(Knowledge.LOGS_WITH_HOLES)),
           new ExpectedFailure(
-              2025,
-              "WITHDRAWS_CORRECT: added to LOGS_WITH_HOLES",
-              EnumSet.of(Knowledge.BROKER_LOGS)),
-          new ExpectedFailure(
               2411, "NO_SUCH_OUTAGE: lost-tombstone", EnumSet.of(Knowledge.LOGS_WITH_HOLES)));
 
   /** Takes this failure out of a tally. Returns whether the tally had it. */

@@ -129,11 +129,13 @@ final class Clocks {
   }
 
   /**
-   * By how much a moment can differ from a timestamp that a broker has put into a record; empty if
-   * that is unknown.
+   * By how much a moment can differ from a timestamp that one of some brokers has put into a record;
+   * empty if that is unknown, as it is if the lines do not show the clock of each of them.
    */
-  OptionalLong errorMs() {
-    return groups == 1 && settings.keySet().stream().allMatch(Clock::hasZone)
+  OptionalLong errorMs(Set<Integer> nodes) {
+    return groups == 1
+            && settings.keySet().stream().allMatch(Clock::hasZone)
+            && nodes.stream().allMatch(node -> settings.containsKey(new Clock(node, true)))
         ? OptionalLong.of(skewMs())
         : OptionalLong.empty();
   }

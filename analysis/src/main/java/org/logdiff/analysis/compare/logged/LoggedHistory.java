@@ -34,6 +34,7 @@ public final class LoggedHistory {
   /** Those whose ISR is known too. */
   private final List<LoggedState> whole;
 
+  private final Set<Integer> nodes;
   private final int latestEpoch;
   private final LoggedElections elections;
   private final Clocks clocks;
@@ -57,6 +58,7 @@ public final class LoggedHistory {
       List<Replica> replicas,
       Passes passes) {
     this.passes = passes;
+    nodes = nodes(replicas);
     states = all.stream().filter(state -> state.leader != null).toList();
     whole = states.stream().filter(state -> state.isr != null).toList();
     latestEpoch =
@@ -72,7 +74,7 @@ public final class LoggedHistory {
         new IsrBounds(
             states,
             epoch -> LeaderEpochs.startOf(epoch, replicas),
-            nodes(replicas),
+            nodes,
             clocks,
             returns,
             elections,
@@ -165,11 +167,12 @@ public final class LoggedHistory {
 
   /**
    * By how much the times of events can differ from the timestamps of markers; empty if that is
-   * unknown.
+   * unknown. The leader dates a marker ({@code KafkaApis.handleWriteTxnMarkersRequest}, Kafka 4.4.0),
+   * and any replica can have been the leader.
    */
   public OptionalLong clockErrorMs() {
     return isr.hasOneClock() && states.stream().allMatch(state -> clocks.of(state).isPresent())
-        ? clocks.errorMs()
+        ? clocks.errorMs(nodes)
         : OptionalLong.empty();
   }
 
