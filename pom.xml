@@ -36,9 +36,8 @@
     <project.build.outputTimestamp>2026-12-30T00:00:00Z</project.build.outputTimestamp>
     <!-- Tests run much code a few times: the JVM's second compiler would cost more than it gives. -->
     <test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
-    <!-- The JUnit tags that are left out, and those that are run. Effort, in samples, explains them. -->
-    <test.excluded>long,external</test.excluded>
-    <test.included/>
+    <!-- The JUnit tags that are left out. Effort, in samples, explains them. -->
+    <test.excluded>slow,long,external</test.excluded>
     <kafka.version>4.4.0</kafka.version>
     <slf4j.version>2.0.20</slf4j.version>
   </properties>
@@ -271,7 +270,6 @@
           <version>3.6.1</version>
           <configuration>
             <useModulePath>false</useModulePath>
-            <groups>${test.included}</groups>
             <excludedGroups>${test.excluded}</excludedGroups>
             <!-- The program sees to its locale itself, where it starts. -->
             <argLine>-Duser.language=en -Duser.country=US ${test.jvm}</argLine>
@@ -291,7 +289,6 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm}</argLine>
-            <groups>${test.included}</groups>
             <excludedGroups>${test.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -393,19 +390,7 @@
 
   <profiles>
     <profile>
-      <!-- The quick tier: see CONTRIBUTING.md. -->
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>logdiff.quick</name>
-        </property>
-      </activation>
-      <properties>
-        <test.excluded>slow,long,external</test.excluded>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Only the tests that the ordinary build leaves out: see .ci/run. -->
+      <!-- All tests, also with the seeds that the ordinary build leaves out: see .ci/run. -->
       <id>remaining</id>
       <activation>
         <property>
@@ -414,7 +399,6 @@
       </activation>
       <properties>
         <test.excluded/>
-        <test.included>long,external</test.included>
       </properties>
     </profile>
     <profile>

@@ -23,6 +23,7 @@ import org.logdiff.samples.Effort;
  * The launcher on samples in the forms in which people bring them, made by the tools that people
  * use.
  */
+@Tag(Effort.SLOW)
 class BroughtEvidenceIT {
   private static final List<String> FORMS =
       List.of(

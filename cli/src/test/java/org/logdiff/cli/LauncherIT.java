@@ -38,6 +38,7 @@ import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** The script {@code bin/logdiff}, started as users start it, from the distribution archive. */
+@Tag(Effort.SLOW)
 class LauncherIT {
   private static final String VERSION = "logdiff \\S+ \\(build \\S+\\)\n";
   private static final String SAMPLE = "samples/captured/lost-tombstone";

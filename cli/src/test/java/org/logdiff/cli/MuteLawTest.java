@@ -11,16 +11,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.brokers.mock.ProtocolMock;
+import org.logdiff.samples.Effort;
 
 /**
  * A muted lost marker stays muted while the cluster forgets the marker's type, whether its own
  * fingerprint or that of its group was given. A further loss is not muted.
  */
+@Tag(Effort.SLOW)
 class MuteLawTest {
   @TempDir Path folder;
 

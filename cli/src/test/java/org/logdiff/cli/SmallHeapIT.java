@@ -16,11 +16,14 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 /** The heap that a loss needs does not grow with its keys, and the answer does not depend on it. */
+@Tag(Effort.SLOW)
 class SmallHeapIT {
   @TempDir Path cluster;
   @TempDir Path results;

@@ -35,7 +35,7 @@ import org.logdiff.samples.Samples;
 /**
  * Each read that a command makes fails in turn. The command then names the file, is not green, and
  * advises nothing destructive that it would not advise with the file. {@code -Dlogdiff.seed}
- * chooses the reads of the ordinary build, and {@code -Dlogdiff.thorough} tries them all.
+ * chooses the reads, and {@code -Dlogdiff.thorough} tries them all.
  */
 class UnreadableFileLawTest {
   private static final String HEALTHY = "healthy-after-outage";

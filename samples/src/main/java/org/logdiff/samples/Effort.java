@@ -4,33 +4,34 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The tiers of the tests. A costly test tries a fixed part of its cases in the ordinary build, an
- * eighth of that part with {@code -Dlogdiff.quick}, and all cases with {@code -Dlogdiff.thorough}.
- * A test that cannot be divided gets one of the JUnit tags, which {@code pom.xml} selects.
+ * The tiers of the tests. A costly test tries a fixed part of its cases with {@code
+ * -Dlogdiff.remaining}, as {@code .ci/run} does, an eighth of that part in the ordinary build, and
+ * all cases with {@code -Dlogdiff.thorough}. A test that cannot be divided gets one of the JUnit
+ * tags, which {@code pom.xml} leaves out of the ordinary build.
  */
 public final class Effort {
-  /** Takes several seconds: left out of the quick tier. */
+  /** Takes several seconds. */
   public static final String SLOW = "slow";
 
-  /** Takes a quarter of a minute or more: run only by {@code .ci/run} and {@code tools/nightly}. */
+  /** Takes a quarter of a minute or more. */
   public static final String LONG = "long";
 
-  /** Needs a real broker, a browser or a terminal: run as a {@link #LONG} test is. */
+  /** Needs a real broker, a browser or a terminal. */
   public static final String EXTERNAL = "external";
 
   private static final boolean IS_THOROUGH = Boolean.getBoolean("logdiff.thorough");
-  private static final int DIVISOR = Boolean.getBoolean("logdiff.quick") ? 8 : 1;
+  private static final int DIVISOR = Boolean.getBoolean("logdiff.remaining") ? 1 : 8;
 
   private Effort() {}
 
   /** A number of cases, such as seeds. */
-  public static int of(int ordinary, int thorough) {
-    return IS_THOROUGH ? thorough : Math.max(Math.min(ordinary, 1), ordinary / DIVISOR);
+  public static int of(int inCi, int thorough) {
+    return IS_THOROUGH ? thorough : Math.max(Math.min(inCi, 1), inCi / DIVISOR);
   }
 
   /** The distance between the cases that are tried, such as the bits that are flipped. */
-  public static int step(int ordinary, int thorough) {
-    return IS_THOROUGH ? thorough : ordinary * DIVISOR;
+  public static int step(int inCi, int thorough) {
+    return IS_THOROUGH ? thorough : inCi * DIVISOR;
   }
 
   /**

@@ -23,7 +23,7 @@ import org.logdiff.samples.Samples;
 /**
  * The replay against the cleaners of four versions of Kafka, over every captured partition that is
  * not the cluster's metadata, three passes each. Once as captured; once more after a roll, so that
- * what was the active segment is cleaned too. In the ordinary build each sample goes to one
+ * what was the active segment is cleaned too. Below the thorough tier, each sample goes to one
  * version.
  */
 @Tag(Effort.SLOW)

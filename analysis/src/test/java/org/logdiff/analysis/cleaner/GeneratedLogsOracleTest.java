@@ -33,7 +33,7 @@ class GeneratedLogsOracleTest {
   private static final String LOGS_PROPERTY = "logdiff.cleaner.logs";
   private static final int LOGS = Integer.getInteger(LOGS_PROPERTY, 1020);
 
-  /** In the ordinary build each log is cleaned by two versions, and each version has half. */
+  /** Below the thorough tier, each log is cleaned by two versions, and each version has half. */
   private static final int SHARES = System.getProperty(LOGS_PROPERTY) == null ? 2 : 1;
 
   private static final long FIRST_SEED = Long.getLong("logdiff.seed", 1);
