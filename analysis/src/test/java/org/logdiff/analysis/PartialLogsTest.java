@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.model.ModelRecord;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.QuestionWords;
@@ -27,6 +29,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 
 /** Text logs that begin late or lack a file, as those of an old cluster do. */
 class PartialLogsTest {
@@ -34,6 +37,7 @@ class PartialLogsTest {
       "brokers 4 | k=1 j=1 | kill 2 | k=- a=1 | clean 1 3 | back 2 | b=1 | wait 5000 | kill 2 | a=2 a=3 | clean 1 3 | wait 90000 | back 2 | c=1";
 
   @Test
+  @Tag(Effort.SLOW)
   void inOrdinaryLivesNoCutMisleadsAndTheLogsThatTheQuestionAsksForDecideMost() {
     Map<Knowledge, Tally> tallies =
         RealLivesCampaign.judge(
@@ -47,8 +51,7 @@ class PartialLogsTest {
           assertEquals(Map.of(), flaws, knowledge::name);
         });
     int withAll = tallies.get(Knowledge.BROKER_LOGS).deadEndCount();
-    // Seed 37 stays undecided: its logs lack the earlier epochs, and so an unclean election fits.
-    assertEquals(withAll + 1, tallies.get(Knowledge.LOGS_AS_ASKED).deadEndCount());
+    assertEquals(withAll, tallies.get(Knowledge.LOGS_AS_ASKED).deadEndCount());
     assertTrue(withAll < tallies.get(Knowledge.LOGS_OF_7_DAYS).deadEndCount());
   }
 
@@ -65,6 +68,27 @@ class PartialLogsTest {
     assertEquals(
         new HarmCheck(life.aftermath()).sound(),
         Trust.of(compare(life, sinceAbsence(life, 1))).right());
+  }
+
+  /** The most likely cause is a lost COMMIT, but an unclean election since the value fits too. */
+  @Test
+  void theQuestionReachesBackToAValueThatIsOlderThanTheTransaction() {
+    RealLife life = RealLife.ordinary(37);
+    ComparisonReport report = life.compare(Knowledge.NO_METADATA);
+    Finding finding = report.partitions().get(0).findings().get(0);
+    long valueOffset = finding.effects().get(0).seen().offset();
+    long writtenMs =
+        life.witnessed().written().stream()
+            .filter(batch -> batch.baseOffset() <= valueOffset)
+            .flatMap(batch -> batch.records().stream())
+            .mapToLong(ModelRecord::timestampMs)
+            .max()
+            .orElseThrow();
+
+    assertEquals(FindingKind.LOST_COMMIT_MARKER, finding.kind());
+    assertTrue(
+        report.partitions().get(0).background().premises().question().inquiry().sinceMs()
+            <= writtenMs);
   }
 
   @Test
@@ -129,6 +153,12 @@ class PartialLogsTest {
     assertTrue(
         compare(life, Map.of("all", String.join("\n", lines))).findings().stream()
             .anyMatch(finding -> finding.kind() == FindingKind.UNCLEAN_ELECTION));
+  }
+
+  /** The lines do not show the clock of broker 2, which is minutes behind those of the others. */
+  @Test
+  void aClockThatTheLinesDoNotShowRulesNoCauseOut() {
+    assertEquals(List.of(), new WithdrawalCheck(RealLife.of(2025)).flaws(Knowledge.BROKER_LOGS));
   }
 
   /** In these lives, a broker is out of the ISR at the last line, returns, and stops again. */

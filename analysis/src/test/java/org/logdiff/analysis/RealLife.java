@@ -34,6 +34,8 @@ import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.TopicConfig;
 import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.NotedTransactions;
 
@@ -266,13 +268,7 @@ final class RealLife {
     long offset =
         compare(Knowledge.NO_METADATA).partitions().stream()
             .flatMap(partition -> partition.findings().stream())
-            .flatMap(
-                finding ->
-                    Stream.concat(
-                        Stream.ofNullable(finding.offset()),
-                        Stream.ofNullable(finding.fault())
-                            .flatMap(fault -> fault.records().stream())
-                            .map(OffsetRange::first)))
+            .flatMap(RealLife::offsetsOfRecords)
             .min(Long::compare)
             .orElse(-1L);
     return life.written().stream()
@@ -281,6 +277,19 @@ final class RealLife {
         .mapToLong(ModelRecord::timestampMs)
         .max()
         .orElse(0);
+  }
+
+  private static Stream<Long> offsetsOfRecords(Finding finding) {
+    return Stream.of(
+            Stream.ofNullable(finding.offset()),
+            Stream.ofNullable(finding.fault())
+                .flatMap(fault -> fault.records().stream())
+                .map(OffsetRange::first),
+            finding.effects().stream()
+                .map(Effect::seen)
+                .filter(seen -> seen != null && seen.kind() == Effect.Kind.VALUE)
+                .map(Effect.Seen::offset))
+        .flatMap(offsets -> offsets);
   }
 
   private long lastStartOfEachBeforeMs(long timeMs) {

@@ -129,8 +129,8 @@ final class Clocks {
   }
 
   /**
-   * By how much a moment can differ from a timestamp that one of some brokers has put into a record;
-   * empty if that is unknown, as it is if the lines do not show the clock of each of them.
+   * By how much a moment can differ from a timestamp that one of some brokers has put into a
+   * record; empty if that is unknown, as it is if the lines do not show the clock of each of them.
    */
   OptionalLong errorMs(Set<Integer> nodes) {
     return groups == 1

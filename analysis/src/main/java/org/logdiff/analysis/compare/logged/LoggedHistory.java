@@ -167,8 +167,8 @@ public final class LoggedHistory {
 
   /**
    * By how much the times of events can differ from the timestamps of markers; empty if that is
-   * unknown. The leader dates a marker ({@code KafkaApis.handleWriteTxnMarkersRequest}, Kafka 4.4.0),
-   * and any replica can have been the leader.
+   * unknown. The leader dates a marker ({@code KafkaApis.handleWriteTxnMarkersRequest}, Kafka
+   * 4.4.0), and any replica can have been the leader.
    */
   public OptionalLong clockErrorMs() {
     return isr.hasOneClock() && states.stream().allMatch(state -> clocks.of(state).isPresent())
