@@ -20,7 +20,7 @@ final class HintCount {
     TOMBSTONE_AFTER_STOP(true, "went offline with log end offset"),
     TOMBSTONE_IN_LOGGED_OUTAGE(true, "in an outage that the brokers' logs show"),
     MARKER_AFTER_STOP(false, "went offline with log end offset"),
-    MARKER_AT_STOP(false, "the one offset that is missing"),
+    MARKER_AT_STOP(false, "the marker was the one "),
     MARKER_OTHERWISE(false, null);
 
     private final boolean isOfTombstone;
@@ -82,11 +82,9 @@ final class HintCount {
   }
 
   /** The kinds that were right less than 19 times in 20. */
-  Map<Hint, Share> wrongTooOftenForTombstones() {
+  Map<Hint, Share> wrongTooOften() {
     Map<Hint, Share> wrong = new EnumMap<>(shares);
-    wrong
-        .entrySet()
-        .removeIf(each -> !each.getKey().isOfTombstone || each.getValue().isAtLeast19In20());
+    wrong.entrySet().removeIf(each -> each.getValue().isAtLeast19In20());
     return wrong;
   }
 

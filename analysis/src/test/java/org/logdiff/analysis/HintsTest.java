@@ -23,11 +23,13 @@ class HintsTest {
   private static final long TOMBSTONE_OFFSET = 5;
 
   @Test
-  void theOnlyStopIsTakenForTheOutage() {
-    Finding finding = finding(new RealLife(History.history(OUTAGE), 0));
+  void theLastStopIsTakenForTheOutageOnlyIfTheHistoryOfTheIsrShowsThatOutage() {
+    RealLife life = new RealLife(History.history(OUTAGE), 0);
+    Finding finding = life.compare(Knowledge.METADATA).partitions().get(0).findings().get(0);
 
     assertTrue(finding.hasAssumedPlace());
     assertEquals(TOMBSTONE_OFFSET, finding.candidateOffsets().get(0).first());
+    assertFalse(finding(life).hasAssumedPlace());
   }
 
   @ParameterizedTest
@@ -66,7 +68,7 @@ class HintsTest {
                 RealLife::ordinary, 0, Effort.of(24, 400), EnumSet.of(Knowledge.NO_METADATA))
             .get(Knowledge.NO_METADATA);
 
-    assertEquals(Map.of(), tally.hints.wrongTooOftenForTombstones());
+    assertEquals(Map.of(), tally.hints.wrongTooOften());
   }
 
   private static Finding finding(RealLife life) {

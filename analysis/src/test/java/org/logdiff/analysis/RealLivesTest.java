@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,10 +18,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.samples.Effort;
 
 /** The first lives of {@link RealLivesCampaign}, which shows and shortens what fails here. */
 class RealLivesTest {
-  private static final int LIVES = 300;
+  private static final int LIVES = Effort.of(300, 300);
 
   private static Map<Knowledge, Tally> tallies;
 
@@ -68,11 +70,12 @@ class RealLivesTest {
   }
 
   @Test
-  void eachKindOfHintAtATombstonesOffsetIsRight19TimesIn20() {
+  @Tag(Effort.SLOW)
+  void eachKindOfHintAtAnOffsetIsRight19TimesIn20() {
     HintCount all = new HintCount();
     tallies.values().forEach(tally -> all.add(tally.hints));
 
-    assertEquals(Map.of(), all.wrongTooOftenForTombstones());
+    assertEquals(Map.of(), all.wrongTooOften());
     assertTrue(all.shares.get(HintCount.Hint.TOMBSTONE_AFTER_STOP).given() >= 20, all::toString);
     assertTrue(
         all.shares.get(HintCount.Hint.TOMBSTONE_IN_LOGGED_OUTAGE).given() >= 20, all::toString);
@@ -83,7 +86,7 @@ class RealLivesTest {
     Tally tally = new Tally();
     LongStream.iterate(0, seed -> seed + 1)
         .filter(ManyProducers::losesMarker)
-        .limit(40)
+        .limit(Effort.of(40, 40))
         .forEach(
             seed ->
                 tally.add(
@@ -95,6 +98,7 @@ class RealLivesTest {
 
   /** Doubt does no harm, so it needs a bound of its own. Who lowers a count lowers its ceiling. */
   @ParameterizedTest
+  @Tag(Effort.SLOW)
   @CsvSource({
     "METADATA, 10",
     "NO_METADATA, 47",

@@ -373,7 +373,7 @@ class WrittenHistoriesTest {
         roll 2 | fullpass 2 | wait 1000 | filler=v3 | roll 2 | pass 2 | p3: begin | p3: k0=-
         back 3 from 2 | p3: abort | roll 3 | pass 3
         """,
-        "lost-tombstone on kafka3 at 3,5");
+        "lost-tombstone on kafka3 at 2-3,5");
   }
 
   @Test

@@ -1,13 +1,12 @@
 package org.logdiff.analysis.compare.diagnosis;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -16,7 +15,6 @@ import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.MarkerCase;
 import org.logdiff.analysis.transaction.MarkerLoss;
 import org.logdiff.analysis.transaction.TransactionEnd;
@@ -85,27 +83,11 @@ public final class LostEnds {
   /**
    * @param tombstones offsets at which no marker was
    */
-  List<LostEnd> beside(OffsetRanges tombstones) {
+  List<LostEnd> beside(OffsetRanges tombstones) throws IOException {
     List<LostEnd> ends = new ArrayList<>();
     for (MarkerLoss loss : transactions.losses()) {
       if (counts(loss, decisions)) {
-        MarkerPlace place =
-            loss.isExact() && loss.row() != MarkerCase.K_REMOVED
-                ? new MarkerPlace(
-                    loss.candidates(),
-                    loss.candidates(),
-                    loss.candidates().ranges().get(0).first(),
-                    List.of(),
-                    List.of(),
-                    null)
-                : byCoordinator(loss)
-                    .orElseGet(
-                        () ->
-                            place(
-                                loss.replica(),
-                                loss.part(),
-                                withoutTombstones(loss.candidates(), tombstones)));
-        ends.add(new LostEnd(loss.replica(), loss.part(), loss, place));
+        ends.add(new LostEnd(loss.replica(), loss.part(), loss, place(loss, tombstones)));
       }
     }
     Contradictions contradictions = new Contradictions(context, transactions, decisions);
@@ -164,54 +146,29 @@ public final class LostEnds {
                         + " was written while the coordinator ended this transaction"));
   }
 
-  /**
-   * Of the markers that are put at one offset, the one that the coordinator decided first stays
-   * there. A marker whose producer epoch ends with a control batch has a likelier offset anyway.
-   */
+  /** A guess that puts the markers of two producers at one offset is dropped. */
   private static LostEnd settled(LostEnd end, List<LostEnd> sharing) {
-    Predicate<LostEnd> isRival = other -> other.part().producerId() != end.part().producerId();
-    if (sharing.stream().noneMatch(isRival)) {
-      return end;
+    return sharing.stream().allMatch(other -> other.part().producerId() == end.part().producerId())
+        ? end
+        : new LostEnd(end.replica(), end.part(), end.loss(), end.place().withoutGuess());
+  }
+
+  private MarkerPlace place(MarkerLoss loss, OffsetRanges tombstones) throws IOException {
+    if (loss.isExact() && loss.row() != MarkerCase.K_REMOVED) {
+      long offset = loss.candidates().ranges().get(0).first();
+      return new MarkerPlace(
+          loss.candidates(), loss.candidates(), offset, List.of(), List.of(), null);
     }
-    boolean isFirst =
-        sharing.stream()
-            .filter(isRival)
-            .allMatch(
-                other ->
-                    other.place().isGuessed()
-                        && (endOfEpoch(other).isPresent()
-                            || decidedMs(end).orElse(Long.MAX_VALUE)
-                                < decidedMs(other).orElse(-1)));
-    MarkerPlace place =
-        endOfEpoch(end)
-            .map(
-                own ->
-                    end.place()
-                        .guessedAt(
-                            own.offset(),
-                            "the control batch at offset "
-                                + own.offset()
-                                + " ends the producer epoch of the data",
-                            "the producer began no further transaction in that epoch"))
-            .orElse(isFirst ? end.place() : end.place().withoutGuess());
-    return new LostEnd(end.replica(), end.part(), end.loss(), place);
+    Optional<MarkerPlace> dated = byCoordinator(loss);
+    return dated.isPresent()
+        ? dated.get()
+        : place(loss.replica(), loss.part(), withoutTombstones(loss.candidates(), tombstones));
   }
 
-  private static Optional<TransactionEnd> endOfEpoch(LostEnd end) {
-    return survivingEnd(end.loss())
-        .filter(own -> own.producerEpoch() == end.part().producerEpoch() + 1);
-  }
-
-  private static OptionalLong decidedMs(LostEnd end) {
-    return end.part()
-        .decision()
-        .map(CoordinatorWord.Decision::decidedMs)
-        .orElse(OptionalLong.empty());
-  }
-
-  private MarkerPlace place(int r, TransactionPart part, Candidates candidates) {
+  private MarkerPlace place(int r, TransactionPart part, Candidates candidates) throws IOException {
     return MarkerPlace.find(
-        context.replicas().get(r),
+        context.replicas(),
+        r,
         part,
         candidates,
         context.wasCutOffMoreThanOnce(r),

@@ -1,14 +1,18 @@
 package org.logdiff.analysis.compare.diagnosis;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.walk.BatchLocator;
 import org.logdiff.analysis.replica.walk.Candidates;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.format.privacy.Shown;
 import org.logdiff.format.snapshot.ProducerEntry;
@@ -30,11 +34,12 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * <ol>
  *   <li>The first snapshot of the replica off a segment boundary that shows the transaction open:
  *       the end lies there or above (not if it was away more than once).
- *   <li>If the first gap is of just one offset and lies directly at that snapshot: taken for the
- *       offset, as an assumption. Without such a snapshot the gap may be of another producer's
- *       data, which the replica had received. Not if a tombstone was lost on the same replica too,
- *       of a value outside this transaction: it may have been there as well. Only a marker without
- *       another candidate takes its offset from the candidates of tombstones.
+ *   <li>If the first gap is of just one offset, lies directly at that snapshot, and the coordinator
+ *       decided the outcome before the next batch was written: taken for the offset, as an
+ *       assumption. Otherwise the gap may be of another producer's data. Not if a tombstone was
+ *       lost on the same replica too, of a value outside this transaction: it may have been there
+ *       as well. Only a marker without another candidate takes its offset from the candidates of
+ *       tombstones.
  * </ol>
  *
  * <p>What is left of a marker takes precedence over the second guess if it was written while the
@@ -58,11 +63,14 @@ public record MarkerPlace(
    * @param isContested whether something else is missing that may have been at the same place
    */
   static MarkerPlace find(
-      Replica replica,
+      List<Replica> replicas,
+      int lacking,
       TransactionPart part,
       Candidates candidates,
       boolean isCutOffUnclear,
-      boolean isContested) {
+      boolean isContested)
+      throws IOException {
+    Replica replica = replicas.get(lacking);
     List<Step> steps = new ArrayList<>();
     List<String> assumptions = new ArrayList<>();
     Candidates remaining = candidates;
@@ -101,9 +109,9 @@ public record MarkerPlace(
     Long offset = only.isPresent() ? only.getAsLong() : null;
     // Without a cut-off, what is missing after the data may be another producer's that the replica
     // had received.
-    if (offset == null && !isContested && open != null && !remaining.isEmpty()) {
+    if (offset == null && !isContested && open != null && part.decision().isPresent()) {
       long after = Math.max(open.offset(), part.lastOffset() + 1);
-      if (remaining.beginsWithSingle(after)) {
+      if (isProbablyAt(after, remaining, part.decision().get(), replicas)) {
         offset = after;
         String where = "at the log end offset that the replica had when it went offline";
         steps.add(
@@ -114,6 +122,29 @@ public record MarkerPlace(
     return new MarkerPlace(candidates, remaining, offset, assumptions, steps, open);
   }
 
+  /**
+   * Whether the first candidate is a single offset, and the next batch was written after the
+   * coordinator had decided the outcome. Without that order, the simulation shows the first
+   * candidate wrong more often than right.
+   */
+  public static boolean isProbablyAt(
+      long offset, Candidates candidates, CoordinatorWord.Decision decision, List<Replica> replicas)
+      throws IOException {
+    if (!candidates.beginsWithSingle(offset) || decision.decidedMs().isEmpty()) {
+      return false;
+    }
+    for (Replica replica : replicas) {
+      Optional<BatchLocator.Located> next =
+          replica.covers(offset + 1)
+              ? new BatchLocator().holding(replica, offset + 1)
+              : Optional.empty();
+      if (next.isPresent()) {
+        return decision.decidedMs().getAsLong() <= next.get().header().maxTimestamp();
+      }
+    }
+    return false;
+  }
+
   /** At an empty control batch, or at a marker, which is taken for the transaction's own. */
   static MarkerPlace at(long offset, String why) {
     Candidates candidates = new Candidates(List.of(new OffsetRange(offset, offset)), false);
@@ -122,17 +153,6 @@ public record MarkerPlace(
         candidates,
         offset,
         List.of(),
-        List.of(new Step(Confidence.INFERRED, why, "section 6")),
-        null);
-  }
-
-  /** The same candidates with another guess. */
-  MarkerPlace guessedAt(long guess, String why, String assumption) {
-    return new MarkerPlace(
-        possible,
-        candidates,
-        guess,
-        List.of(assumption),
         List.of(new Step(Confidence.INFERRED, why, "section 6")),
         null);
   }

@@ -8,7 +8,6 @@ import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
-import org.logdiff.analysis.compare.evidence.RollingRestart;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.replica.key.CatchUp;
 import org.logdiff.analysis.replica.key.KeyCase;
@@ -30,7 +29,6 @@ final class MissedTombstones {
   private final TombstoneGaps gaps;
   private final OutcomeReading taken;
   private final OutcomeReading settled;
-  private final RollingRestart restart;
 
   MissedTombstones(
       PartitionContext context,
@@ -40,7 +38,6 @@ final class MissedTombstones {
     this.context = context;
     this.details = details;
     this.gaps = gaps;
-    restart = new RollingRestart(context);
     taken = decisions.reading();
     settled = decisions.settledReading();
   }
@@ -134,21 +131,20 @@ final class MissedTombstones {
 
   /**
    * A broker keeps only the snapshot of its last stop, which may be a restart long after the
-   * outage. If the metadata log begins too late and shows an absence, that must have been a long
-   * one. Without any absence, no other broker may have been restarted since the value was written.
+   * outage. So the history of the ISR must show an absence, and a long one if that history begins
+   * too late.
    */
   private boolean isLastStopOfOutage(int holder, long offset) {
-    if (context.wasCutOffMoreThanOnce(holder)) {
-      return false;
-    }
-    List<ClusterWord.Absence> absences =
-        context.replicas().get(holder).nodeId().map(context.cluster()::absences).orElse(List.of());
-    return absences.stream().noneMatch(ClusterWord.Absence::isOver)
-        ? !restart.mayFollowOutage(holder, offset)
-        : !details.outages().mayBeMissedUnseen(holder, offset + 1, Long.MAX_VALUE)
-            || absences.stream()
-                .filter(ClusterWord.Absence::isOver)
-                .anyMatch(context.cluster().deleteRetention()::isProbablyLong);
+    return !context.wasCutOffMoreThanOnce(holder)
+        && context.replicas().get(holder).nodeId().stream()
+            .flatMap(node -> context.cluster().absences(node).stream())
+            .filter(ClusterWord.Absence::isOver)
+            .anyMatch(
+                absence ->
+                    context.cluster().deleteRetention().isProbablyLong(absence)
+                        || !details
+                            .outages()
+                            .mayBeMissedUnseen(holder, offset + 1, Long.MAX_VALUE));
   }
 
   /** The tombstone may be there still, on the broker of a copy that is not whole. */

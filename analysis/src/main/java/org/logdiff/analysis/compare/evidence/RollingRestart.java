@@ -92,16 +92,6 @@ public final class RollingRestart {
             .allMatch(r -> !isBehind(r) && (lastStopOffset(r) > offset || showsOutage(r, offset)));
   }
 
-  /**
-   * Whether the files suggest that a replica's last stop came after the outage in which it missed
-   * something above an offset: other brokers were restarted too, or it has fetched late before.
-   */
-  public boolean mayFollowOutage(int r, long offset) {
-    return (offset < lateEpochOffsets[r] && lateEpochOffsets[r] < lastStopOffset(r))
-        || IntStream.range(0, lastStops.size())
-            .anyMatch(other -> other != r && lastStopOffset(other) > offset);
-  }
-
   private boolean isBehind(int r) {
     return context.isBehind(r) && !context.ranges().get(r).wasReadEarlier();
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.diagnosis.Difference;
+import org.logdiff.analysis.compare.diagnosis.MarkerPlace;
 import org.logdiff.analysis.compare.diagnosis.Story;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -255,7 +256,9 @@ public final class VanishedFindings {
                 transaction.snapshot().offset() - 1,
                 transaction.nextEnd().firstOffset(),
                 CANDIDATES);
-    boolean isFirstGapSingle = candidates.beginsWithSingle(transaction.snapshot().offset());
+    boolean isFirstGapSingle =
+        MarkerPlace.isProbablyAt(
+            transaction.snapshot().offset(), candidates, decision, context.replicas());
     List<String> assumptions = new ArrayList<>(decision.assumptions());
     List<Step> steps = new ArrayList<>();
     steps.add(
