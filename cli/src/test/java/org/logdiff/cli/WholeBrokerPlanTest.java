@@ -74,7 +74,7 @@ class WholeBrokerPlanTest {
           report
               .at("/plan/steps/0/title")
               .asText()
-              .endsWith("its start would lose records of solo-0"));
+              .endsWith("a start would lose records of solo-0"));
       assertTrue(report.toString().contains("which deletes offsets 0 to 33"));
     }
     Path script = folder.resolve("plan.sh");

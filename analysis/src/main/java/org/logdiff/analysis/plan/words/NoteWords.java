@@ -156,12 +156,9 @@ record NoteWords(Subject subject) {
                   + subject.writingAgain("Write again what is missing.")
                   + " Then give the fingerprint to --known.");
       case ASK_ABOUT_TRANSACTION ->
-          new AdviceBuilder(
-                  "Check how applications were affected by the transactions in " + partitions)
-              .say(
-                  "Consumers may have got part of a transaction, or records that were to be aborted. To see the whole transaction, give its producer id for ID.",
-                  Command.of("logdiff txns", Command.ALL_BROKERS, "--producer ID"))
-              .build();
+          note(
+              "Check how applications were affected by the transactions in " + partitions,
+              "Consumers may have got part of a transaction, or records that were to be aborted. To see all of it, run logdiff txns on the log dirs of all brokers, with the producer's id after --producer.");
       case CHECK_GROUP_OFFSETS ->
           note(
               "Check the committed offsets of the groups that read " + partitions,

@@ -188,7 +188,7 @@ public final class QuestionWords {
 
   private String howToAnswer() {
     if (!asksOutages) {
-      return "If neither happened, write --no-unclean-election in place of ANSWER. Otherwise write --cannot-answer.";
+      return "If there was no such election or loss, write --no-unclean-election in place of ANSWER. Otherwise write --cannot-answer.";
     }
     return "For BROKERS, give all brokers from (a) and (b), and any that you are unsure about."
         + (asksElections ? " Add --no-unclean-election only if the answer to (c) is no." : "");

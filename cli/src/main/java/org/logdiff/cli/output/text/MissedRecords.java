@@ -178,7 +178,7 @@ final class MissedRecords implements Cause {
                   ? ", and is the leader. If it is wrong, " + symptom.words()
                   : isLeaderKnown(gravest)
                       ? ". If it is wrong and becomes the leader, " + symptom.future()
-                      : ". If so, " + symptom.words() + " whenever it is the leader")
+                      : ". If so, " + symptom.words() + " while it is the leader")
               + ".");
     }
     if (gravest.isOnLeader()) {
