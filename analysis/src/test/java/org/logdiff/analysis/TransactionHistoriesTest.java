@@ -75,7 +75,7 @@ class TransactionHistoriesTest {
                         + " | p2: begin b=2 commit | b=3 | y=1 | clean 1 3 | back 2")
                 .replay());
     assertEquals(
-        List.of("lost-abort-marker on kafka2 at 4", "lost-end-marker on kafka2 at 3"),
+        List.of("lost-abort-marker on kafka2 at [3, 4]", "lost-end-marker on kafka2 at [3, 5, 6]"),
         findings(report));
   }
 
