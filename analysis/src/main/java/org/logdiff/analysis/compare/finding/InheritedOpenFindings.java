@@ -28,7 +28,6 @@ import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.OpenAtLogEnd;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.UnexplainedOpen;
-import org.logdiff.format.privacy.Shown;
 
 /**
  * Tells why a replica's last stable offset is held by a transaction of which the logs have little
@@ -72,8 +71,7 @@ public final class InheritedOpenFindings {
     String name = context.name(stuck.replica());
     OpenAtLogEnd open = stuck.open();
     String notOpen = "it is not open on " + context.names(stuck.notOpenMask());
-    String list =
-        "logdiff txns DIR --partition " + Shown.partition(context.partition()) + " --open";
+    String list = "give the same directories to logdiff txns, with --open";
     String why =
         switch (stuck.reason()) {
           case MAY_BE_RUNNING ->

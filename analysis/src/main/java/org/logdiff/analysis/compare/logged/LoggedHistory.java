@@ -235,7 +235,8 @@ public final class LoggedHistory {
     return "show "
         + epochs
         + (gaps.isEmpty()
-            ? " without a gap" + (isr.isOpenEnded() ? ", and no change after " + place(last()) : "")
+            ? " without a gap"
+                + (isr.isOpenEnded() ? ", up to the last change at " + place(last()) : "")
             : ", and lack " + Words.some(gaps, GAPS_SHOWN))
         + aboutTimes(logs)
         + aboutUnreadSettings();
