@@ -10,15 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.samples.Effort;
 
 /**
  * Prometheus' own {@code promtool} evaluates the alert rules of deploy/alerts.yaml on the metrics
  * of real runs.
  */
+@Tag(Effort.SLOW)
 class AlertRulesTest {
   private static final String SAMPLES = "samples/captured/";
   private static final String HEALTHY = SAMPLES + "healthy";

@@ -29,18 +29,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /**
  * The brokers' text logs in the forms in which people have them, on a real cluster with ZooKeeper
  * in which broker 3 has copied the faults of broker 2.
  */
+@Tag(Effort.SLOW)
 class BrokerLogsOptionTest {
   private static final Path SAMPLE =
       Samples.directory().resolveSibling("broker-logs").resolve("3.9.1");

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,11 +26,13 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.compare.job.StagedComparison;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 /**
  * The findings of each lost key are made after the verdict, and are the same as if made at once.
  */
+@Tag(Effort.SLOW)
 class LargeJsonTest {
   @TempDir static Path cluster;
   @TempDir Path results;

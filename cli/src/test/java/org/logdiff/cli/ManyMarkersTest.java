@@ -14,11 +14,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 /** A report has only a few examples of many lost markers, but every output covers all of them. */
+@Tag(Effort.SLOW)
 class ManyMarkersTest {
   private static final int MARKERS = 60;
   private static final int KEYS_EACH = 10;

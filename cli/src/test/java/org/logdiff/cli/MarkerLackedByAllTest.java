@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,11 +24,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.assess.CompactionPause;
 import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.WatchedCluster.Run;
+import org.logdiff.samples.Effort;
 
 /**
  * Broker 2 loses the marker of producer 7, and two reassignments copy its log to all brokers. No
  * coordinator knows the producer. {@code CommitTrial} carries the plan out on real brokers.
  */
+@Tag(Effort.SLOW)
 class MarkerLackedByAllTest {
   private static final String ERRORS = "logdiff_findings.*severity=\"error\"";
 

@@ -34,6 +34,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,11 +42,13 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.cli.compare.CompareCommand;
 import org.logdiff.live.AllowedRequest;
+import org.logdiff.samples.Effort;
 
 /**
  * Fetches from two real brokers in this process, which create any topic that they are asked for.
  */
 @Isolated
+@Tag(Effort.SLOW)
 class RunningClusterIT {
   /** What the nodes send to each other. */
   private static final Set<String> OF_NODES =

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.DirectoryFingerprint;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -27,6 +29,7 @@ import org.logdiff.samples.Samples;
  * written, and a user who may not write. Each is left out, with the reason, where the system does
  * not offer it.
  */
+@Tag(Effort.SLOW)
 class UntouchedEvidenceIT {
   private static final int NOBODY = 65534;
 
