@@ -180,10 +180,16 @@ final class OpenOutcomes {
         difference.losers().forEach(r -> replicas.putIfAbsent(r, Story.Harmless.MAY_BE_CUT_OFF));
       }
     }
-    if (tried.isAsLikely) {
-      replicas.put(difference.judgement().replica(), Story.Harmless.OUTCOME_OPEN);
+    int holder = difference.judgement().replica();
+    if (tried.isAsLikely || lacksTakenCommit(tried.part, holder)) {
+      replicas.put(holder, Story.Harmless.OUTCOME_OPEN);
     }
     return replicas;
+  }
+
+  /** Such a replica is at fault under both outcomes, even if neither fault gets a finding. */
+  private boolean lacksTakenCommit(TransactionPart part, int replica) {
+    return decisions.reading().isCommitted(part) && transactions.loss(part, replica).isPresent();
   }
 
   /** Whether the outcome that was taken blames a replica for the end of a part. */
