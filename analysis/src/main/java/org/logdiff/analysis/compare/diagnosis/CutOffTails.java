@@ -14,7 +14,6 @@ import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.compare.scan.RecordGaps;
-import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.ReplicaRange;
@@ -54,6 +53,7 @@ public final class CutOffTails {
   private final Outages outages;
   private final RepeatedKeys repeated;
   private final TruncationTraces truncations;
+  private final List<PossibleElections> possibleElections = new ArrayList<>();
 
   CutOffTails(PartitionContext context, RecordGaps gaps, Outages outages, RepeatedKeys repeated) {
     this.repeated = repeated;
@@ -61,6 +61,13 @@ public final class CutOffTails {
     this.context = context;
     this.gaps = gaps;
     truncations = new TruncationTraces(context, outages);
+    for (int r = 0; r < context.replicas().size(); r++) {
+      possibleElections.add(
+          new PossibleElections(
+              context.replicas().get(r).leaderEpochs().entries(),
+              outages.lastStopOffset(r).orElse(Long.MAX_VALUE),
+              context::startOfEpoch));
+    }
   }
 
   /**
@@ -238,29 +245,9 @@ public final class CutOffTails {
       return first;
     }
     return holders(value)
-        .boxed()
-        .flatMap(
-            r ->
-                context.replicas().get(r).leaderEpochs().entries().stream()
-                    .filter(
-                        entry ->
-                            entry.epoch() > epoch
-                                && mayHaveBeenElected(r, entry, runsSince < entry.startOffset())))
-        .mapToLong(LeaderEpochs.Entry::startOffset)
+        .mapToLong(r -> possibleElections.get(r).firstStartOffsetAfter(epoch, runsSince))
         .min()
         .orElse(Long.MAX_VALUE);
-  }
-
-  /**
-   * A new leader notes its epoch at its log end, so nobody has it begin earlier. And it was down,
-   * with its log ending there: that shows, unless a later restart has erased it.
-   *
-   * @param hasLoserRun whether a loser has neither restarted nor truncated since before that epoch
-   */
-  private boolean mayHaveBeenElected(int r, LeaderEpochs.Entry entry, boolean hasLoserRun) {
-    long lastStop = outages.lastStopOffset(r).orElse(Long.MAX_VALUE);
-    return entry.startOffset() == context.startOfEpoch(entry.epoch())
-        && (entry.startOffset() == lastStop || (entry.startOffset() < lastStop && !hasLoserRun));
   }
 
   private boolean mayHaveCleanedBeyond(List<Integer> losers, long offset, long cutOffset)

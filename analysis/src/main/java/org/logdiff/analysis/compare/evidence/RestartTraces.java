@@ -24,6 +24,7 @@ final class RestartTraces {
   private final boolean isBehind;
   private final RecordGaps gaps;
   private final List<Replica.SnapshotAt> stops;
+  private final OptionalLong lastStopOffset;
 
   /**
    * The highest offset at which a leader epoch begins on another replica and not on this one, which
@@ -38,6 +39,7 @@ final class RestartTraces {
     isBehind = context.isBehind(r) && !context.ranges().get(r).wasReadEarlier();
     this.gaps = gaps;
     stops = stopsOf(replica);
+    lastStopOffset = stops.stream().mapToLong(Replica.SnapshotAt::offset).max();
     lateEpochOffset = lateEpochOffset(context, replica);
   }
 
@@ -86,7 +88,7 @@ final class RestartTraces {
 
   /** Where its log ended at the last restart or truncation that shows. */
   OptionalLong lastStopOffset() {
-    return stops.stream().mapToLong(Replica.SnapshotAt::offset).max();
+    return lastStopOffset;
   }
 
   /** The same for the first. The snapshot of a final stop, at the log end, does not count. */
