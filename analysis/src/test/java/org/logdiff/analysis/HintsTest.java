@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Finding;
@@ -58,6 +60,21 @@ class HintsTest {
                 0));
 
     assertNull(finding.offset());
+  }
+
+  /** A producer's clock that is ahead makes both outcomes seem older than the next batch. */
+  @ParameterizedTest
+  @CsvSource({"0, 1", "60000, 0"})
+  void noOffsetIsGuessedForTheMarkersOfTwoProducers(long aheadMs, long guesses) {
+    History history =
+        History.history(
+            "brokers 4 | p1: begin a | p2: begin b | away 2 | p1: abort | clocks %d | x=1 | clocks 0 | p2: abort | y=1 | z=1 z=2 | p1: begin c commit | p2: begin d commit | clean 1 3 | back 2"
+                .formatted(aheadMs));
+    List<Finding> findings =
+        new RealLife(history, 0).compare(Knowledge.METADATA).partitions().get(0).findings();
+
+    assertEquals(2, findings.size(), findings::toString);
+    assertEquals(guesses, findings.stream().filter(each -> each.offset() != null).count());
   }
 
   @Test
