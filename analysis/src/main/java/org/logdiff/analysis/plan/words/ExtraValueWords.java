@@ -34,6 +34,8 @@ record ExtraValueWords(Subject subject) {
                 + ", and logdiff must not call it incomplete. Give the whole file to the "
                 + owners()
                 + ", whatever the answer below is, because two causes can have met.")
+        .say(
+            "If that command reads copies that are older than the backup, more keys may differ by now. In that case, run it a second time on the backup's directories, with --also-decided and another file name, and hand over both files.")
         .build();
   }
 
