@@ -50,6 +50,18 @@ class PastedCommandsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"-k, --key user-17", "-v, --key sha256:9da2aeb24657b466"})
+  void theCommandForTheCleanerHasTheKeyAsFarAsItIsShown(String option, String key)
+      throws Exception {
+    String[] words = words(copy(TOMBSTONE), "key user-17 1 2 3 " + option);
+    String clean = commandsWithInputs(run(TestConsole.pipe(), words).out()).get(1);
+
+    assertTrue(clean.startsWith("logdiff clean ") && clean.endsWith(key), clean);
+    String answer = run(TestConsole.pipe(), split(clean)).out();
+    assertTrue(answer.contains(key.contains("user") ? "user-17" : "sha256:9da2aeb2"), answer);
+  }
+
   @Test
   void anArchiveIsNamedAsItWasGiven() throws Exception {
     Path archive = folder.resolve("all brokers.tgz");
@@ -112,6 +124,26 @@ class PastedCommandsTest {
 
     assertFalse(page.contains("DIR..."));
     assertTrue(json.contains("\"logdiff DIR DIR... -p foo-0\""));
+  }
+
+  /** The shell's {@code diff} can compare other directories than those of the shell. */
+  @ParameterizedTest
+  @CsvSource({
+    "findings, lost-tombstone",
+    "diff samples/captured/two-late-replicas, two-late-replicas"
+  })
+  void theShellsPageHasTheDirectoriesOfItsComparison(String command, String sample)
+      throws IOException {
+    Path page = folder.resolve("page.html");
+    TestConsole shell = TestConsole.pipe();
+    String[] words = {
+      "shell", "samples/captured/lost-tombstone", "-c", command, "-c", "export " + page
+    };
+    run(shell, words);
+
+    String text = Files.readString(page).replaceAll("<[^>]*>", "");
+    assertFalse(text.contains("DIR..."));
+    assertTrue(text.contains("logdiff samples/captured/" + sample + " -p foo-0"));
   }
 
   @Test

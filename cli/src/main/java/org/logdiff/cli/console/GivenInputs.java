@@ -55,10 +55,15 @@ public final class GivenInputs {
       List<Option> options,
       BiPredicate<String, String> takes,
       IntSupplier brokers) {
-    this.directories = directories.stream().map(Shell::path).toList();
+    this.directories = List.copyOf(directories);
     this.options = List.copyOf(options);
     this.takes = takes;
     this.brokers = brokers;
+  }
+
+  /** The same inputs, for a caller that has counted their brokers itself. */
+  public GivenInputs ofBrokers(int count) {
+    return new GivenInputs(directories, options, takes, () -> count);
   }
 
   /** A command that takes nothing but the inputs, on one line. */
@@ -79,7 +84,11 @@ public final class GivenInputs {
     boolean fetches = hasCluster && takes.test(name, CLUSTER);
     String placeholder = parts.remove(place);
     // txns reads either a cluster or directories.
-    List<String> inputs = new ArrayList<>(fetches && name.equals("txns") ? List.of() : directories);
+    List<String> inputs =
+        new ArrayList<>(
+            fetches && name.equals("txns")
+                ? List.of()
+                : directories.stream().map(Shell::path).toList());
     Optional<String> note = Optional.empty();
     if (!fetches && directories.isEmpty()) {
       inputs.add(placeholder);

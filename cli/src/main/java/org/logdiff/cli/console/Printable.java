@@ -55,7 +55,8 @@ public final class Printable {
     return new Printable(unicode, screenColumns, lineColumns, names, inputs);
   }
 
-  Printable with(GivenInputs given) {
+  /** The same for a text whose commands take these inputs. */
+  public Printable with(GivenInputs given) {
     return new Printable(unicode, screenColumns, lineColumns, brokerNames, given);
   }
 

@@ -347,7 +347,7 @@ public final class KeyCommand extends ConsoleCommand {
                 ? KeySearch.joined(
                     List.of(found, new KeySearch(List.of(), 0, List.of(), decoder.undecodedKeys())))
                 : found);
-    List<Answer> answers = question.answers(diagnosis, search);
+    List<Answer> answers = question.answers(diagnosis, search, keys());
     return write(
         () -> answers, diagnosis, search, text -> renderer().render(answers, search, limit, text));
   }

@@ -23,6 +23,7 @@ import org.logdiff.cli.key.cause.ComparisonWords;
 import org.logdiff.cli.key.cause.ReaderWords;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.key.history.KeySearch;
+import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
 
@@ -91,7 +92,7 @@ final class KeyQuestion {
   }
 
   /** Empty if nothing was searched, or if the records that were found allow no answer. */
-  List<Answer> answers(KeyDiagnosis diagnosis, KeySearch search) {
+  List<Answer> answers(KeyDiagnosis diagnosis, KeySearch search, KeyDisclosure keys) {
     if (diagnosis.answers().isEmpty() && search.replicasSearched() > 0) {
       return search.histories().isEmpty()
           ? List.of(ReaderWords.of(diagnosis, search.replicasSearched(), search.gaps().isEmpty()))
@@ -99,17 +100,18 @@ final class KeyQuestion {
               .flatMap(
                   history ->
                       assessment(history.partition())
-                          .flatMap(partition -> ComparisonWords.ofUncommitted(history, partition))
+                          .flatMap(
+                              partition -> ComparisonWords.ofUncommitted(history, partition, keys))
                           .stream())
               .limit(1)
               .toList();
     }
     return diagnosis.answers().stream()
-        .map(facts -> withComparison(AnswerWords.of(diagnosis, facts, typed), search))
+        .map(facts -> withComparison(AnswerWords.of(diagnosis, facts, typed), search, keys))
         .toList();
   }
 
-  private Answer withComparison(Answer answer, KeySearch search) {
+  private Answer withComparison(Answer answer, KeySearch search, KeyDisclosure keys) {
     StoredKey key = answer.facts().orElseThrow().subject();
     String name = key.partition().toString();
     assessment(name)
@@ -120,7 +122,7 @@ final class KeyQuestion {
                         history ->
                             history.partition().equals(name)
                                 && history.key().equals(key.key().bytes()))
-                    .forEach(history -> ComparisonWords.addTo(answer, history, partition)));
+                    .forEach(history -> ComparisonWords.addTo(answer, history, partition, keys)));
     return answer;
   }
 

@@ -92,6 +92,7 @@ final class ExportCommand extends SessionCommand {
               new HtmlReport(
                       runner.tool(), run, session().settings().keys(), session().comparedNames())
                   .provingAll(!chosen.isEmpty())
+                  .with(session().printableForFindings().inputs())
                   .with(
                       PageCleaners.read(
                           session().console(),

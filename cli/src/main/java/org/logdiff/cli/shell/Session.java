@@ -22,6 +22,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Phrases;
@@ -34,6 +35,7 @@ final class Session {
   private final EvidenceView view;
   private Console console;
   private final Holdings holdings;
+  private final GivenInputs ownInputs;
   private Settings settings;
   private final Places places;
   private final SessionRecord record;
@@ -50,6 +52,7 @@ final class Session {
   private Position position;
   private Optional<Result<ComparisonReport>> result = Optional.empty();
   private Optional<ReportRecipe> recipe = Optional.empty();
+  private GivenInputs comparedInputs = GivenInputs.UNKNOWN;
   private Optional<Finding> finding = Optional.empty();
   private Position placeOfFinding;
   private List<Comparisons.Numbered> numbered;
@@ -63,6 +66,7 @@ final class Session {
     view = console.view();
     this.console = console;
     this.holdings = holdings;
+    ownInputs = console.printable().inputs().ofBrokers(holdings.brokers().size());
     this.settings = settings;
     this.places = new Places(view, holdings);
     this.record = new SessionRecord(holdings);
@@ -170,7 +174,7 @@ final class Session {
 
   /** For text about the last comparison, which 'diff' may have made of other directories. */
   Printable printableForFindings() {
-    return console.printable().with(comparedNames());
+    return console.printable().with(comparedNames()).with(comparedInputs);
   }
 
   /** The names of the brokers in the last comparison, which must exist. */
@@ -213,6 +217,7 @@ final class Session {
 
   void remember(ReportRecipe made, Result<ComparisonReport> compared) {
     recipe = Optional.of(made);
+    comparedInputs = console.printable().inputs();
     numbered = null;
     isComparisonImplied = false;
     wereValuesAskedFor = made.request().exhibitBytes() && !settings.showsValues();
@@ -223,6 +228,7 @@ final class Session {
   void rememberImplied(ReportRecipe made, Result<ComparisonReport> compared) {
     remember(made, compared);
     isComparisonImplied = true;
+    comparedInputs = ownInputs;
   }
 
   boolean isComparisonImplied() {

@@ -263,7 +263,7 @@ public final class AnswerWords {
         .advise(
             "A consumer must apply tombstones, because compaction is never immediate. The key is deleted for one that does.")
         .advise(
-            "If the value must leave the disk, get the steps for each broker that has it, with that broker's log dir for DIR:",
+            "If the value must leave the disk, run this on each broker that has the value. For DIR, give that broker's log dir:",
             Command.of("logdiff usage DIR", partitionOption(), "--config server.properties"));
     return summary
         + "the cleaner has not removed that value yet"

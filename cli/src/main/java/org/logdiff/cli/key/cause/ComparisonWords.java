@@ -17,7 +17,10 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.key.KeyArgument;
+import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.format.Bytes;
 import org.logdiff.format.privacy.Shown;
 
 /** Adds to the answer about a key what the comparison of the replicas has found. */
@@ -44,19 +47,21 @@ public final class ComparisonWords {
   /**
    * For a key that has no committed record, and so no other answer; empty if no loss concerns it.
    */
-  public static Optional<Answer> ofUncommitted(KeyHistory history, Assessment partition) {
+  public static Optional<Answer> ofUncommitted(
+      KeyHistory history, Assessment partition, KeyDisclosure keys) {
     Answer answer =
         new Answer(Names.hyphenated(KeyCause.REPLICAS_DIFFER), Optional.empty())
             .summary(
                 "No replica of "
                     + Shown.partition(history.partition())
                     + " serves this key as committed, but the replicas differ on its transaction.");
-    addTo(answer, history, partition);
+    addTo(answer, history, partition, keys);
     return Optional.of(answer).filter(any -> !answer.details().isEmpty());
   }
 
   /** Leaves the answer as it is if the comparison blames no replica for this key. */
-  public static void addTo(Answer answer, KeyHistory history, Assessment partition) {
+  public static void addTo(
+      Answer answer, KeyHistory history, Assessment partition, KeyDisclosure keys) {
     List<PlacedFinding> losses =
         PlacedFinding.withEachMarker(
                 PlacedFinding.of(history.partition(), partition.findings(), partition))
@@ -103,8 +108,17 @@ public final class ComparisonWords {
     if (!losses.isEmpty()) {
       answer.advise(
           "See what each broker's cleaner has done with the key:",
-          Command.of("logdiff clean", Command.DIRS, selected, "--key KEY"));
+          Command.of(
+              "logdiff clean", Command.DIRS, selected, "--key " + argument(history.key(), keys)));
     }
+  }
+
+  /** A hidden key is given by its hash, but {@code clean} does not take the hash of --redact. */
+  private static String argument(Bytes key, KeyDisclosure keys) {
+    if (keys.salt().isPresent()) {
+      return "KEY";
+    }
+    return keys.shows(key) ? Shell.word(KeyArgument.of(key)) : keys.lineDigest(key);
   }
 
   /** The sentence of an example has the offsets of another key. */

@@ -25,6 +25,8 @@ public record KeyDisclosure(
   /** Of a hash that was cut short; the text shows more. */
   static final int LEAST_DIGITS = 8;
 
+  private static final int LINE_DIGITS = 16;
+
   /** One that shows keys as their bytes. */
   public KeyDisclosure(boolean showsAll, Optional<String> revealed, Optional<Salt> salt) {
     this(showsAll, revealed, salt, RecordDecoder.NONE);
@@ -66,6 +68,12 @@ public record KeyDisclosure(
   public String shortDigest(Bytes key) {
     String digest = digest(key);
     return digest.substring(0, digest.indexOf(':') + 1 + LEAST_DIGITS);
+  }
+
+  /** The beginning of a key's hash that is long enough to tell millions of keys apart. */
+  public String lineDigest(Bytes key) {
+    String digest = digest(key);
+    return digest.substring(0, digest.indexOf(':') + 1 + LINE_DIGITS);
   }
 
   public boolean shows(NamedText.Name name) {

@@ -22,8 +22,6 @@ public final class KeyLine {
   /** Bytes of a key that are shown: longer ones would bury the finding. The JSON has them whole. */
   private static final int LONGEST_SHOWN = 256;
 
-  private static final int DIGITS_SHOWN = 16;
-
   /** Of a key in a row of the first screen. */
   private static final int LONGEST_IN_SHORT = 60;
 
@@ -139,14 +137,14 @@ public final class KeyLine {
 
   /** The key in quotes, or the beginning of its hash. */
   public String brief(Bytes key) {
-    return disclosure.shows(key) ? of(new KeyEvidence(key)) : shortened(disclosure.digest(key));
+    return disclosure.shows(key) ? of(new KeyEvidence(key)) : disclosure.lineDigest(key);
   }
 
   /** Names the schema, because two keys that differ only in their schema id are different keys. */
   private String of(Bytes bytes, Decoded decoded) {
     String size = Phrases.count(bytes.length(), "byte", "bytes");
     if (!disclosure.shows(bytes)) {
-      return size + ", " + shortened(disclosure.digest(bytes)) + "...";
+      return size + ", " + disclosure.lineDigest(bytes) + "...";
     }
     return content(bytes, decoded, LONGEST_SHOWN)
         + " ("
@@ -167,10 +165,6 @@ public final class KeyLine {
         .orElseGet(
             () ->
                 text.map(printable::quoted).orElseGet(() -> quoted(shown)) + (whole ? "" : "..."));
-  }
-
-  private static String shortened(String digest) {
-    return digest.substring(0, digest.indexOf(':') + 1 + DIGITS_SHOWN);
   }
 
   private static String quoted(Bytes bytes) {
