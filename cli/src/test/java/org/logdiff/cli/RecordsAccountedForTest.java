@@ -124,7 +124,7 @@ class RecordsAccountedForTest {
     says(salvage(0, other, logDir.toString()), "30 records salvaged");
     Files.writeString(other.resolve("meta.properties"), "version=0\nbroker.id=2\n");
     says(salvage(2, other, logDir.toString()), "not the log dirs of one broker");
-    says(salvage(0, logDir, "--beside", other.toString()), "it has no replica of foo-0");
+    says(salvage(0, logDir, "--beside", other.toString()), "no replica of foo-0 is stored there");
   }
 
   @Test

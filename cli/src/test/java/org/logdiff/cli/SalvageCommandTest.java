@@ -61,7 +61,7 @@ class SalvageCommandTest {
         salvage(0, alone, "--outcome", "9=abort", "--outcome", "4=commit"),
         "--outcome for offset 4: no transaction that begins there needed it");
     assertEquals("1 2 4 5 8 11 ", served(out));
-    says(salvage(1, alone, "--outcome", "9=open"), "Still open is the transaction at offset 9");
+    says(salvage(1, alone, "--outcome", "9=open"), "A transaction is still open at offset 9");
   }
 
   @Test

@@ -123,7 +123,7 @@ public final class LeadershipClaims {
     return known >= led.leaderEpoch()
         ? Optional.empty()
         : Optional.of(
-            "by %s, broker %d was its leader in epoch %d from %s on, but %s knows only epoch %d and ends at offset %d"
+            "%s shows that broker %d led the partition in epoch %d from %s on, but %s has no epoch after %d, and ends at offset %d"
                 .formatted(
                     Contradiction.brief(led.at().sighting().file().getParent()),
                     node,

@@ -165,7 +165,7 @@ public record LogBounds(
         Invariant.LOG_BOUNDS,
         log.epochsFile(),
         batch.segment().log().path(),
-        "the batch at offset %d has leader epoch %d, which the checkpoint does not give it, so the offsets in the checkpoint are not taken for this log's"
+        "the batch at offset %d has leader epoch %d and the checkpoint has another, so logdiff does not trust the checkpoint's offsets"
             .formatted(batch.header().baseOffset(), batch.header().partitionLeaderEpoch()),
         !isStartKnown || (!isClosedAt(replica, replica.logEndOffset()) && log.inSync().isEmpty()));
   }

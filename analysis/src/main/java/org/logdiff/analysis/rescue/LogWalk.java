@@ -327,7 +327,7 @@ final class LogWalk implements Piece.Source {
           Hole.Kind.MISSING,
           last,
           last.sizeBytes(),
-          "the log ends before the offset that its checkpoints or producer snapshots name");
+          "the broker's checkpoints or producer snapshots show that the log was longer");
       trouble.mayHoldMarker = true;
     }
     long claimed = trouble.spans == 1 ? trouble.first.claimedEnd(dueOffset).orElse(-1) : -1;

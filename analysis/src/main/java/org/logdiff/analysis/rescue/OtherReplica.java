@@ -49,7 +49,7 @@ final class OtherReplica implements Closeable {
             new NotExamined(
                 null,
                 paths.get(0).toString(),
-                "it has no replica of " + own.partition().get(),
+                "no replica of " + own.partition().get() + " is stored there",
                 false));
         continue;
       }

@@ -268,8 +268,7 @@ public final class Salvage {
                     new NotExamined(
                         null,
                         "whether this replica has the right records",
-                        why
-                            + ", which salvage does not repair. Compare the replicas with logdiff, and follow its plan",
+                        why + ", which salvage does not repair; follow the plan of that comparison",
                         true)));
   }
 
@@ -491,14 +490,15 @@ public final class Salvage {
             replacesItself ? given.segments().stored().sizeBytes() : 0));
     List<String> objections = new ArrayList<>();
     if (start.hazards().stream().anyMatch(Salvage::isFatal)) {
-      objections.add("A broker would not load all of it.");
+      objections.add("A broker would not load all of the new directory.");
     } else if (!errors.isEmpty() && draft.donors.size() > 1) {
-      objections.add("It joins batches of several replicas, and check finds an error in it.");
+      objections.add(
+          "The new directory joins batches of several replicas, and logdiff check finds an error in it.");
     }
     Optional<String> loss =
         given.objection().filter(any -> !draft.isFilled && draft.holes.isEmpty());
     if (loss.isPresent() && !destination.isNewTopic() && !given.isSetAside() && !restoresDeleted) {
-      objections.add("It repairs nothing: " + loss.get() + " on this replica.");
+      objections.add("The new directory repairs nothing: " + loss.get() + " on this replica.");
     }
     given
         .compared()
@@ -508,16 +508,14 @@ public final class Salvage {
         .ifPresent(
             conflict ->
                 objections.add(
-                    "The replicas hold different records at the same offsets: "
-                        + conflict
-                        + ". Compare them with logdiff, and follow its plan."));
+                    "The replicas hold different records at the same offsets: " + conflict + "."));
     witnesses.stream()
         .filter(other -> isForAll && !restoresDeleted && isIntact(other, draft))
         .findFirst()
         .ifPresent(
             other ->
                 objections.add(
-                    "It would have to replace every replica, although that of "
+                    "The new directory would have to replace every replica, although the replica of "
                         + other.name()
                         + " is intact. A rebuild of the damaged replica needs no downtime."));
     for (OtherReplica other : others) {

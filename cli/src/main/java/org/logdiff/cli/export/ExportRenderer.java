@@ -127,13 +127,13 @@ public final class ExportRenderer {
     lines.transactions(report.unended(), "Skipped the transaction");
     lines.say(
         report.heldBackRecords() > 0,
-        "Behind the LSO, not exported: "
+        "Left out as beyond the last stable offset: "
             + records(report.heldBackRecords())
-            + ". Add --skip-open for those, or --isolation read_uncommitted for all.");
+            + ". --skip-open exports the records outside open transactions, and --isolation read_uncommitted exports all.");
     for (Map.Entry<String, List<OffsetRange>> refused : report.refused().entrySet()) {
       lines.say(true, "Refused " + offsets(refused.getValue()) + ": " + refused.getKey() + ".");
     }
-    lines.say(!report.refused().isEmpty(), "--as json carries every record.");
+    lines.say(!report.refused().isEmpty(), "--as json can write every record.");
     lines.say(
         report.abortedRecords() > 0,
         "Left out as aborted: " + records(report.abortedRecords()) + ".");

@@ -42,17 +42,17 @@ public final class SalvageRenderer {
                 report.replacement().partition(),
                 records(report.keptRecords() + report.filledRecords()),
                 verdict(report)));
+    page.path(INDENT, "Written to ", report.replacement().directory().toString());
     Optional<OffsetRange> expired = report.start().expired();
     if (expired.isPresent()) {
       lines.say(
           true,
           "RETENTION would delete "
               + offsets(List.of(expired.get()))
-              + " at once"
+              + " as soon as a broker starts with this directory"
               + report.start().retentionAssumes().map(words -> ", assuming " + words).orElse("")
               + ".");
     }
-    page.path(INDENT, "Written to ", report.replacement().directory().toString());
     lines.say(
         !report.kept().isEmpty(),
         "Kept "
@@ -65,10 +65,12 @@ public final class SalvageRenderer {
     }
     losses(report);
     changes(report);
-    lines.transactions(report.open(), "Still open is the transaction");
-    lines.say(report.errors().isEmpty(), "check and start find no error in the new directory.");
+    lines.transactions(report.open(), "A transaction is still open");
+    lines.say(
+        report.errors().isEmpty(),
+        "logdiff check and logdiff start find no error in the new directory.");
     for (String error : report.errors()) {
-      lines.say(true, "Error in the new directory, by " + error);
+      lines.say(true, "The new directory has an error, according to logdiff " + error);
     }
     lines.notes(report.notExamined());
     PlanSection plan = new PlanSection(page);
@@ -103,7 +105,7 @@ public final class SalvageRenderer {
       case STRAY_DIRECTORY, DELETE_DIRECTORY, FUTURE_DIRECTORY ->
           "To get them, give that directory to salvage or export.";
       case TIERED_STORAGE ->
-          "Salvage does not change them, and only the same topic can read them there.";
+          "Salvage does not change tiered storage. A topic that is created again cannot read those offsets.";
       case OTHER_REPLICA ->
           entry.isDeletedOnlyHere() ? "To copy them back, add --with-deleted." : "";
       case LIVE_SEGMENTS, NOWHERE -> "";
@@ -119,15 +121,15 @@ public final class SalvageRenderer {
     }
     lines.say(
         report.holes().stream().anyMatch(hole -> !hole.isEndKnown()),
-        "The log end may be LOWER than it was: offsets from "
+        "The log end offset may be LOWER than it was. New records get offsets from "
             + report.logEndOffset()
-            + " on may be given out a second time.");
+            + " on, which lost records may have had.");
     lines.say(
         report.hasLoss() && report.mayBeCompacted(),
-        "If the topic is compacted, a key whose tombstone is lost has its earlier value again, and one whose latest value is lost has an older value or none.");
+        "If the topic is compacted, a lost tombstone brings a deleted key back, and a lost value leaves its key with an older value or none.");
     lines.say(
         report.hasLoss() && report.hasTransactions(),
-        "A committed transaction that had records there is served without them.");
+        "If a committed transaction had records at the lost offsets, consumers get only the rest of that transaction.");
   }
 
   private void changes(SalvageReport report) throws IOException {
@@ -149,13 +151,13 @@ public final class SalvageRenderer {
     }
     lines.say(
         report.replacement().topic() == Replacement.Topic.CREATED_AGAIN,
-        "It has the id of the topic that was created again, "
+        "The new directory has the id of the topic that was created again, "
             + report.topicId().map(Object::toString).orElse("")
             + ".");
     lines.say(
         report.resetEpochs() > 0,
         "Set the leader epoch of "
             + Phrases.count(report.resetEpochs(), "batch", "batches")
-            + " to 0, where that of the new topic begins.");
+            + " to 0, because the new topic begins with that epoch.");
   }
 }

@@ -186,10 +186,10 @@ class ExaminationTest {
         Files.delete(file);
       }
     }
-    says(3, "kafka1/foo-0 knows only epoch 0", "start", logDir);
+    says(3, "kafka1/foo-0 has no epoch after 0", "start", logDir);
     says(
         3,
-        "kafka1/foo-0 knows only epoch 0",
+        "kafka1/foo-0 has no epoch after 0",
         "export",
         logDir,
         "-p",

@@ -158,7 +158,7 @@ class InvariantTest {
 
     for (Path logDir : sample.brokers()) {
       own = logDir;
-      says(3, "kafka1/foo-0 knows only epoch 0", "start", own, AT, beside());
+      says(3, "kafka1/foo-0 has no epoch after 0", "start", own, AT, beside());
     }
   }
 

@@ -74,7 +74,9 @@ public record Entry(
   /** As in "offsets 0 to 249 are in 3 .log.deleted files". */
   public String where() {
     if (reason == Reason.END_UNKNOWN) {
-      return "any records from offset " + offsets.first() + " on are in no segment";
+      return "the log may have had records from offset "
+          + offsets.first()
+          + " on that no segment has";
     }
     if (reason == Reason.PERHAPS_OTHER_PARTITION) {
       return "the log may have another partition's records at offsets %d to %d"

@@ -117,11 +117,12 @@ public final class RescueWords {
                                 + Words.and(nodes.stream().map(String::valueOf).toList())
                                 + " also had "
                                 + name
-                                + ", and may have what is lost here.")
-                    .orElse("Other brokers may have what is lost here.")
-                + " Run salvage again with each of them after --beside: it fills the holes and"
-                + " gives the steps for all. Go on below only if no other copy is left, and keep"
-                + " brokers that have lost theirs stopped until this one is the leader.",
+                                + ", and may have the lost records.")
+                    .orElse("Other brokers may have the lost records.")
+                + " Run salvage again with their log dirs after --beside. It then copies the"
+                + " missing records, and prints the steps for all brokers. Go on with this plan"
+                + " only if no other replica is left, and keep the brokers that have lost their"
+                + " replica stopped until this broker is the leader. This lists the replicas.",
             TOOLS.describe(List.of(topic)))
         .build();
   }

@@ -1,7 +1,10 @@
 package org.logdiff.cli.output.text;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.logdiff.analysis.check.account.Balance;
 import org.logdiff.analysis.check.account.Entry;
@@ -91,7 +94,23 @@ public final class RescueLines {
   }
 
   public void notes(List<NotExamined> notes) throws IOException {
-    new NotExaminedSection(page, "records may be missing").renderBelow(notes);
+    new NotExaminedSection(page, "records may be missing").renderBelow(joined(notes));
+  }
+
+  /** Notes that differ only in their subject, such as the log dirs without a replica, are one. */
+  private static List<NotExamined> joined(List<NotExamined> notes) {
+    Map<NotExamined, List<String>> subjects = new LinkedHashMap<>();
+    for (NotExamined note : notes) {
+      subjects.computeIfAbsent(about("", note), any -> new ArrayList<>()).add(note.what());
+    }
+    return subjects.entrySet().stream()
+        .map(each -> about(Words.and(each.getValue()), each.getKey()))
+        .toList();
+  }
+
+  private static NotExamined about(String subject, NotExamined note) {
+    return new NotExamined(
+        note.replica(), subject, note.why(), note.leavesVerdictOpen(), note.isRemark());
   }
 
   public void say(boolean applies, String text) throws IOException {
