@@ -214,7 +214,7 @@ public final class CollectCommand extends ConsoleCommand {
         "Slim copy of "
             + Phrases.count(report.partitions(), "partition", "partitions")
             + " and the internal topics: "
-            + "%,d bytes from %,d".formatted(archiveBytes, report.originalBytes())
+            + "%,d bytes, for %,d bytes".formatted(archiveBytes, report.originalBytes())
             + " of logs. It is not a backup.");
     if (report.verbatimBytes() > 0) {
       console.advise(

@@ -191,7 +191,7 @@ public final class ExportRenderer {
         "For the steps that bring the records back without downtime, export them again with --as kcat or --as console-producer.");
     lines.say(
         isDeleted,
-        "To keep offsets and timestamps, use logdiff salvage instead. That way stops every broker that has the topic.");
+        "To keep offsets and timestamps, use logdiff salvage instead. That needs a stop of every broker that has the topic.");
     new PlanSection(page).render(steps);
   }
 }

@@ -37,9 +37,9 @@ final class ExportWords {
   private static Advice incomplete() {
     return new AdviceBuilder("Go on only if you can do without the refused records")
         .say(
-            "This form could not carry all records. The JSON export has them all, and a producer of"
-                + " your own can send it (docs/reference/export.md has one). logdiff salvage keeps"
-                + " them too, but its way stops every broker that has the partition.")
+            "This format cannot hold all records. The JSON export has them all, and a producer of"
+                + " your own can send them (docs/reference/export.md has one). logdiff salvage"
+                + " keeps them too, but needs a stop of every broker that has the partition.")
         .build();
   }
 
@@ -92,22 +92,24 @@ final class ExportWords {
             .toList();
     String effect =
         producer == Producer.KCAT
-            ? "It needs kcat 1.7 or later. The records get new offsets and timestamps"
+            ? "This needs kcat 1.7 or later. The records get new offsets and timestamps"
                 + (files.get(0).partition().isPresent()
                     ? ", and keep their partition."
                     : ", and kcat chooses the partition.")
             : "The records get new offsets and timestamps, and the producer chooses the partition:"
                 + " by the key, or any for a record without one."
-                + (waits ? "" : " It prints an error for a record that fails, but exits with 0.");
+                + (waits
+                    ? ""
+                    : " The producer prints an error for a record that fails, but exits with 0.");
     return new AdviceBuilder("Produce the records that are still wanted")
         .say(effect, commands)
         .risk(
             step.isForDeletedTopics()
-                ? "The consumer groups lost their offsets with the topic. They begin by"
-                    + " auto.offset.reset, and may process records a second time. If the new"
+                ? "The consumer groups lost their offsets with the topic. They begin where"
+                    + " auto.offset.reset says, and may process records a second time. If the new"
                     + " topic already has records, the old records override their keys' values."
-                : "They come after all that the topic has now, so they override newer values of"
-                    + " their keys, and consumers that have had them get them again.");
+                : "These records are appended to the topic, so they override newer values of"
+                    + " their keys. Consumers that have already read them get them again.");
   }
 
   /** The files of one topic are named after their partitions, so a loop can name them all. */
