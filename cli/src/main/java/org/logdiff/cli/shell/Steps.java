@@ -113,12 +113,19 @@ final class Steps {
     if (before.isEmpty() && after.isEmpty() && !steps.failures().isEmpty()) {
       return replica.broker() + " cannot be read";
     }
-    return replica.broker()
-        + " has nothing at offset "
-        + offset
-        + before
-            .map(entry -> "; the previous offset is " + entry.lastOffset())
-            .orElse("; nothing before it")
-        + after.map(entry -> ", the next is " + entry.offset()).orElse(", nothing after it");
+    return replica.broker() + " has nothing at offset " + offset + neighbours(before, after);
+  }
+
+  private static String neighbours(Optional<LogEntry> before, Optional<LogEntry> after) {
+    if (before.isEmpty()) {
+      return after
+          .map(entry -> "; its first offset is " + entry.offset())
+          .orElse("; its log is empty");
+    }
+    long previous = before.get().lastOffset();
+    return after
+        .map(
+            entry -> "; the previous offset is " + previous + ", and the next is " + entry.offset())
+        .orElse("; its last offset is " + previous);
   }
 }
