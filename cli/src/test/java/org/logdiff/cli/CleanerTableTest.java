@@ -171,9 +171,9 @@ class CleanerTableTest {
   void theCommandThatKeyAdvisesShowsTheLoss() {
     TestConsole test = TestConsole.pipe();
     Program.run(test.console, "key", "user-17", LOST);
-    Matcher advice = Pattern.compile("logdiff clean .* (-p \\S+ --key) KEY").matcher(test.out());
+    Matcher advice = Pattern.compile("logdiff clean .* (-p \\S+ --key \\S+)").matcher(test.out());
     assertTrue(advice.find(), test::out);
-    assertHas("value at 1", run(1, "clean " + LOST + " " + advice.group(1), "user-17"));
+    assertHas("value at 1", run(1, "clean " + LOST + " " + advice.group(1)));
   }
 
   @Test
