@@ -49,7 +49,7 @@ public final class SalvageRenderer {
           true,
           "RETENTION would delete "
               + offsets(List.of(expired.get()))
-              + " as soon as a broker starts with this directory"
+              + " at a broker's first check of this directory"
               + report.start().retentionAssumes().map(words -> ", assuming " + words).orElse("")
               + ".");
     }

@@ -119,8 +119,8 @@ public final class RescueWords {
                                 + name
                                 + ", and may have the lost records.")
                     .orElse("Other brokers may have the lost records.")
-                + " Run salvage again with their log dirs after --beside. It then copies the"
-                + " missing records, and prints the steps for all brokers. Go on with this plan"
+                + " Run salvage again with their log dirs after --beside. It then copies the lost"
+                + " records that they have, and prints the steps for all. Go on with this plan"
                 + " only if no other replica is left, and keep the brokers that have lost their"
                 + " replica stopped until this broker is the leader. This lists the replicas.",
             TOOLS.describe(List.of(topic)))
