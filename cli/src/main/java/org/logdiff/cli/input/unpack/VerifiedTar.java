@@ -1,6 +1,7 @@
 package org.logdiff.cli.input.unpack;
 
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -15,8 +16,21 @@ final class VerifiedTar extends TarArchiveInputStream {
   private final InputStream plain;
 
   VerifiedTar(InputStream plain) {
-    super(plain, "UTF-8");
+    super(new FullReads(plain), "UTF-8");
     this.plain = plain;
+  }
+
+  /** In a sparse entry, commons-compress 1.28 takes a short read for the end of a data block. */
+  private static final class FullReads extends FilterInputStream {
+    FullReads(InputStream from) {
+      super(from);
+    }
+
+    @Override
+    public int read(byte[] into, int at, int length) throws IOException {
+      int count = in.readNBytes(into, at, length);
+      return count == 0 && length > 0 ? -1 : count;
+    }
   }
 
   @Override
