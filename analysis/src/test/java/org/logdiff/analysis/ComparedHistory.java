@@ -72,14 +72,15 @@ public final class ComparedHistory {
 
   static ComparisonReport compare(
       List<Path> logDirs, OperatorStatement statement, GivenConfig config) {
-    return Comparison.run(request(logDirs, statement, config), Progress.NONE);
+    return Comparison.run(
+        request(logDirs, ReplicaWriter.PARTITION.topic(), statement, config), Progress.NONE);
   }
 
   static ComparisonRequest request(
-      List<Path> logDirs, OperatorStatement statement, GivenConfig config) {
+      List<Path> logDirs, String topic, OperatorStatement statement, GivenConfig config) {
     return new ComparisonRequest(
             logDirs.stream().map(List::of).toList(),
-            List.of(ReplicaWriter.PARTITION.toString()),
+            List.of(topic + "-0"),
             List.of(),
             1,
             MEMORY_BYTES,

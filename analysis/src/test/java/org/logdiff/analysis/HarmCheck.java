@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.Consequence;
 import org.logdiff.analysis.model.ConsumerView;
+import org.logdiff.analysis.model.InternalEntries;
 import org.logdiff.analysis.model.IsolationLevel;
 import org.logdiff.analysis.model.Loss;
 import org.logdiff.analysis.model.ModelRecord;
@@ -175,7 +176,7 @@ final class HarmCheck {
           .forEach(lack -> problems.add(Harm.TRUSTS_WRONG + ": " + text(lack)));
     }
     for (Finding deletion : OverallRemedy.lostDeletions(partition)) {
-      if (truth.livingKeys().contains(deletion.key().bytes().toString())) {
+      if (truth.livingKeys().contains(InternalEntries.keyText(deletion.key().bytes()))) {
         problems.add(Harm.DELETES_LIVING_KEY + ": " + text(deletion));
       }
     }

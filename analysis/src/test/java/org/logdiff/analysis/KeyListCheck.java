@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.ConsumerView;
+import org.logdiff.analysis.model.InternalEntries;
 import org.logdiff.analysis.model.IsolationLevel;
 import org.logdiff.analysis.model.ModelRecord;
 import org.logdiff.analysis.model.ReplicaState;
@@ -36,7 +37,7 @@ final class KeyListCheck {
         .background()
         .differingKeys()
         .listed()
-        .forEach(each -> listed.add(each.key().bytes().toString()));
+        .forEach(each -> listed.add(InternalEntries.keyText(each.key().bytes())));
     Set<String> mayBeListed = differing(aftermath.replicas(), IsolationLevel.READ_COMMITTED);
     mayBeListed.addAll(differing(aftermath.replicas(), IsolationLevel.READ_UNCOMMITTED));
 

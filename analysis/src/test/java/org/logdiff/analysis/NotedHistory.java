@@ -46,6 +46,7 @@ public final class NotedHistory {
   private final Map<Integer, Integer> lastDisks = new HashMap<>();
   private final Map<Integer, RegisterBrokerRecord> brokers = new TreeMap<>();
   private final Map<String, ConfigRecord> configs = new TreeMap<>();
+  private final String topic;
   private final long trimmedAtMs;
   private long offset;
   private long lastMs;
@@ -64,6 +65,7 @@ public final class NotedHistory {
    */
   private NotedHistory(
       History history, List<ControllerNote> notes, long trimmedAtMs, long untilMs) {
+    topic = history.topic();
     this.trimmedAtMs = trimmedAtMs;
     for (ControllerNote note : notes) {
       if (note instanceof BrokerRegistered registered) {
@@ -220,8 +222,8 @@ public final class NotedHistory {
     write(state.atMs(), partitionRecord(state), 1);
   }
 
-  private static TopicRecord topicRecord() {
-    return new TopicRecord().setName("foo").setTopicId(ReplicaWriter.TOPIC_ID);
+  private TopicRecord topicRecord() {
+    return new TopicRecord().setName(topic).setTopicId(ReplicaWriter.TOPIC_ID);
   }
 
   private PartitionRecord partitionRecord(PartitionState state) {
@@ -281,10 +283,10 @@ public final class NotedHistory {
     return ReplicaWriter.directoryId(nodeId, lastDisks.get(nodeId) - disk);
   }
 
-  private static ConfigRecord set(String name, String value) {
+  private ConfigRecord set(String name, String value) {
     return new ConfigRecord()
         .setResourceType(ConfigResource.Type.TOPIC.id())
-        .setResourceName("foo")
+        .setResourceName(topic)
         .setName(name)
         .setValue(value);
   }

@@ -24,15 +24,18 @@ import org.logdiff.analysis.config.OperatorStatement.Outage;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.ControllerNote;
 import org.logdiff.analysis.model.CoordinatorNote;
+import org.logdiff.analysis.model.CoordinatorWorkload;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.HistoryGenerator;
 import org.logdiff.analysis.model.HistoryOptions;
+import org.logdiff.analysis.model.InterruptedTransaction;
 import org.logdiff.analysis.model.Life;
 import org.logdiff.analysis.model.ModelRecord;
 import org.logdiff.analysis.model.ReplicaBytes;
 import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.TopicConfig;
 import org.logdiff.analysis.model.Witnessed;
+import org.logdiff.analysis.model.WorkloadHistory;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -92,7 +95,7 @@ final class RealLife {
     this.seed = seed;
     Map<List<CoordinatorNote>, Map<String, byte[]>> encoded = new HashMap<>();
     for (ReplicaState replica : aftermath().replicas()) {
-      add(logs, replica, ReplicaBytes.of(replica));
+      add(logs, replica, ReplicaBytes.of(replica, history.topic()));
       List<CoordinatorNote> notes =
           life.coordinatorNotes().getOrDefault(replica.nodeId(), List.of());
       if (!notes.isEmpty()) {
@@ -120,17 +123,45 @@ final class RealLife {
     return new RealLife(HistoryGenerator.generate(options(seed, ofPipelines), seed), seed);
   }
 
-  /** A life of {@link Life#ORDINARY}. Half of these topics have transactions. */
+  /**
+   * An old cluster with one long outage. In one life of five, the broker is killed within a
+   * transaction, and another one of five is of an internal topic.
+   */
   static RealLife ordinary(long seed) {
+    return switch (Math.floorMod(seed, 5)) {
+      case 1 -> killedIn(inTurn(InterruptedTransaction.values(), seed / 5), seed);
+      case 3 -> internal(inTurn(CoordinatorWorkload.Kind.values(), seed / 5), seed);
+      default -> withRandomWrites(seed);
+    };
+  }
+
+  private static <T> T inTurn(T[] choices, long turn) {
+    return choices[Math.floorMod(turn, choices.length)];
+  }
+
+  static RealLife killedIn(InterruptedTransaction transaction, long seed) {
+    return trimmedAsKafka(WorkloadHistory.generate(transaction.workload(seed), seed), seed);
+  }
+
+  static RealLife internal(CoordinatorWorkload.Kind kind, long seed) {
+    return trimmedAsKafka(
+        WorkloadHistory.generate(new CoordinatorWorkload(kind, seed), seed), seed);
+  }
+
+  private static RealLife trimmedAsKafka(History history, long seed) {
+    return new RealLife(history, seed, life -> MetadataTrim.AS_KAFKA.beginMs(life, seed));
+  }
+
+  /** A life of {@link Life#ORDINARY}. Half of these topics have transactions. */
+  static RealLife withRandomWrites(long seed) {
     HistoryOptions options =
         HistoryOptions.small()
             .withKeys(20)
             .withLives(Life.APPLICATIONS, Life.ORDINARY)
             .withConfig(TopicConfig.standard().withDeleteRetentionMs(DAY_MS));
-    return new RealLife(
+    return trimmedAsKafka(
         HistoryGenerator.generate(seed % 2 == 0 ? options : options.withTransactions(), seed),
-        seed,
-        life -> MetadataTrim.AS_KAFKA.beginMs(life, seed));
+        seed);
   }
 
   /** With a metadata log that begins at a time. */
@@ -227,7 +258,9 @@ final class RealLife {
   private ComparisonReport compare(
       Knowledge knowledge, OperatorStatement statement, GivenConfig config) {
     try (MemoryDirectory directory = new MemoryDirectory(files(knowledge), aftermath().nowMs())) {
-      return ComparedHistory.compare(logDirs(directory.path()), statement, config);
+      return Comparison.run(
+          ComparedHistory.request(logDirs(directory.path()), history().topic(), statement, config),
+          Progress.NONE);
     }
   }
 
@@ -239,7 +272,8 @@ final class RealLife {
             : GivenConfig.NONE.withBrokerLogs(WrittenLogs.read(textLogs(knowledge)));
     try (MemoryDirectory directory = new MemoryDirectory(files(knowledge), aftermath().nowMs())) {
       ComparisonRequest request =
-          ComparedHistory.request(logDirs(directory.path()), statement(knowledge), config);
+          ComparedHistory.request(
+              logDirs(directory.path()), history().topic(), statement(knowledge), config);
       return ways.stream()
           .map(way -> Comparison.result(request.withLosses(way), Progress.NONE).report())
           .toList();

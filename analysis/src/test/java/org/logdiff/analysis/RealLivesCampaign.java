@@ -178,7 +178,7 @@ final class RealLivesCampaign {
   private static void lay(RealLife life, Path directory, Knowledge knowledge) throws IOException {
     List<String> command = new ArrayList<>(List.of("bin/logdiff"));
     life.write(directory, knowledge).forEach(logDir -> command.add(logDir.toString()));
-    command.add("--partition foo-0");
+    command.add("--partition " + life.history().topic() + "-0");
     for (Map.Entry<String, String> log : life.textLogs(knowledge).entrySet()) {
       Path file = directory.resolve("logs").resolve(log.getKey());
       Files.createDirectories(file.getParent());

@@ -56,7 +56,7 @@ final class SignsCampaign {
       return;
     }
     int at = arguments[0].equals("eventful") ? 1 : 0;
-    LongFunction<RealLife> lives = at == 1 ? RealLife::of : RealLife::ordinary;
+    LongFunction<RealLife> lives = at == 1 ? RealLife::of : RealLife::withRandomWrites;
     long firstSeed = Long.parseLong(arguments[at]);
     Knowledge knowledge =
         arguments.length > at + 2

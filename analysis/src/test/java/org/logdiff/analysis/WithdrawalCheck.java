@@ -157,7 +157,8 @@ final class WithdrawalCheck {
             .reduce((earlier, later) -> later)
             .orElseThrow();
     String text =
-        "Topic: foo\tTopicId: %s\tPartitionCount: 1\tReplicationFactor: %d\tConfigs: cleanup.policy=%s\n\tTopic: foo\tPartition: 0\tLeader: %s\tReplicas: %s\tIsr: %s\n"
+        "Topic: NAME\tTopicId: %s\tPartitionCount: 1\tReplicationFactor: %d\tConfigs: cleanup.policy=%s\n\tTopic: NAME\tPartition: 0\tLeader: %s\tReplicas: %s\tIsr: %s\n"
+            .replace("NAME", life.history().topic())
             .formatted(
                 ReplicaWriter.TOPIC_ID,
                 state.replicas().size(),

@@ -22,7 +22,6 @@ import org.logdiff.analysis.model.Brokers;
 import org.logdiff.analysis.model.ControllerNote;
 import org.logdiff.analysis.model.Event;
 import org.logdiff.analysis.model.LogEnd;
-import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.model.Witnessed;
 
 /**
@@ -33,7 +32,6 @@ import org.logdiff.analysis.model.Witnessed;
 final class WrittenLogs {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss,SSS").withZone(ZoneOffset.UTC);
-  private static final String PARTITION = ReplicaWriter.PARTITION.toString();
 
   /** Known words, and what another release or distribution might log in their place. */
   private static final List<List<String>> REWORDINGS =
@@ -68,7 +66,12 @@ final class WrittenLogs {
   private int leaderEpoch;
   private int partitionEpoch;
 
+  private final String topic;
+  private final String partitionName;
+
   WrittenLogs(Witnessed life, long seed) {
+    topic = life.history().topic();
+    partitionName = topic + "-0";
     isOnZooKeeper = life.brokers() == Brokers.V3;
     random = new SplittableRandom(seed);
     settings.put("cleanup.policy", "compact");
@@ -134,7 +137,7 @@ final class WrittenLogs {
           state.leader(),
           note,
           "[Partition %s broker=%d] ISR updated to %s  and version updated to %d"
-              .formatted(PARTITION, state.leader(), commas(state.isr()), partitionEpoch));
+              .formatted(partitionName, state.leader(), commas(state.isr()), partitionEpoch));
     }
     epochs.keySet().retainAll(state.replicas());
     running.forEach(node -> act(node, note, ends));
@@ -154,13 +157,13 @@ final class WrittenLogs {
             node,
             note,
             "Created log for partition %s in /data/%s with properties %s"
-                .formatted(PARTITION, PARTITION, settings));
+                .formatted(partitionName, partitionName, settings));
       }
       write(
           node,
           note,
           "[Partition %s broker=%d] Log loaded for partition %s with initial high watermark %d"
-              .formatted(PARTITION, node, PARTITION, end.highWatermark()));
+              .formatted(partitionName, node, partitionName, end.highWatermark()));
     }
     String broker = "[Broker id=" + node + "] ";
     if (previous != null && previous == leaderEpoch) {
@@ -174,7 +177,7 @@ final class WrittenLogs {
             note,
             broker
                 + "The topic partition "
-                + PARTITION
+                + partitionName
                 + " was marked as RECOVERING. Marking the topic partition as RECOVERED.");
       }
       write(
@@ -183,7 +186,7 @@ final class WrittenLogs {
           broker
               + "Leader %s with topic id None starts at leader epoch %d from offset %d with partition epoch %d, high watermark %d, ISR [%s], adding replicas [%s] and removing replicas [%s] . Previous leader %s and previous leader epoch was %d."
                   .formatted(
-                      PARTITION,
+                      partitionName,
                       leaderEpoch,
                       end.offset(),
                       partitionEpoch,
@@ -200,7 +203,7 @@ final class WrittenLogs {
           broker
               + "Follower %s starts at leader epoch %d from offset %d with partition epoch %d and high watermark %d. Current leader is %d. Previous leader %s and previous leader epoch was %d."
                   .formatted(
-                      PARTITION,
+                      partitionName,
                       leaderEpoch,
                       end.offset(),
                       partitionEpoch,
@@ -219,7 +222,7 @@ final class WrittenLogs {
           note,
           "[ReplicaFetcherManager on broker %d] Added fetcher to broker %d for partitions Map(%s -> InitialFetchState(None,BrokerEndPoint(id=%d, host=kafka:9092),%d,%d))"
               .formatted(
-                  node, state.leader(), PARTITION, state.leader(), leaderEpoch, end.offset()));
+                  node, state.leader(), partitionName, state.leader(), leaderEpoch, end.offset()));
     }
   }
 
@@ -228,7 +231,7 @@ final class WrittenLogs {
     return "Skipped the become-%s state change for %s with topic id None, partition registration PartitionRegistration(replicas=%s, directories=[], isr=%s, removingReplicas=%s, addingReplicas=%s, elr=[], lastKnownElr=[], leader=%d, leaderRecoveryState=%s, leaderEpoch=%d, partitionEpoch=%d) and isNew=false since it is already %s with leader epoch %d."
             .formatted(
                 leads ? "leader" : "follower",
-                PARTITION,
+                partitionName,
                 state.replicas(),
                 state.isr(),
                 state.removing(),
@@ -253,7 +256,7 @@ final class WrittenLogs {
         settings.entrySet().stream()
             .map(each -> each.getKey() + " -> " + each.getValue())
             .collect(Collectors.joining(", "));
-    String topic = ReplicaWriter.PARTITION.topic();
+
     write(
         node,
         note,

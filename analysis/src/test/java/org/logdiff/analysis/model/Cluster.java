@@ -643,7 +643,7 @@ final class Cluster {
 
   Witnessed witnessed(History history) {
     Map<Integer, List<CoordinatorNote>> copies = new TreeMap<>();
-    if (brokers.isPresent() && !isCoordinatorLogHidden) {
+    if (brokers.isPresent() && !isCoordinatorLogHidden && history.topic().equals(TOPIC)) {
       List<CoordinatorNote> all = coordinator.notes();
       replicas.forEach(
           (nodeId, replica) ->

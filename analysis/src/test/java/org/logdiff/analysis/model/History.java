@@ -135,6 +135,15 @@ public record History(TopicConfig config, int replicas, List<Event> events) {
     return cluster;
   }
 
+  /** An internal topic if the history writes {@link InternalEntries}, and otherwise "foo". */
+  public String topic() {
+    return events.stream()
+        .filter(Event.Append.class::isInstance)
+        .findFirst()
+        .flatMap(first -> InternalEntries.topicOf(((Event.Append) first).writes().get(0).key()))
+        .orElse(ReplicaWriter.PARTITION.topic());
+  }
+
   /** What the controller notes meanwhile, in order. */
   public List<ControllerNote> controllerNotes() {
     return happen().controllerNotes();

@@ -1,7 +1,5 @@
 package org.logdiff.analysis.model;
 
-import java.nio.charset.StandardCharsets;
-
 /**
  * A data record.
  *
@@ -14,18 +12,14 @@ public record ModelRecord(long offset, long timestampMs, String key, String valu
     return key != null && value == null;
   }
 
-  /** UTF-8; null for a record without key. */
+  /** See {@link InternalEntries}; null for a record without key. */
   public byte[] keyBytes() {
-    return bytes(key);
+    return key == null ? null : InternalEntries.keyBytes(key);
   }
 
-  /** UTF-8; null for a tombstone. */
+  /** See {@link InternalEntries}; null for a tombstone. */
   public byte[] valueBytes() {
-    return bytes(value);
-  }
-
-  private static byte[] bytes(String text) {
-    return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+    return value == null ? null : InternalEntries.valueBytes(key, value);
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * the same bytes.
  */
 public final class ReplicaBytes {
-  private static final String PARTITION = ReplicaWriter.PARTITION + "/";
+
   private static final int INDEX_INTERVAL_BYTES = 4096;
   private static final int ABORTED_BYTES = 34;
   private static final int PRODUCER_BYTES = 46;
@@ -24,11 +24,22 @@ public final class ReplicaBytes {
 
   private final SortedMap<String, byte[]> files = new TreeMap<>();
 
-  private ReplicaBytes() {}
+  private final String topic;
+  private final String directory;
+
+  private ReplicaBytes(String topic) {
+    this.topic = topic;
+    directory = topic + "-0/";
+  }
 
   /** By their paths within the log dir. */
   public static SortedMap<String, byte[]> of(ReplicaState replica) {
-    ReplicaBytes bytes = new ReplicaBytes();
+    return of(replica, ReplicaWriter.PARTITION.topic());
+  }
+
+  /** The same for partition 0 of another topic. */
+  public static SortedMap<String, byte[]> of(ReplicaState replica, String topic) {
+    ReplicaBytes bytes = new ReplicaBytes(topic);
     SegmentState active = replica.segments().get(replica.segments().size() - 1);
     for (SegmentState segment : replica.segments()) {
       bytes.segment(
@@ -36,9 +47,10 @@ public final class ReplicaBytes {
     }
     replica.snapshots().forEach(bytes::snapshot);
     bytes.checkpoint(
-        PARTITION + "leader-epoch-checkpoint",
+        bytes.directory + "leader-epoch-checkpoint",
         replica.leaderEpochs().entrySet().stream().map(ReplicaBytes::line).toList());
-    bytes.text(PARTITION + "partition.metadata", "version: 0\ntopic_id: " + ReplicaWriter.TOPIC_ID);
+    bytes.text(
+        bytes.directory + "partition.metadata", "version: 0\ntopic_id: " + ReplicaWriter.TOPIC_ID);
     bytes.logDir(replica);
     return bytes.files;
   }
@@ -146,8 +158,8 @@ public final class ReplicaBytes {
     }
   }
 
-  private static List<String> entry(long offset) {
-    return List.of(ReplicaWriter.PARTITION.topic() + " 0 " + offset);
+  private List<String> entry(long offset) {
+    return List.of(topic + " 0 " + offset);
   }
 
   private void checkpoint(String name, List<String> lines) {
@@ -160,8 +172,8 @@ public final class ReplicaBytes {
     files.put(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static String name(long offset, String suffix) {
+  private String name(long offset, String suffix) {
     String digits = Long.toString(offset);
-    return PARTITION + "0".repeat(20 - digits.length()) + digits + "." + suffix;
+    return directory + "0".repeat(20 - digits.length()) + digits + "." + suffix;
   }
 }
