@@ -25,7 +25,7 @@ final class MemoryDirectory implements AutoCloseable {
     Mounts.mount(ROOT, new Store());
   }
 
-  private final Path path = ROOT.resolve(Long.toString(NUMBERS.incrementAndGet()));
+  private final Path path;
   private final Map<Path, DirectoryEntry> entries = new HashMap<>();
   private final Map<Path, List<DirectoryEntry>> children = new HashMap<>();
   private final Map<Path, byte[]> contents = new HashMap<>();
@@ -35,6 +35,12 @@ final class MemoryDirectory implements AutoCloseable {
    * @param files by their relative paths
    */
   MemoryDirectory(Map<String, byte[]> files, long modifiedMs) {
+    this(ROOT.resolve(Long.toString(NUMBERS.incrementAndGet())), files, modifiedMs);
+  }
+
+  /** Opens a closed directory again, so that the paths of a report lead to files. */
+  MemoryDirectory(Path path, Map<String, byte[]> files, long modifiedMs) {
+    this.path = path;
     this.modifiedMs = modifiedMs;
     files.forEach(
         (name, bytes) -> {

@@ -11,6 +11,7 @@ import java.util.function.LongFunction;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Severity;
@@ -18,12 +19,13 @@ import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Compares each broken {@link RealLife life} once, with nothing but the log dirs, and carries that
- * plan out. The owner of the data answers truthfully, and in a second try calls every key deleted.
+ * plan out. The owner of the data answers truthfully, about each key, and in a second try only
+ * about the sample.
  *
  * <pre>OneRunCampaign [eventful] FIRST_SEED COUNT</pre>
  *
- * <p>Exit status 1 if a plan does harm. A value that should exist may leave the log only if it is
- * among the saved values.
+ * <p>Exit status 1 if a plan does harm. A value that should exist may leave the log only after the
+ * sample, and only if it is among the saved values.
  */
 final class OneRunCampaign {
   private static final int SEEDS_SHOWN = 8;
@@ -32,10 +34,10 @@ final class OneRunCampaign {
   enum End {
     /** Every replica serves exactly the keys that should exist, and nobody was asked anything. */
     REPAIRED,
-    /** The same, after the owner has said that the named keys were deleted. */
+    /** The same, after the owner has decided the keys. */
     REPAIRED_AFTER_ANSWER,
-    /** A named key should exist, or the plan does not ask and leaves each key to the owner. */
-    OWNER_DECIDES_EACH_KEY,
+    /** The plan has no procedure, and leaves the repair to the owner. */
+    LEFT_TO_OWNER,
     ASKS_ABOUT_THE_PAST,
     NOT_REPAIRED
   }
@@ -45,8 +47,8 @@ final class OneRunCampaign {
   private int broken;
   private int withError;
   private int questions;
-  private final OnlySaved ifTruthful = new OnlySaved();
-  private final OnlySaved ifWrong = new OnlySaved();
+
+  private final OnlySaved afterSample = new OnlySaved();
 
   /** The keys that should exist, and whose values are only in the saved file afterwards. */
   private static final class OnlySaved {
@@ -111,12 +113,16 @@ final class OneRunCampaign {
     RepairCheck.Outcome outcome = check.carryOut(0, Operator.Mishap.NONE, null);
     outcome.problems().forEach(problem -> fail(problem, seed));
     ends.computeIfAbsent(endOf(plan, outcome), any -> new ArrayList<>()).add(seed);
-    if (has(plan, ClusterAction.ASK_ABOUT_KEYS)) {
+    if (outcome.keysOnlySaved() > 0) {
+      fail("a key that should exist is on no replica after a true answer", seed);
+    }
+    if (plan.actionsAndAlternatives().stream()
+        .anyMatch(each -> each.type() == ClusterAction.ASK_ABOUT_KEYS)) {
       questions++;
-      ifTruthful.add(outcome.keysOnlySaved());
-      RepairCheck.Outcome misled = check.carryOut(0, Operator.Mishap.OWNER_IS_WRONG, null);
-      misled.problems().forEach(problem -> fail(problem + ", after a wrong answer", seed));
-      ifWrong.add(misled.keysOnlySaved());
+      RepairCheck.Outcome sampled =
+          check.carryOut(0, Operator.Mishap.OWNER_CHECKS_ONLY_SAMPLE, null);
+      sampled.problems().forEach(problem -> fail(problem + ", after the sample", seed));
+      afterSample.add(sampled.keysOnlySaved());
     }
   }
 
@@ -125,12 +131,14 @@ final class OneRunCampaign {
       return End.ASKS_ABOUT_THE_PAST;
     }
     if (outcome.shouldAskedKeyExist() || has(plan, ClusterAction.CHOOSE_VALUES)) {
-      return End.OWNER_DECIDES_EACH_KEY;
+      return End.LEFT_TO_OWNER;
     }
     if (!outcome.doAllServeTheTruth()) {
       return End.NOT_REPAIRED;
     }
-    return has(plan, ClusterAction.ASK_ABOUT_KEYS) ? End.REPAIRED_AFTER_ANSWER : End.REPAIRED;
+    return plan.steps().stream().anyMatch(step -> step.phase() == Phase.ASK_OWNERS)
+        ? End.REPAIRED_AFTER_ANSWER
+        : End.REPAIRED;
   }
 
   private static boolean has(Plan plan, ActionType type) {
@@ -153,13 +161,12 @@ final class OneRunCampaign {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "%d broken, %d with an error, %.1f %% repaired after one run; %d questions about keys; only in"
-            + " the saved values: %s after true answers, %s after wrong ones",
+        "%d broken, %d with an error, %.1f %% repaired after one run; %d samples, after which %s"
+            + " are only in the saved values",
         broken,
         withError,
         100 * repairedShare(),
         questions,
-        ifTruthful,
-        ifWrong);
+        afterSample);
   }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.OneRunCampaign.End;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.plan.Action;
@@ -70,26 +70,12 @@ class OneRunTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "REPAIRED_AFTER_ANSWER, " + DELETED,
-    "OWNER_DECIDES_EACH_KEY, " + LOST_IN_ELECTION,
-    "OWNER_DECIDES_EACH_KEY, " + BOTH
-  })
-  void theOwnersAnswerTellsTheCausesApart(End end, String history) {
+  @ValueSource(strings = {DELETED, LOST_IN_ELECTION, BOTH})
+  void everyCauseEndsWithTheRightData(String history) {
     OneRunCampaign campaign = OneRunCampaign.of(any -> life(history), SEED, 1);
 
     assertEquals(Map.of(), campaign.failures);
-    assertEquals(Set.of(end), campaign.ends.keySet());
-  }
-
-  @Test
-  void afterAWrongAnswerTheValueIsInTheSavedFile() {
-    RepairCheck.Outcome outcome =
-        new RepairCheck(life(LOST_IN_ELECTION), SEED, Knowledge.NO_METADATA, plan(LOST_IN_ELECTION))
-            .carryOut(0, Operator.Mishap.OWNER_IS_WRONG, null);
-
-    assertEquals(Set.of(), outcome.problems());
-    assertEquals(1, outcome.keysOnlySaved());
+    assertEquals(Set.of(End.REPAIRED_AFTER_ANSWER), campaign.ends.keySet());
   }
 
   @Test
@@ -100,14 +86,14 @@ class OneRunTest {
     assertEquals(List.of(), Trust.of(report.partitions().get(0)).right());
     assertTrue(plan.actions().stream().noneMatch(each -> each.type() == ClusterAction.DECIDE));
     assertEquals(
-        List.of(ClusterAction.DECIDE),
+        List.of(ClusterAction.ASK_ABOUT_KEYS, ClusterAction.DECIDE),
         question(plan).alternatives().stream().map(Action::type).toList());
   }
 
   @Test
   void onlyAFewOfManyKeysAreAskedAbout() {
     Set<String> keys =
-        AskedKeys.of(question(plan(BOTH)).actions().get(0)).stream()
+        AskedKeys.of(question(plan(BOTH)).alternatives().get(0)).stream()
             .map(key -> key.example().key().bytes().toString())
             .collect(Collectors.toSet());
 

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.ExtraValues;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.Event;
 import org.logdiff.analysis.model.History;
@@ -22,6 +23,7 @@ import org.logdiff.analysis.model.ModelTransaction;
 import org.logdiff.analysis.model.Outcome;
 import org.logdiff.analysis.model.RunningCluster;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.AskedEntries;
 import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.FileAction;
@@ -31,7 +33,7 @@ import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.SpaceAction;
 import org.logdiff.analysis.plan.Target;
-import org.logdiff.analysis.report.DifferingKeys;
+import org.logdiff.analysis.repair.DisputedKey;
 
 /**
  * Carries a plan out on the model, by its types and preconditions alone. An action whose
@@ -57,7 +59,10 @@ final class Operator {
     CONSUMERS_LAG,
     /** The owner calls every key deleted. */
     OWNER_IS_WRONG,
-    OWNER_IS_WRONG_AND_SAVING_FAILS
+    OWNER_IS_WRONG_AND_SAVING_FAILS,
+    OWNER_DOES_NOT_ANSWER,
+    /** If the keys of the sample were deleted, the script gets the answer "none". */
+    OWNER_CHECKS_ONLY_SAMPLE
   }
 
   private final RunningCluster cluster;
@@ -72,30 +77,35 @@ final class Operator {
   private final Set<Integer> failed = new HashSet<>();
   private final int minIsr;
   private boolean areCopiesSaved;
-  private final Set<ModelRecord> savedValues = new HashSet<>();
+  private final RealLife life;
+  private KeyOwner owner;
+  private boolean areKeysDecided;
+  private boolean isRepairedBySample;
   private boolean areAskedKeysDeleted;
   private boolean shouldAskedKeyExist;
   private boolean isPaused;
   private boolean areKeysWrittenSince;
 
   /**
-   * @param evidence that the plan was made of
+   * @param life that the plan was made of
    * @param ignored a precondition that is never checked; null for none
    */
   Operator(
       RunningCluster cluster,
-      Aftermath evidence,
+      RealLife life,
       Mishap mishap,
       Precondition ignored,
       long seed,
       Predicate<History> isComparisonClean) {
     this.cluster = cluster;
-    this.evidence = evidence;
+    this.life = life;
+    evidence = life.aftermath();
     this.mishap = mishap;
     this.ignored = ignored;
     this.isComparisonClean = isComparisonClean;
     random = new SplittableRandom(seed);
     minIsr = Math.min(2, cluster.replicas().size() - 1);
+    owner = ownerOf(List.of());
   }
 
   /** What went wrong by an action that was carried out. */
@@ -112,7 +122,7 @@ final class Operator {
    * The values that a rebuild may take out of the log, because they are saved and the owner agreed.
    */
   Set<ModelRecord> givenUp() {
-    return areAskedKeysDeleted ? savedValues : Set.of();
+    return areAskedKeysDeleted || areKeysDecided ? owner.savedValues() : Set.of();
   }
 
   boolean shouldAskedKeyExist() {
@@ -133,6 +143,14 @@ final class Operator {
     List<Integer> assigned = cluster.replicas();
     for (Plan.Step step : plan.steps()) {
       interfere();
+      if (mishap == Mishap.OWNER_CHECKS_ONLY_SAMPLE) {
+        step.alternatives().stream()
+            .filter(each -> each.type() == ClusterAction.ASK_ABOUT_KEYS)
+            .forEach(this::answerSample);
+      }
+      if (isRepairedBySample && step.phase().compareTo(Phase.FINISH) < 0) {
+        continue;
+      }
       if (step.alternatives().isEmpty() || step.phase() == Phase.ASK_OWNERS) {
         step.actions().forEach(this::attempt);
       } else {
@@ -177,9 +195,7 @@ final class Operator {
   }
 
   private boolean attempt(Action action) {
-    if (action.type() == ClusterAction.ASK_ABOUT_KEYS) {
-      askOwner(action);
-    }
+
     try {
       for (Target target : action.targets()) {
         require(target, Precondition.SAME_TOPIC_ID, () -> mishap != Mishap.OTHER_CLUSTER);
@@ -239,7 +255,8 @@ final class Operator {
 
   private void carryOut(ClusterAction type, Target target) throws Refusal {
     require(target, Precondition.ASKED_KEYS_DELETED, () -> areAskedKeysDeleted);
-    require(target, Precondition.DISPUTED_VALUES_SAVED, () -> !savedValues.isEmpty());
+    require(target, Precondition.DISPUTED_VALUES_SAVED, () -> !owner.keys().isEmpty());
+    require(target, Precondition.KEYS_DECIDED, () -> areKeysDecided);
     require(target, Precondition.COPIES_SAVED, () -> areCopiesSaved);
     require(
         target,
@@ -261,8 +278,11 @@ final class Operator {
       case COMMIT_TRANSACTION -> commit(target);
       case COMPARE -> bringAllBack();
       case SAVE_DISPUTED_VALUES -> saveDisputedValues(target);
-      case ASK_ABOUT_KEYS -> {} // once for all partitions, in attempt
+      case DECIDE_KEYS -> areKeysDecided = mishap != Mishap.OWNER_DOES_NOT_ANSWER;
+      case ASK_ABOUT_ENTRIES -> askAboutEntries(target);
+      case WRITE_KEYS -> writeKeys(target);
       case COPY_AGAIN,
+          ASK_ABOUT_KEYS,
           SAVE_VALUES,
           START_IN_ORDER,
           DECIDE,
@@ -461,33 +481,47 @@ final class Operator {
     }
   }
 
-  /** Takes the values from the replicas of the model, at the offsets that the report lists. */
+  private KeyOwner ownerOf(List<DisputedKey> saved) {
+    boolean isWrong =
+        mishap == Mishap.OWNER_IS_WRONG || mishap == Mishap.OWNER_IS_WRONG_AND_SAVING_FAILS;
+    return new KeyOwner(cluster, evidence, saved, isWrong, harms);
+  }
+
   private void saveDisputedValues(Target target) {
-    if (mishap == Mishap.OWNER_IS_WRONG_AND_SAVING_FAILS) {
-      return;
-    }
-    List<AssessedReplica> replicas = target.assessment().replicas();
-    for (DifferingKeys.Key key :
-        target.assessment().facts().comparison().differingKeys().listed()) {
-      for (int r = 0; r < replicas.size(); r++) {
-        long offset = key.valueOffsets().get(r);
-        evidence.replica(replicas.get(r).broker().nodeId()).records().stream()
-            .filter(record -> record.offset() == offset)
-            .forEach(savedValues::add);
-      }
+    if (mishap != Mishap.OWNER_IS_WRONG_AND_SAVING_FAILS) {
+      owner = ownerOf(life.savedKeys(target.assessment()));
     }
   }
 
-  /** The owner looks up only the keys that the plan names. */
-  private void askOwner(Action question) {
-    Map<String, ModelRecord> truth = cluster.trueRecords();
-    shouldAskedKeyExist =
-        mishap != Mishap.OWNER_IS_WRONG
-            && mishap != Mishap.OWNER_IS_WRONG_AND_SAVING_FAILS
-            && AskedKeys.of(question).stream()
-                .map(key -> truth.get(key.example().key().bytes().toString()))
-                .anyMatch(record -> record != null && !record.isTombstone());
+  private void askAboutEntries(Target target) {
+    shouldAskedKeyExist = owner.shouldAnyExist(AskedEntries.in(target.assessment()));
     areAskedKeysDeleted = !shouldAskedKeyExist;
+  }
+
+  private void writeKeys(Target target) {
+    if (mishap == Mishap.KEYS_WRITTEN_SINCE) {
+      cluster.write(owner.keys().get(0), "newer");
+    }
+    owner.write(areKeysDecided, checks(target, Precondition.KEYS_NOT_WRITTEN_SINCE));
+  }
+
+  /** Rebuilds the holders as the script does, if the owner calls the keys of the sample deleted. */
+  private void answerSample(Action question) {
+    ExtraValues values = question.assessments().get(0).extraValues().orElseThrow();
+    List<Integer> source = nodes(values.sources()).subList(0, 1);
+    if (!owner.shouldAnyExist(
+            AskedKeys.of(question).stream().map(key -> key.example().key()).toList())
+        && bringBack(source)) {
+      areAskedKeysDeleted = true;
+      isRepairedBySample = true;
+      cluster.elect(source.get(0));
+      for (int node : nodes(values.holders())) {
+        if (cluster.isr().contains(node)) {
+          cluster.stop(node);
+        }
+        copyFromLeader(node);
+      }
+    }
   }
 
   /** The owner knows the truth, and is shown the keys of the findings and of their records. */

@@ -3,6 +3,7 @@ package org.logdiff.analysis;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -17,7 +18,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.bulk.LossOptions;
+import org.logdiff.analysis.bulk.MemoryScratch;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.OperatorStatement.Outage;
@@ -36,11 +39,14 @@ import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.TopicConfig;
 import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.model.WorkloadHistory;
+import org.logdiff.analysis.repair.DisputedKey;
+import org.logdiff.analysis.repair.DisputedKeys;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.NotedTransactions;
+import org.logdiff.format.disk.EvidenceView;
 
 /**
  * The life of a cluster that runs applications, compared with each {@link Knowledge}. A seed
@@ -278,6 +284,23 @@ final class RealLife {
           .map(way -> Comparison.result(request.withLosses(way), Progress.NONE).report())
           .toList();
     }
+  }
+
+  /** The content of the file of {@code --disputed-keys}, for a comparison of this life. */
+  List<DisputedKey> savedKeys(Assessment partition) {
+    List<DisputedKey> keys = new ArrayList<>();
+    List<String> gaps = new ArrayList<>();
+    Path parent = partition.replicas().get(0).directory().getParent().getParent();
+    MemoryDirectory directory = new MemoryDirectory(parent, logs, aftermath().nowMs());
+    try (directory) {
+      DisputedKeys.read(EvidenceView.shared(), partition, new MemoryScratch(), keys::add, gaps);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (!gaps.isEmpty()) {
+      throw new IllegalStateException("the saved keys are incomplete: " + gaps);
+    }
+    return keys;
   }
 
   /** The brokers' text logs, by path. */

@@ -133,8 +133,7 @@ final class RepairCheck {
       cluster = likeness();
     }
     Operator operator =
-        new Operator(
-            cluster, life.aftermath(), mishap, ignored, seed, history -> open(history).isEmpty());
+        new Operator(cluster, life, mishap, ignored, seed, history -> open(history).isEmpty());
     operator.waitForTheOperator();
     Aftermath before = cluster.aftermath();
     Map<String, ModelRecord> truth = cluster.trueRecords();

@@ -36,6 +36,7 @@ class PackageOrderTest {
           "cleaner",
           "inspect",
           "plan",
+          "repair",
           "check",
           "compare",
           ROOT,

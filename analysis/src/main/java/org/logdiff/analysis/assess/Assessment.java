@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KafkaCommands;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
@@ -32,6 +33,7 @@ public final class Assessment {
   private final List<Finding> allFindings;
   private final List<AssessedReplica> replicas;
   private final boolean isContradictory;
+  private final Optional<KeyRepair> keyRepair;
   private final Optional<ExtraValues> extraValues;
 
   private Assessment(PartitionFacts facts) {
@@ -40,10 +42,8 @@ public final class Assessment {
     ReplicaStates states = new ReplicaStates(allFindings, facts.comparison().notExamined());
     replicas = states.of(facts.replicas());
     isContradictory = states.isContradictory();
-    extraValues =
-        correct().isEmpty() && !isInternal() && !hasUnreadableReplica()
-            ? ExtraValues.of(facts, replicas)
-            : Optional.empty();
+    keyRepair = correct().isEmpty() ? KeyRepair.of(this) : Optional.empty();
+    extraValues = keyRepair.flatMap(repair -> ExtraValues.of(this, repair));
   }
 
   public static Assessment of(PartitionFacts facts) {
@@ -134,21 +134,60 @@ public final class Assessment {
     return replicas(ReplicaState.CORRECT);
   }
 
-  /** Present if the owners of the data can tell which replicas are correct, by a few keys. */
+  /** The keys on which the logs differ. */
+  public Disputes disputes() {
+    return facts.comparison().differingKeys().disputes();
+  }
+
+  /**
+   * Present if no replica is proven correct, and deciding the disputed keys repairs the partition.
+   */
+  public Optional<KeyRepair> keyRepair() {
+    return keyRepair;
+  }
+
+  /**
+   * Whether a loss is proven, and consumers may have stored keys that no rebuild corrects for them.
+   */
+  public boolean mayHaveServedWrongKeys() {
+    return !correct().isEmpty()
+        && !isInternal()
+        && disputes().mayHaveLed()
+        && !disputes().keys().isEmpty()
+        && KeyRepair.differsOnlyInKeys(this);
+  }
+
+  /** Whether the files prove of every key that it was deleted, and nothing else is wrong. */
+  boolean isRepairedByProvenTombstones() {
+    return !isInternal()
+        && !hasGaps()
+        && deletedKeys().size()
+            == findings().stream().filter(KindMeaning::asksWhoIsCorrect).count();
+  }
+
+  /** Present if an answer about a sample of the keys can replace the {@link #keyRepair}. */
   public Optional<ExtraValues> extraValues() {
     return extraValues;
   }
 
-  /** The replicas that a rebuild copies: the correct ones, or those of the {@link #extraValues}. */
+  /** The replicas that a rebuild copies: the correct ones, or those of the {@link #keyRepair}. */
   public List<AssessedReplica> sources() {
-    return extraValues.map(ExtraValues::sources).orElseGet(this::correct);
+    return keyRepair.map(KeyRepair::sources).orElseGet(this::correct);
   }
 
   /**
-   * The replicas that the plan treats as wrong: the {@link #lacking}, or those with extra values.
+   * The replicas that the plan treats as wrong: the {@link #lacking} and those that it rebuilds,
+   * unless one has to be the source.
    */
   public List<AssessedReplica> wrong() {
-    return extraValues.map(ExtraValues::holders).orElseGet(this::lacking);
+    return keyRepair
+        .map(
+            repair ->
+                replicas.stream()
+                    .filter(each -> each.lacksSomething() || repair.rebuilt().contains(each))
+                    .filter(each -> !repair.sources().contains(each))
+                    .toList())
+        .orElseGet(this::lacking);
   }
 
   /** The names of the replicas that others may be rebuilt from, in the order of the replicas. */
@@ -193,6 +232,10 @@ public final class Assessment {
   /** Those that are reported. */
   public List<Finding> findings() {
     return facts.findings();
+  }
+
+  public List<Finding> findings(FindingKind kind) {
+    return findings().stream().filter(each -> each.kind() == kind).toList();
   }
 
   /** The earliest event behind the reported errors; empty if none of them has a time. */

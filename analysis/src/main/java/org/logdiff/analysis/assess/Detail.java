@@ -168,6 +168,15 @@ public record Detail(
     return new Detail(null, Set.of(), List.of(), null, List.of(), commits, null, null);
   }
 
+  /**
+   * Whether the finding is about a marker that no replica has, so that no rebuild brings it back.
+   */
+  boolean isOfMarkerLackedByAll() {
+    return has(Fact.OPEN_ON_ALL_REPLICAS)
+        || has(Fact.REPLACED_BY_COMMIT)
+        || has(Fact.REPLACED_BY_ABORT);
+  }
+
   public boolean has(Fact fact) {
     return facts.contains(fact);
   }

@@ -2,37 +2,38 @@ package org.logdiff.analysis.assess;
 
 import java.util.BitSet;
 import java.util.List;
-import org.logdiff.analysis.report.DifferingKeys;
 
 /**
- * Which replicas have a value for the keys on which consumers disagree. That follows from the
- * records alone, and so holds under every cause.
+ * Which replicas have a value for the disputed keys. That follows from the records alone, and so
+ * holds under every cause.
  */
 public final class DifferingValues {
   private DifferingValues() {}
 
-  /** The names of the replicas that have a value for at least one of some keys. */
-  static List<String> holders(List<AssessedReplica> replicas, List<DifferingKeys.Key> keys) {
+  /** The replicas that have a value for at least one of some keys. */
+  public static List<AssessedReplica> holders(
+      List<AssessedReplica> replicas, List<Disputes.Key> keys) {
     BitSet holders = new BitSet();
-    for (DifferingKeys.Key key : keys) {
+    for (Disputes.Key key : keys) {
       for (int r = 0; r < replicas.size(); r++) {
-        if (key.valueOffsets().get(r) >= 0) {
+        if (key.hasValueOn(r)) {
           holders.set(r);
         }
       }
     }
-    return holders.stream().mapToObj(r -> replicas.get(r).name()).toList();
+    return holders.stream().mapToObj(replicas::get).toList();
   }
 
-  /** The number of keys on which consumers of a partition's replicas disagree. */
+  /** The number of keys on which the logs of a partition differ. */
   public static int count(Assessment partition) {
-    return partition.facts().comparison().differingKeys().listed().size();
+    return partition.disputes().keys().size();
   }
 
   /** The number of those keys that have a value on no replica but the {@link Assessment#wrong}. */
   public static long countOnlyOnWrong(Assessment partition) {
-    List<String> wrong = partition.wrong().stream().map(AssessedReplica::name).toList();
-    return partition.facts().comparison().differingKeys().listed().stream()
+    List<AssessedReplica> wrong =
+        partition.extraValues().map(ExtraValues::holders).orElseGet(partition::wrong);
+    return partition.disputes().keys().stream()
         .filter(key -> wrong.containsAll(holders(partition.replicas(), List.of(key))))
         .count();
   }

@@ -1,9 +1,7 @@
 package org.logdiff.analysis.assess;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,20 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.bulk.LazyList;
-import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.LifeEvent;
-import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.Premises;
 import org.logdiff.format.Bytes;
 
 /**
- * Values that some replicas have and the others lack, where these values are the only reason why no
- * replica is called correct. Whatever the cause is, a rebuild from the others can lose nothing
- * else. The conditions are the rows of docs/internals/semantics.md, 5.9.
+ * The shortcut of a {@link KeyRepair} in which every key in doubt is a value that some replicas
+ * have and the others lack. If the owners say that a sample of these keys was deleted, the holders
+ * can be rebuilt. A sample decides no other key, so nothing is written.
  *
  * @param holders the replicas that are rebuilt if the keys were deleted
  * @param sources the replicas that are correct if the keys were deleted
@@ -40,65 +35,40 @@ public record ExtraValues(
    */
   public record Example(KeyEvidence key, String holder, long offset, Set<LifeEvent> rivals) {}
 
-  /** For a partition without a correct replica; empty if a row does not hold. */
-  static Optional<ExtraValues> of(PartitionFacts facts, List<AssessedReplica> replicas) {
-    if (!isExaminedWhole(facts)) {
-      return Optional.empty();
-    }
-    List<DifferingKeys.Key> differing = facts.comparison().differingKeys().listed();
-    List<Finding> doubted = facts.findings().stream().filter(ExtraValues::isInDoubt).toList();
-    List<Finding> ofKeys = doubted.stream().filter(each -> each.key() != null).toList();
-    List<Bytes> keysInDoubt = FurtherKeys.keys(ofKeys);
-    List<DifferingKeys.Key> inDoubt = KeyLists.within(differing, ExtraValues::bytes, keysInDoubt);
-    if (inDoubt.size() < keysInDoubt.size()
-        || !ofKeys.stream().allMatch(ExtraValues::isOfValueTooMany)) { // c
-      return Optional.empty();
-    }
-    boolean isAnyKeyInDoubt =
-        ofKeys.size() < doubted.size()
-            || facts.comparison().notExamined().stream().anyMatch(ExtraValues::isOfUnnamedKey);
-    if (isAnyKeyInDoubt) { // d
-      List<Finding> certain = facts.findings().stream().filter(each -> !isInDoubt(each)).toList();
-      inDoubt = KeyLists.without(differing, ExtraValues::bytes, FurtherKeys.keys(certain));
-    }
-    if (inDoubt.isEmpty() || !inDoubt.stream().allMatch(DifferingKeys.Key::isReadCommitted)) { // e
-      return Optional.empty();
-    }
-    Set<String> names = new HashSet<>(DifferingValues.holders(replicas, inDoubt));
-    replicas.stream().filter(AssessedReplica::lacksSomething).forEach(r -> names.add(r.name()));
-    List<String> correct =
-        ReplicaStates.ifKeysWereDeleted(
-                facts.findings().stream().filter(each -> !isDisputed(each)).toList(),
-                facts.comparison().notExamined().stream()
-                    .filter(note -> !isOfUnnamedKey(note))
-                    .toList(),
-                names)
-            .names(facts.replicas(), ReplicaState.CORRECT);
-    return correct.isEmpty() // f
+  /** Empty unless a replica has no value of any key in doubt, and no finding against it. */
+  static Optional<ExtraValues> of(Assessment partition, KeyRepair repair) {
+    List<AssessedReplica> replicas = partition.replicas();
+    List<Finding> doubted = partition.findings().stream().filter(ExtraValues::isInDoubt).toList();
+    List<Disputes.Key> inDoubt = keysInDoubt(partition, doubted);
+    List<AssessedReplica> withValues = DifferingValues.holders(replicas, inDoubt);
+    List<AssessedReplica> holders =
+        replicas.stream()
+            .filter(
+                each ->
+                    withValues.contains(each)
+                        || each.lacksSomething()
+                        || repair.rebuilt().contains(each))
+            .toList();
+    List<AssessedReplica> sources =
+        repair.sources().stream().filter(each -> !holders.contains(each)).toList();
+    return partition.isInternal()
+            || inDoubt.isEmpty()
+            || sources.isEmpty()
+            || doubted.stream().anyMatch(ExtraValues::speaksAgainstDeletion)
         ? Optional.empty()
-        : Optional.of(
-            new ExtraValues(
-                replicas.stream().filter(each -> names.contains(each.name())).toList(),
-                replicas.stream().filter(each -> correct.contains(each.name())).toList(),
-                examples(replicas, inDoubt, doubted)));
+        : Optional.of(new ExtraValues(holders, sources, examples(replicas, inDoubt, doubted)));
   }
 
-  /** Rows a and b. */
-  private static boolean isExaminedWhole(PartitionFacts facts) {
-    DifferingKeys keys = facts.comparison().differingKeys();
-    Premises.Question question = facts.comparison().premises().question();
-    return !keys.listed().isEmpty()
-        && !keys.hasUnreadableRecords()
-        && keys.notListed() == 0
-        && !facts.comparison().hasUnlistedFindings()
-        && (question == null || !question.isDeclined())
-        && facts.knownFindings().stream().noneMatch(KindMeaning::asksWhoIsCorrect)
-        && facts.allFindings().stream()
-            .noneMatch(
-                each ->
-                    each.mayBeOfIncompleteCopy()
-                        || each.detail().has(Detail.Fact.NO_CAUSE_FITS)
-                        || KindTable.of(each).divergence() != Divergence.NONE);
+  /** A doubt that names no key can be about any key but those of the certain findings. */
+  private static List<Disputes.Key> keysInDoubt(Assessment partition, List<Finding> doubted) {
+    List<Disputes.Key> keys = partition.disputes().keys();
+    if (doubted.stream().allMatch(each -> each.key() != null)
+        && partition.facts().comparison().notExamined().stream()
+            .noneMatch(KeyRepair::isAboutKeys)) {
+      return KeyLists.within(keys, Disputes.Key::bytes, FurtherKeys.keys(doubted));
+    }
+    List<Finding> certain = partition.findings().stream().filter(each -> !isInDoubt(each)).toList();
+    return KeyLists.without(keys, Disputes.Key::bytes, FurtherKeys.keys(certain));
   }
 
   /** Whether the finding keeps a replica from being called correct that it does not name. */
@@ -110,40 +80,36 @@ public record ExtraValues(
     return finding.kind() == FindingKind.DISPUTED_VALUE;
   }
 
-  /** Not if the most likely cause has the key exist. */
-  private static boolean isOfValueTooMany(Finding finding) {
-    return isDisputed(finding) || KindTable.of(finding).lack() == Lack.TOMBSTONE;
-  }
-
-  private static boolean isOfUnnamedKey(NotExamined note) {
-    return note.has(NotExamined.Cause.UNKNOWN_OUTCOME)
-        || note.has(NotExamined.Cause.TRUNCATED_RECORD);
-  }
-
-  private static Bytes bytes(DifferingKeys.Key key) {
-    return key.key().bytes();
+  private static boolean speaksAgainstDeletion(Finding finding) {
+    return finding.detail().has(Detail.Fact.NO_CAUSE_FITS)
+        || (finding.key() != null
+            && !isDisputed(finding)
+            && KindTable.of(finding).lack() != Lack.TOMBSTONE);
   }
 
   /** The keys that have a finding of their own, and the oldest and the newest value. */
   private static List<Example> examples(
-      List<AssessedReplica> replicas, List<DifferingKeys.Key> inDoubt, List<Finding> doubted) {
+      List<AssessedReplica> replicas, List<Disputes.Key> inDoubt, List<Finding> doubted) {
     Map<Bytes, Finding> findings = new HashMap<>();
     doubted.stream()
         .filter(each -> each.key() != null)
         .forEach(each -> findings.putIfAbsent(each.key().bytes(), each));
-    List<DifferingKeys.Key> keys =
-        new ArrayList<>(LazyList.filter(inDoubt, key -> findings.containsKey(bytes(key))));
+    List<Disputes.Key> keys =
+        new ArrayList<>(LazyList.filter(inDoubt, key -> findings.containsKey(key.bytes())));
     keys.add(inDoubt.get(0));
     keys.add(inDoubt.get(inDoubt.size() - 1));
     List<Example> examples = new ArrayList<>();
-    for (DifferingKeys.Key key : keys.stream().distinct().toList()) {
-      List<String> holders = DifferingValues.holders(replicas, List.of(key));
-      Finding own = findings.get(bytes(key));
+    for (Disputes.Key key : keys.stream().distinct().toList()) {
+      List<String> holders =
+          DifferingValues.holders(replicas, List.of(key)).stream()
+              .map(AssessedReplica::name)
+              .toList();
+      Finding own = findings.get(key.bytes());
       examples.add(
           new Example(
               key.key(),
               holders.get(0),
-              Collections.max(key.valueOffsets()),
+              key.lastOffset(),
               rivals(own == null ? doubted : List.of(own), holders)));
     }
     return examples;

@@ -141,7 +141,8 @@ public final class ListedFindings {
     return new DifferingKeys(
         keys.listed().subList(0, size),
         keys.notListed() + keys.listed().size() - size,
-        keys.hasUnreadableRecords());
+        keys.hasUnreadableRecords(),
+        keys.disputes());
   }
 
   private static Impact listed(Impact impact) {

@@ -26,25 +26,10 @@ public final class ReplicaStates {
   private long lastMissingOffset = -1;
 
   public ReplicaStates(List<Finding> findings, List<NotExamined> notes) {
-    this(findings, notes, true);
-  }
-
-  private ReplicaStates(
-      List<Finding> findings, List<NotExamined> notes, boolean weighsAlternatives) {
-    findings.forEach(finding -> weigh(finding, weighsAlternatives && hasAlternative(finding)));
+    findings.forEach(finding -> weigh(finding, hasAlternative(finding)));
     notes.stream()
         .filter(NotExamined::leavesVerdictOpen)
         .forEach(note -> of(note.replica()).add(ReplicaState.IN_DOUBT));
-  }
-
-  /**
-   * The states if the alternative causes are ruled out, and some replicas are known to be wrong.
-   */
-  static ReplicaStates ifKeysWereDeleted(
-      List<Finding> findings, List<NotExamined> notes, Set<String> wrong) {
-    ReplicaStates states = new ReplicaStates(findings, notes, false);
-    wrong.forEach(replica -> states.of(replica).add(ReplicaState.WRONG));
-    return states;
   }
 
   /** Whether a possible cause blames another replica than the finding does, or no cause fits. */

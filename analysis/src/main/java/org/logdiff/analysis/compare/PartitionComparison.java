@@ -26,11 +26,10 @@ import org.logdiff.analysis.compare.finding.PartitionFindings;
 import org.logdiff.analysis.compare.finding.StatementCheck;
 import org.logdiff.analysis.compare.finding.TriedAnswers;
 import org.logdiff.analysis.compare.finding.UnevenCompaction;
-import org.logdiff.analysis.compare.served.KeyComparison;
+import org.logdiff.analysis.compare.served.KeyDifferences;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
-import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Trust;
@@ -97,10 +96,13 @@ public final class PartitionComparison implements AutoCloseable {
     draft.setFindings(
         new LostTransactions(evidence.context(), scan.coordinator())
             .addedTo(draft.findings(), request, walk));
-    DifferingKeys keys =
-        new KeyComparison(request, walk, evidence.context().ranges(), evidence.survey().byProducer)
-            .run();
-    draft.setDifferingKeys(keys);
+    draft.setDifferingKeys(
+        KeyDifferences.of(
+            request,
+            walk,
+            evidence.context().ranges(),
+            evidence.survey().byProducer,
+            draft.findings()));
     tryAnswers(draft);
     scan.releaseKeys();
     return draft;
@@ -171,7 +173,7 @@ public final class PartitionComparison implements AutoCloseable {
     }
     if (request.listing().options().postponed().contains(LossOptions.Work.ANSWERS)
         && awaitsAnswer(draft)
-        && Assessment.of(PartitionFacts.of(draft.toReport())).extraValues().isPresent()) {
+        && Assessment.of(PartitionFacts.of(draft.toReport())).keyRepair().isPresent()) {
       draft.setAnswers(TriedAnswers.postponed(trial.check));
       return;
     }

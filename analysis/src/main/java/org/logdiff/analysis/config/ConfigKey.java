@@ -66,7 +66,13 @@ public enum ConfigKey {
   LOG_CLEANER_ENABLE("log.cleaner.enable", "true", ConfigDomain.trueOrFalse()),
   LOG_CLEANER_BACKOFF_MS("log.cleaner.backoff.ms", "15000", Bounds.NOT_NEGATIVE),
   LOG_CLEANER_IO_MAX_BYTES_PER_SECOND(
-      "log.cleaner.io.max.bytes.per.second", "1.7976931348623157E308", ConfigDomain.positive());
+      "log.cleaner.io.max.bytes.per.second", "1.7976931348623157E308", ConfigDomain.positive()),
+  OFFSETS_RETENTION_MINUTES(
+      "offsets.retention.minutes", "10080", ConfigDomain.wholeNumber(1, Integer.MAX_VALUE)),
+  TRANSACTIONAL_ID_EXPIRATION_MS(
+      "transactional.id.expiration.ms",
+      "604800000",
+      ConfigDomain.wholeNumber(1, Integer.MAX_VALUE));
 
   private static final class Bounds {
     static final ConfigDomain NOT_NEGATIVE = ConfigDomain.wholeNumber(0, Long.MAX_VALUE);
@@ -114,6 +120,8 @@ public enum ConfigKey {
   public boolean isOfTopic() {
     return switch (this) {
       case PRODUCER_ID_EXPIRATION_MS,
+          OFFSETS_RETENTION_MINUTES,
+          TRANSACTIONAL_ID_EXPIRATION_MS,
           LOG_CLEANER_DEDUPE_BUFFER_SIZE,
           LOG_CLEANER_IO_BUFFER_LOAD_FACTOR,
           LOG_CLEANER_IO_BUFFER_SIZE,

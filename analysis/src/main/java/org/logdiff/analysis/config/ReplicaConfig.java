@@ -14,6 +14,8 @@ import org.logdiff.format.Internal;
 public final class ReplicaConfig {
   private static final Set<ConfigKey> LISTED_IF_SET =
       Set.of(
+          ConfigKey.OFFSETS_RETENTION_MINUTES,
+          ConfigKey.TRANSACTIONAL_ID_EXPIRATION_MS,
           ConfigKey.CONFLUENT_TIER_ENABLE,
           ConfigKey.LOG_CLEANER_ENABLE,
           ConfigKey.LOG_CLEANER_BACKOFF_MS,

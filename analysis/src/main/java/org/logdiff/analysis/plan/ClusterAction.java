@@ -40,6 +40,10 @@ public enum ClusterAction implements ActionType {
   SAVE_COPIES(Phase.PRESERVE, Effect.NONE),
   /** They are all that a rebuild can lose, under any cause. */
   SAVE_DISPUTED_VALUES(Phase.PRESERVE, Effect.NONE),
+  /** The owners of the data decide each saved key that the files do not decide. */
+  DECIDE_KEYS(Phase.ASK_OWNERS, Effect.NONE),
+  /** The owners say whether groups or transactional ids need the entries that a rebuild removes. */
+  ASK_ABOUT_ENTRIES(Phase.ASK_OWNERS, Effect.NONE),
   /** The owners of the data say whether a few keys should exist. */
   ASK_ABOUT_KEYS(Phase.ASK_OWNERS, Effect.NONE),
   EXPORT_RECORDS(Phase.EXPORT, Effect.NONE),
@@ -77,6 +81,14 @@ public enum ClusterAction implements ActionType {
       SAME_TOPIC_ID,
       ALL_REPLICAS_IN_ISR,
       WRITERS_STOPPED,
+      KEYS_NOT_WRITTEN_SINCE),
+  /** Writes each decided key through the leader, and checks that every replica serves it. */
+  WRITE_KEYS(
+      Phase.WRITE,
+      Effect.DESTROYS,
+      SAME_TOPIC_ID,
+      ALL_REPLICAS_IN_ISR,
+      Precondition.DISPUTED_VALUES_SAVED,
       KEYS_NOT_WRITTEN_SINCE),
   /** The application's owner chooses among the replicas' values, and writes them again. */
   CHOOSE_VALUES(Phase.WRITE, Effect.CHANGES, COPIES_SAVED, ALL_REPLICAS_IN_ISR),

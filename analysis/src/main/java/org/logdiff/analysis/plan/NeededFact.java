@@ -20,12 +20,14 @@ import org.logdiff.analysis.config.ConfigValue;
 public enum NeededFact {
   /** No possible cause blames the replica that is copied, and some cause fits all the evidence. */
   SOURCE_IS_CORRECT(EVIDENCE, OPERATOR, CHECK),
-  /** In place of the fact above: the only doubt about that replica is that it lacks some values. */
-  SOURCE_LACKS_ONLY_DISPUTED_VALUES(EVIDENCE, OPERATOR),
+  /** In place of the fact above: that replica differs from the others only in the disputed keys. */
+  SOURCE_DIFFERS_ONLY_IN_KEYS(EVIDENCE, OPERATOR),
   /** With the fact above, a rebuild then destroys no value, whatever the cause is. */
-  DISPUTED_VALUES_ARE_SAVED(CHECK),
-  /** Only the owner knows whether a key should exist. */
-  ASKED_KEYS_ARE_DELETED(OWNER),
+  DISPUTED_VALUES_ARE_SAVED(CHECK, EVIDENCE),
+  /**
+   * By a correct replica, by Kafka's expiry of entries, or by the owner. A sample does not count.
+   */
+  EACH_KEY_IS_DECIDED(EVIDENCE, OPERATOR, OWNER),
 
   /** The key is deleted under every possible cause. */
   KEY_IS_DELETED(EVIDENCE, OPERATOR),
@@ -127,11 +129,9 @@ public enum NeededFact {
     return of(type).stream()
         .flatMap(
             fact ->
-                fact == SOURCE_IS_CORRECT && partition.extraValues().isPresent()
+                fact == SOURCE_IS_CORRECT && partition.keyRepair().isPresent()
                     ? Stream.of(
-                        SOURCE_LACKS_ONLY_DISPUTED_VALUES,
-                        DISPUTED_VALUES_ARE_SAVED,
-                        ASKED_KEYS_ARE_DELETED)
+                        SOURCE_DIFFERS_ONLY_IN_KEYS, DISPUTED_VALUES_ARE_SAVED, EACH_KEY_IS_DECIDED)
                     : Stream.of(fact))
         .toList();
   }
@@ -201,6 +201,14 @@ public enum NeededFact {
               BROKER_CANNOT_BE_ELECTED);
       case WRITE_TOMBSTONES ->
           List.of(KEY_IS_DELETED, SAME_TOPIC, ALL_REPLICAS_IN_ISR, NO_NEWER_VALUE);
+      case WRITE_KEYS ->
+          List.of(
+              TOPIC_IS_NOT_INTERNAL,
+              DISPUTED_VALUES_ARE_SAVED,
+              EACH_KEY_IS_DECIDED,
+              SAME_TOPIC,
+              ALL_REPLICAS_IN_ISR,
+              NO_NEWER_VALUE);
       case CHOOSE_VALUES, CHOOSE_REPLICA -> List.of(BACKUP_IS_COMPLETE);
       case ABORT_TRANSACTION ->
           List.of(TRANSACTION_IS_ABANDONED, SAME_TOPIC, NO_REPLICA_HAS_MARKER, NO_TRANSACTION_RUNS);

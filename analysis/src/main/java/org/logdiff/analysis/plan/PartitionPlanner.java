@@ -22,7 +22,6 @@ import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
 import static org.logdiff.analysis.plan.ClusterAction.WIDEN_ISR;
 import static org.logdiff.analysis.plan.ClusterAction.WRITE_TOMBSTONES;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -46,8 +45,7 @@ final class PartitionPlanner {
   private final PartitionActions actions;
   private final boolean hasSource;
 
-  /** Whether the sources are correct only if the owners say that some keys were deleted. */
-  private final boolean asksOwners;
+  private final KeySteps keys;
 
   /** The findings that take another replica to repair, or a decision between replicas. */
   private final List<Finding> grave;
@@ -56,7 +54,7 @@ final class PartitionPlanner {
     this.assessment = assessment;
     actions = new PartitionActions(assessment);
     hasSource = !assessment.sources().isEmpty();
-    asksOwners = assessment.extraValues().isPresent();
+    keys = new KeySteps(assessment);
     // What is known is being dealt with; it is planned for only beside something new.
     grave =
         assessment.findings().stream().anyMatch(this::isGrave)
@@ -158,12 +156,12 @@ final class PartitionPlanner {
     if (replica.is(ReplicaState.COPY_INCOMPLETE) && !grave.isEmpty()) { // b
       actions.add(COPY_AGAIN, replica, grave(Finding::mayBeOfIncompleteCopy));
     }
-    List<Finding> lacks = new ArrayList<>(own.stream().filter(this::needsRebuild).toList());
-    if (asksOwners && assessment.wrong().contains(replica)) { // y
-      lacks.addAll(grave(finding -> finding.kind() == FindingKind.DISPUTED_VALUE));
-    }
-    if (!lacks.isEmpty()) {
-      repair(replica, lacks);
+    List<Finding> lacks = own.stream().filter(this::needsRebuild).toList();
+    if (assessment
+        .keyRepair()
+        .map(repair -> repair.rebuilt().contains(replica))
+        .orElse(!lacks.isEmpty())) {
+      repair(replica, lacks.isEmpty() ? grave(each -> each.replica() == null) : lacks);
     }
   }
 
@@ -179,11 +177,8 @@ final class PartitionPlanner {
       actions.add(FileAction.SALVAGE, replica, lacks);
       start(replica, lacks);
     } else if (hasSource || !(assessment.isCompared() || assessment.hasOneReplica())) { // d, e
-      actions
-          .add(REBUILD_BY_REASSIGNMENT, replica, lacks)
-          .requiring(Precondition.SOURCE_COMPARED, !hasSource)
-          .requiring(Precondition.DISPUTED_VALUES_SAVED, asksOwners)
-          .requiring(Precondition.ASKED_KEYS_DELETED, asksOwners);
+      keys.afterDecision(actions.add(REBUILD_BY_REASSIGNMENT, replica, lacks))
+          .requiring(Precondition.SOURCE_COMPARED, !hasSource);
       if (assessment.restsOnStatement()
           || lacks.stream().anyMatch(each -> each.detail().has(Detail.Fact.RETENTION_WAS_STATED))) {
         actions.add(ClusterAction.SAVE_VALUES, replica, lacks);
@@ -257,15 +252,13 @@ final class PartitionPlanner {
       return;
     }
     actions.add(COMPARE, null, sure);
-    if (asksOwners
+    if (assessment.keyRepair().isPresent()
         || sure.stream().anyMatch(finding -> FindingActions.needsPause(assessment, finding))) {
       pause(sure); // h
     }
     moveLeadership(sure);
-    if (asksOwners) { // y
-      actions.add(ClusterAction.SAVE_DISPUTED_VALUES, null, sure);
-      actions.add(ClusterAction.ASK_ABOUT_KEYS, null, sure);
-    } else if (!hasSource) {
+    keys.addTo(actions, sure); // y, z
+    if (!hasSource) {
       decide(sure);
     }
     for (Impact impact : Target.servedImpacts(assessment)) { // t
@@ -297,12 +290,14 @@ final class PartitionPlanner {
     }
     // Where no cause is the most likely, the move could hide keys that exist from consumers.
     boolean waitsForAnswer =
-        asksOwners && assessment.lacking().isEmpty() && leaders.awaited().isEmpty();
-    actions
-        .add(MOVE_LEADERSHIP, null, findings)
-        .in(waitsForAnswer ? Phase.MOVE_AFTER_ANSWER : Phase.MOVE_LEADERSHIP)
-        .requiring(Precondition.ASKED_KEYS_DELETED, waitsForAnswer)
-        .requiring(Precondition.ALL_REPLICAS_IN_ISR, !hasSource);
+        keys.asksOwners() && assessment.lacking().isEmpty() && leaders.awaited().isEmpty();
+    PartitionActions.Draft move =
+        actions
+            .add(MOVE_LEADERSHIP, null, findings)
+            .requiring(Precondition.ALL_REPLICAS_IN_ISR, !hasSource);
+    if (waitsForAnswer) {
+      keys.afterDecision(move).in(Phase.MOVE_AFTER_ANSWER);
+    }
     if (!placement.isKnown() || !leaders.order().equals(leaders.assigned())) {
       actions.add(RESTORE_PREFERRED_LEADERS, null, findings);
     }

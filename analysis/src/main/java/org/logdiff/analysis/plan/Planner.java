@@ -53,7 +53,8 @@ public final class Planner {
   private static Plan of(List<Action> actions, List<Assessment> partitions) {
     return actions.isEmpty()
         ? Plan.NONE
-        : new Planner(UntilAnswered.of(StartOrder.addedTo(actions, partitions))).plan();
+        : new Planner(UntilAnswered.of(StartOrder.addedTo(KeySteps.savingAll(actions), partitions)))
+            .plan();
   }
 
   private static List<Action> merged(List<Action> actions) {
@@ -115,22 +116,24 @@ public final class Planner {
       steps.add(
           first.type() == REBUILD_BY_REASSIGNMENT
               ? rebuild(first)
-              : new Plan.Step(together, aboutThePast(first)));
+              : new Plan.Step(together, otherQuestions(first)));
       i += together.size();
     }
     return new Plan(steps);
   }
 
-  /** Whoever cannot look a key up may answer the question about the past instead. */
-  private static List<Action> aboutThePast(Action action) {
-    List<Target> targets =
-        action.targets().stream()
-            .filter(target -> action.type() == ClusterAction.ASK_ABOUT_KEYS)
-            .filter(target -> target.assessment().awaitsAnswer())
-            .toList();
-    return targets.isEmpty()
-        ? List.of()
-        : List.of(new Action(ClusterAction.DECIDE, action.phase(), null, targets));
+  /** Whoever cannot decide each key may answer about a sample, or about the past, instead. */
+  private static List<Action> otherQuestions(Action action) {
+    List<Action> questions = new ArrayList<>();
+    if (action.phase() == Phase.ASK_OWNERS) {
+      addAs(
+          questions,
+          action,
+          ClusterAction.ASK_ABOUT_KEYS,
+          target -> target.assessment().extraValues().isPresent());
+      addAs(questions, action, ClusterAction.DECIDE, target -> target.assessment().awaitsAnswer());
+    }
+    return questions;
   }
 
   /** Brokers are rebuilt, and have their files repaired, one after the other. */
@@ -193,7 +196,7 @@ public final class Planner {
     Set<String> deleted =
         assessment.deletedKeys().stream().map(Finding::fingerprint).collect(Collectors.toSet());
     return !assessment.isInternal()
-        && assessment.extraValues().isEmpty()
+        && assessment.keyRepair().isEmpty()
         && !assessment.hasUnlistedFindings()
         && !deleted.isEmpty()
         // What is left open about the replica may be more than these keys.

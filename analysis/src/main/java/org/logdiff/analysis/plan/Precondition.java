@@ -35,8 +35,10 @@ public enum Precondition {
   COMPARISON_CLEAN,
   /** The file of {@code --disputed-keys} has every key on which the replicas differ. */
   DISPUTED_VALUES_SAVED,
-  /** The owners have said that none of the keys that the plan names should exist. */
+  /** The owners have said that none of the keys or entries that the plan names should exist. */
   ASKED_KEYS_DELETED,
+  /** The files or the owners have decided every saved key. */
+  KEYS_DECIDED,
   /** Only the topic's owner knows. */
   RECORDS_NOT_NEEDED;
 

@@ -36,24 +36,23 @@ final class ProofCheck {
           partition.isCompared()
               ? onlyIf(!partition.correct().isEmpty(), ofVerdict)
               : checked(target, Precondition.SOURCE_COMPARED);
-      case SOURCE_LACKS_ONLY_DISPUTED_VALUES ->
+      case SOURCE_DIFFERS_ONLY_IN_KEYS ->
           onlyIf(
               partition
-                  .extraValues()
-                  .filter(values -> !values.sources().contains(target.replica()))
+                  .keyRepair()
+                  .filter(repair -> repair.rebuilt().contains(target.replica()))
                   .isPresent(),
               ofVerdict);
-      case DISPUTED_VALUES_ARE_SAVED -> checked(target, Precondition.DISPUTED_VALUES_SAVED);
-      case ASKED_KEYS_ARE_DELETED ->
-          onlyIf(target.preconditions().contains(Precondition.ASKED_KEYS_DELETED), Source.OWNER);
+      case DISPUTED_VALUES_ARE_SAVED ->
+          partition.disputes().keys().isEmpty()
+              ? Source.EVIDENCE
+              : checked(target, Precondition.DISPUTED_VALUES_SAVED);
+      case EACH_KEY_IS_DECIDED -> partition.correct().isEmpty() ? decided(target) : ofVerdict;
+      case TOPIC_IS_NOT_INTERNAL -> onlyIf(!partition.isInternal(), Source.EVIDENCE);
       case KEY_IS_DELETED -> onlyIf(areDeleted(target), ofVerdict);
       case OUTAGE_WAS_HARMLESS, RECORDS_HAVE_EXPIRED ->
           throw new IllegalArgumentException(fact + " is checked where the setting is read");
-      case NEW_LOG_IS_SOUND,
-          NO_BETTER_COPY,
-          NO_WANTED_RECORD_IS_LEFT_OUT,
-          OLD_TOPIC_IS_SAVED,
-          TOPIC_IS_NOT_INTERNAL ->
+      case NEW_LOG_IS_SOUND, NO_BETTER_COPY, NO_WANTED_RECORD_IS_LEFT_OUT, OLD_TOPIC_IS_SAVED ->
           throw new IllegalArgumentException(fact + " is a fact of export and salvage");
       case RECORDS_ARE_NOT_NEEDED ->
           onlyIf(target.preconditions().contains(Precondition.RECORDS_NOT_NEEDED), Source.OWNER);
@@ -73,6 +72,20 @@ final class ProofCheck {
       case QUORUM_HAS_THE_METADATA -> checked(target, Precondition.QUORUM_RUNS_WITHOUT_NODE);
       case START_LOSES_NOTHING_ELSE -> checked(target, Precondition.START_SIMULATED);
     };
+  }
+
+  private static Source decided(Target target) {
+    Assessment partition = target.assessment();
+    Precondition answer =
+        partition.isInternal() ? Precondition.ASKED_KEYS_DELETED : Precondition.KEYS_DECIDED;
+    if (target.preconditions().contains(answer)) {
+      return Source.OWNER;
+    }
+    return onlyIf(
+        partition.isInternal()
+            ? AskedEntries.in(partition).isEmpty()
+            : partition.disputes().keys().isEmpty(),
+        Source.EVIDENCE);
   }
 
   private static Source checked(Target target, Precondition precondition) {

@@ -76,6 +76,8 @@ public enum Provision {
       ClusterAction.REBUILD_ON_DISK,
       ClusterAction.WRITE_TOMBSTONES),
   RESTS_ON_OWNERS_ANSWER(REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK),
+  /** A correct replica decides the keys, and writing them only serves the consumers. */
+  KEYS_ARE_PROVEN(ClusterAction.WRITE_KEYS),
   /** No replica was read, so this is the warning of an outage, and each second counts. */
   PAUSE_AT_ONCE(PAUSE_COMPACTION),
   NOTE_DOWN_UNREAD_LAGS(PAUSE_COMPACTION),
@@ -183,7 +185,9 @@ public enum Provision {
       }
       case FOLLOWS_LIKELIEST_CAUSE ->
           all(action.phase().isUrgent()).and(partition(each -> each.correct().isEmpty()));
-      case RESTS_ON_OWNERS_ANSWER -> partition(each -> each.extraValues().isPresent());
+      case RESTS_ON_OWNERS_ANSWER ->
+          target -> target.preconditions().contains(Precondition.ASKED_KEYS_DELETED);
+      case KEYS_ARE_PROVEN -> partition(each -> !each.correct().isEmpty());
       case WRONG_REPLICA_LEADS_FIRST ->
           target ->
               electsOnly(

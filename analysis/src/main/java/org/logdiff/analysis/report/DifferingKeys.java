@@ -1,9 +1,11 @@
 package org.logdiff.analysis.report;
 
 import java.util.List;
+import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.KeyLists;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.Internal;
 
 /**
  * The keys of a partition on which consumers of the replicas disagree: a consumer that reads from
@@ -16,12 +18,19 @@ import org.logdiff.format.Bytes;
  * @param notListed how many more there are than the limit on keys allows
  * @param hasUnreadableRecords whether damage or an unknown format hides records. The list goes by
  *     the records that can be read, and so may lack keys
+ * @param disputes for logdiff's own planning; its type is not exported
  */
-public record DifferingKeys(List<Key> listed, long notListed, boolean hasUnreadableRecords) {
+public record DifferingKeys(
+    List<Key> listed, long notListed, boolean hasUnreadableRecords, @Internal Disputes disputes) {
   public static final DifferingKeys NONE = new DifferingKeys(List.of(), 0, false);
 
   public DifferingKeys {
     listed = LazyList.copyOf(listed);
+  }
+
+  /** Without the facts that a repair needs. */
+  public DifferingKeys(List<Key> listed, long notListed, boolean hasUnreadableRecords) {
+    this(listed, notListed, hasUnreadableRecords, Disputes.NOT_COMPARED);
   }
 
   /**
@@ -43,6 +52,7 @@ public record DifferingKeys(List<Key> listed, long notListed, boolean hasUnreada
     return new DifferingKeys(
         KeyLists.without(listed, each -> each.key().bytes(), keys),
         notListed,
-        hasUnreadableRecords);
+        hasUnreadableRecords,
+        disputes.without(keys));
   }
 }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.transaction;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.logdiff.format.index.AbortedTxn;
 public final class ServedTransactions {
   private final AbortIndex aborted;
   private final long firstOpenOffset;
+  private final Map<Long, Long> stayingOpen = new HashMap<>();
 
   /**
    * @param number the replica's number among the events
@@ -55,6 +57,7 @@ public final class ServedTransactions {
               : firstMarkerFrom(end, events.of(transaction.getKey()));
       if (marker.isEmpty()) {
         first = Math.min(first, transaction.getValue());
+        stayingOpen.put(transaction.getKey(), transaction.getValue());
       } else if (marker.get().kind() == ProducerEvent.Kind.ABORT) {
         entries.add(abortedBy(marker.get(), transaction.getValue()));
       }
@@ -88,6 +91,11 @@ public final class ServedTransactions {
   /** Whether the replica takes a producer's batch for aborted. May be called by any thread. */
   public boolean isAborted(long producerId, long lastOffset) {
     return aborted.covers(producerId, lastOffset);
+  }
+
+  /** By producer id, the first offset of each transaction that stays open. */
+  public Map<Long, Long> openTransactions() {
+    return stayingOpen;
   }
 
   /** The first offset of the oldest transaction that stays open; {@code MAX_VALUE} without one. */

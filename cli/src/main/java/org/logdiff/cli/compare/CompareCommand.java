@@ -494,7 +494,7 @@ public final class CompareCommand extends ConsoleCommand {
                 script ->
                     new PlanScript(tool(redaction), run, stateFile).render(shown.plan(), script))
             && written;
-    allWritten &= pages.writeKeys(console, shown);
+    allWritten &= pages.writeKeys(console, shown, keys.decoder());
     return monitoring.write(
                 console,
                 shown.report(),
@@ -553,7 +553,8 @@ public final class CompareCommand extends ConsoleCommand {
         statement.given(spec.commandLine()),
         output.wantsJson() || pages.wantsReport(),
         console.brokerNames(),
-        ScratchFile.forLosses(output.wantsJson() || showsAll).checkingEachKey(pages.wantsScript()));
+        ScratchFile.forLosses(output.wantsJson() || showsAll)
+            .checkingEachKey(pages.mayDeleteKeys()));
   }
 
   /** A mistyped command would else be reported as a missing directory. */

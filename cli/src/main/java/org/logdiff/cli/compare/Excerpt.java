@@ -175,7 +175,8 @@ public final class Excerpt {
                 new DifferingKeys(
                     differing,
                     all.notListed() + all.listed().size() - differing.size(),
-                    all.hasUnreadableRecords()));
+                    all.hasUnreadableRecords(),
+                    all.disputes()));
     return background.readers() == null
         ? part
         : part.withReaders(

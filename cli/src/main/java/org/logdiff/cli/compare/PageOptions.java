@@ -8,8 +8,9 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.script.ScriptFile;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.key.history.AffectedKeys;
-import org.logdiff.cli.key.history.DisputedKeys;
+import org.logdiff.cli.key.history.DisputedKeysFile;
 import org.logdiff.cli.option.FormOptions;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import picocli.CommandLine.Option;
 
 /** Files for people that are written beside the results. */
@@ -38,7 +39,7 @@ public final class PageOptions {
       names = "--disputed-keys",
       paramLabel = "FILE",
       description =
-          "Where no replica is known to be correct, write the keys on which they differ, with each replica's value, as lines of JSON.")
+          "Write the keys that the plan saves, with each replica's record, as lines of JSON.")
   private String disputedKeys;
 
   /**
@@ -47,7 +48,8 @@ public final class PageOptions {
   @Option(
       names = "--also-decided",
       hidden = true,
-      description = "Have --disputed-keys write every key of --keys, whichever replica is correct.")
+      description =
+          "Have --disputed-keys write every key on which the logs differ, whatever the plan saves.")
   private boolean isAlsoDecided;
 
   @Option(
@@ -62,16 +64,18 @@ public final class PageOptions {
    *
    * @return false if they could not all be written; this has then been complained about
    */
-  public boolean writeKeys(Console console, Result<ComparisonReport> result) {
+  public boolean writeKeys(
+      Console console, Result<ComparisonReport> result, RecordDecoder decoder) {
     Set<String> gaps = new LinkedHashSet<>();
     boolean written =
         FormOptions.writeTo(
             keys, true, console, out -> AffectedKeys.write(result.report(), out, gaps));
     gaps.forEach(gap -> console.complain("--keys: the list may be incomplete: " + gap));
-    return writeDisputedKeys(console, result) && written && gaps.isEmpty();
+    return writeDisputedKeys(console, result, decoder) && written && gaps.isEmpty();
   }
 
-  private boolean writeDisputedKeys(Console console, Result<ComparisonReport> result) {
+  private boolean writeDisputedKeys(
+      Console console, Result<ComparisonReport> result, RecordDecoder decoder) {
     Set<String> gaps = new LinkedHashSet<>();
     boolean written =
         FormOptions.writeTo(
@@ -79,8 +83,8 @@ public final class PageOptions {
             true,
             console,
             out -> {
-              if (DisputedKeys.write(
-                          console.view(), result, isAlsoDecided, console.brokerNames(), out, gaps)
+              if (new DisputedKeysFile(console.view(), console.brokerNames(), decoder)
+                          .write(result, isAlsoDecided, out, gaps)
                       == 0
                   && gaps.isEmpty()) {
                 console.complain(
@@ -93,12 +97,12 @@ public final class PageOptions {
 
   /** Whether a file that is wanted is made from a partition's replicas, and not from its report. */
   public boolean needsReplicasOf(PartitionReport partition) {
-    return disputedKeys != null && DisputedKeys.mayBeIn(partition);
+    return disputedKeys != null && DisputedKeysFile.mayHaveKeysOf(partition);
   }
 
-  /** Either script can delete keys. */
-  public boolean wantsScript() {
-    return remedyScript != null || planScript != null;
+  /** Whether a file is wanted by which keys can be deleted. */
+  public boolean mayDeleteKeys() {
+    return remedyScript != null || planScript != null || disputedKeys != null;
   }
 
   public boolean wantsReport() {

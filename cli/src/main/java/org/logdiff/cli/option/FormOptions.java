@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.plan.words.OutputArguments;
 import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Paint;
@@ -25,18 +26,7 @@ public class FormOptions {
   private static final String STANDARD_OUTPUT = "-";
 
   /** All options that name a file to write, whichever of them a command has. */
-  public static final List<String> OUTPUTS =
-      List.of(
-          "--json",
-          "--incident",
-          "--report",
-          "--remedy-script",
-          "--metrics",
-          "--markdown",
-          "--junit",
-          "--keys",
-          "--plan-script",
-          "--disputed-keys");
+  public static final List<String> OUTPUTS = OutputArguments.FILES;
 
   /** The options that name a command's own product: records, an archive or a directory. */
   private static final List<String> MAIN_OUTPUTS = List.of("--out", "--to", "--write");

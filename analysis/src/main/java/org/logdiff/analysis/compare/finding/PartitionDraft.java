@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.finding;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.assess.ReplicaStates;
@@ -173,6 +174,15 @@ public final class PartitionDraft implements Cloneable {
 
   public void setDifferingKeys(DifferingKeys differingKeys) {
     this.differingKeys = differingKeys;
+  }
+
+  public void setDisputes(Disputes disputes) {
+    differingKeys =
+        new DifferingKeys(
+            differingKeys.listed(),
+            differingKeys.notListed(),
+            differingKeys.hasUnreadableRecords(),
+            disputes);
   }
 
   public void setQuorum(List<MetadataCopy> quorum) {

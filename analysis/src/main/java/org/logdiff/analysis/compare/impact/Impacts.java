@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
@@ -56,6 +58,14 @@ public final class Impacts {
                     partition, keys.get(), losses, draft.replicasThatAre(ReplicaState.CORRECT))
                 .impacts(scratch, heapBytes);
     draft.setImpacts(impacts.size() <= MOST_ON_HEAP ? List.copyOf(impacts) : impacts);
+    Disputes disputes =
+        draft
+            .differingKeys()
+            .disputes()
+            .withLeadership(
+                losses.stream()
+                    .anyMatch(loss -> loss.leadership() != Impact.Leadership.HAS_NOT_LED));
+    draft.setDisputes(keys.map(decoder -> decoded(disputes, decoder)).orElse(disputes));
     keys.ifPresent(
         decoder ->
             draft.setFindings(
@@ -115,6 +125,20 @@ public final class Impacts {
         .flatMap(internal -> CoordinatorKey.of(internal, key.bytes()))
         .map(decoded -> new KeyEvidence(key.bytes(), decoded.inWords()))
         .orElse(key);
+  }
+
+  private static Disputes decoded(Disputes disputes, KeyDecoder decoder) {
+    List<Disputes.Key> keys =
+        LazyList.map(
+            disputes.keys(),
+            key ->
+                new Disputes.Key(
+                    new KeyEvidence(
+                        key.bytes(),
+                        decoder.decode(key.bytes()).map(CoordinatorKey::inWords).orElse(null)),
+                    key.committed(),
+                    key.open()));
+    return disputes.withKeys(keys, keys);
   }
 
   private static Finding decoded(Finding finding, KeyDecoder keys) {

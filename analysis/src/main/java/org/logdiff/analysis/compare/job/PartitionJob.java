@@ -27,6 +27,7 @@ import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.Observations;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
+import org.logdiff.analysis.compare.impact.ExpiredEntries;
 import org.logdiff.analysis.compare.impact.Impacts;
 import org.logdiff.analysis.compare.outline.OutlineReader;
 import org.logdiff.analysis.compare.risk.UncleanedDifferences;
@@ -282,6 +283,11 @@ public final class PartitionJob {
                   partition, topicId, compared.replicas(), examined.ledger(), witnesses.siblings())
               .of(compared.findings()));
       Impacts.addTo(compared, examined, cluster.leadership().events(), scratch, share.heapBytes());
+      ExpiredEntries.addTo(
+          compared,
+          examined,
+          () -> witnesses.configurationOf(partition, examined.topicId(), work.request().config()),
+          witnesses.metadata().lastRecordMs());
       compared.setCluster(
           clusterId(),
           cluster

@@ -1,6 +1,11 @@
 package org.logdiff.analysis.compare.served;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.KeyState;
 import org.logdiff.analysis.replica.key.ReplicaRange;
@@ -13,11 +18,14 @@ import org.logdiff.format.batch.SegmentCursor;
  * that of a {@code read_committed} consumer of replica r. View n + r goes on beyond the last stable
  * offset, as {@code read_uncommitted} does, but leaves out aborted records, since healthy replicas
  * remove those at different times. Sets of views are bit masks.
+ *
+ * <p>In the views {@link #ofLogs}, no LSO holds a consumer back.
  */
 final class ConsumerViews {
   /** Low bits of a state that name the lowest replica with the same record. */
   private static final int REPLICA_BITS = 4;
 
+  private final boolean isOfLogs;
   private final int replicas;
   private final ServedTransactions[] transactions;
   private final long[] starts;
@@ -27,6 +35,7 @@ final class ConsumerViews {
   private final long[] lagsFrom;
 
   ConsumerViews(List<Replica> opened, List<ReplicaRange> ranges, EventsByProducer events) {
+    isOfLogs = false;
     replicas = opened.size();
     transactions = new ServedTransactions[replicas];
     starts = new long[replicas];
@@ -44,6 +53,58 @@ final class ConsumerViews {
     }
   }
 
+  private ConsumerViews(ConsumerViews consumers) {
+    isOfLogs = true;
+    replicas = consumers.replicas;
+    transactions = consumers.transactions;
+    starts = consumers.starts;
+    ends = consumers.ends;
+    lagsFrom = new long[2 * replicas];
+    Arrays.setAll(lagsFrom, view -> consumers.lagsFrom[replicas + view % replicas]);
+  }
+
+  /**
+   * Views in which view r has all records that are neither aborted nor open on replica r. View n +
+   * r adds the transactions that are open there and have ended on another replica.
+   */
+  ConsumerViews ofLogs() {
+    return new ConsumerViews(this);
+  }
+
+  boolean isOfLogs() {
+    return isOfLogs;
+  }
+
+  /** The replicas on which a transaction is open that has ended on another replica. */
+  Set<Integer> stuck() {
+    return IntStream.range(0, replicas)
+        .filter(
+            r ->
+                transactions[r].openTransactions().entrySet().stream()
+                    .anyMatch(open -> !isOpenEverywhere(open.getKey(), open.getValue())))
+        .boxed()
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** The first offset of a transaction that is still running, or else the highest log end. */
+  long decidedEnd() {
+    return Arrays.stream(transactions)
+        .flatMap(each -> each.openTransactions().entrySet().stream())
+        .filter(open -> isOpenEverywhere(open.getKey(), open.getValue()))
+        .mapToLong(Map.Entry::getValue)
+        .reduce(Arrays.stream(ends).max().orElseThrow(), Math::min);
+  }
+
+  private boolean isOpenEverywhere(long producerId, long offset) {
+    return IntStream.range(0, replicas)
+        .allMatch(r -> offset >= ends[r] || isOpen(r, producerId, Math.max(offset, starts[r])));
+  }
+
+  private boolean isOpen(int replica, long producerId, long offset) {
+    return transactions[replica].openTransactions().getOrDefault(producerId, Long.MAX_VALUE)
+        <= offset;
+  }
+
   int replicas() {
     return replicas;
   }
@@ -54,7 +115,12 @@ final class ConsumerViews {
         && transactions[replica].isAborted(batch.producerId(), batch.lastOffset())) {
       return 0;
     }
-    boolean isStable = batch.lastOffset() < transactions[replica].firstOpenOffset();
+    if (isOfLogs
+        && batch.isTransactional()
+        && isOpen(replica, batch.producerId(), batch.lastOffset())) {
+      return isOpenEverywhere(batch.producerId(), batch.lastOffset()) ? 0 : 1 << replicas + replica;
+    }
+    boolean isStable = isOfLogs || batch.lastOffset() < transactions[replica].firstOpenOffset();
     return (isStable ? 1 << replica : 0) | 1 << replicas + replica;
   }
 
@@ -99,6 +165,25 @@ final class ConsumerViews {
 
   static boolean isValue(long state) {
     return KeyState.isValue(state >> REPLICA_BITS);
+  }
+
+  /**
+   * Whether the views of one kind will still differ in a key when every replica has caught up. A
+   * record that only the latest copy has yet ends a dispute about the key's earlier records.
+   *
+   * @param countsLag whether a replica that is behind may never get the key's last record
+   */
+  boolean dispute(long[] states, int first, boolean countsLag) {
+    long last = Arrays.stream(states, first, first + replicas).max().orElseThrow();
+    for (int r = 0; r < replicas; r++) {
+      long own = states[first + r];
+      if (own != last
+          && (isValue(own) || isValue(last))
+          && (countsLag || isDue(replicas + r, offset(last)))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.logdiff.analysis.bulk.Block;
 import org.logdiff.analysis.bulk.ListWriter;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
@@ -19,12 +20,9 @@ import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.KeyTable;
 import org.logdiff.analysis.replica.key.KeyUpdates;
 import org.logdiff.analysis.replica.key.LongTable;
-import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.key.TouchedKeys;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
-import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.KeyEvidence;
-import org.logdiff.analysis.transaction.EventsByProducer;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
@@ -35,19 +33,26 @@ import org.logdiff.format.batch.SegmentCursor;
  * latest record of these keys in each view. Keys that do not fit into memory are worked off in
  * rounds. The bytes of the listed keys are then read from the chunks that hold them.
  */
-public final class KeyComparison {
+final class KeyComparison {
   /** The lowest offset at which a replica serves the key's latest value. */
   private static final int OFFSET = 0;
 
   private static final int HASH_HIGH = 1;
   private static final int HASH_LOW = 2;
-  private static final int IS_READ_COMMITTED = 3;
-  private static final int VALUE_OFFSETS = 4;
+  private static final int FLAGS = 3;
+  private static final int STATES = 4;
+
+  private static final int READ_COMMITTED_DISAGREE = 1;
+  private static final int CONSUMERS_DISAGREE = 2;
+  private static final int DISPUTED = 4;
 
   private final ScanRequest request;
   private final ParallelWalk walk;
   private final ConsumerViews views;
-  private final boolean hasUnreadableRecords;
+  private final Predicate<KeyHash> countsLag;
+
+  /** The number of views whose states a row keeps. */
+  private final int keptViews;
 
   /** A row for each key that differs. */
   private final LongTable differences;
@@ -57,19 +62,42 @@ public final class KeyComparison {
   /** The offsets of the first and the last record that is served from a chunk of the walk. */
   private record Chunk(long first, long last) {}
 
-  public KeyComparison(
-      ScanRequest request, ParallelWalk walk, List<ReplicaRange> ranges, EventsByProducer events) {
+  /**
+   * A key that differs.
+   *
+   * @param states in all views of the logs, or in the consumers' views of the kind that disagrees
+   */
+  record Row(KeyEvidence key, int flags, List<Long> states) {
+    boolean isReadCommitted() {
+      return (flags & READ_COMMITTED_DISAGREE) != 0;
+    }
+
+    boolean doConsumersDisagree() {
+      return (flags & CONSUMERS_DISAGREE) != 0;
+    }
+
+    boolean isDisputed() {
+      return (flags & DISPUTED) != 0;
+    }
+  }
+
+  /**
+   * @param countsLag the keys whose last record a replica that is behind may never get
+   */
+  KeyComparison(
+      ScanRequest request, ParallelWalk walk, ConsumerViews views, Predicate<KeyHash> countsLag) {
     this.request = request;
     this.walk = walk;
-    views = new ConsumerViews(request.replicas(), ranges, events);
-    differences = new LongTable(request.memory(), VALUE_OFFSETS + views.replicas());
-    hasUnreadableRecords = ranges.stream().anyMatch(range -> !range.unknown().isEmpty());
+    this.views = views;
+    this.countsLag = countsLag;
+    keptViews = (views.isOfLogs() ? 2 : 1) * views.replicas();
+    differences = new LongTable(request.memory(), STATES + keptViews);
   }
 
   /**
    * @throws IOException if the disk fails or a file shrinks while it is read
    */
-  public DifferingKeys run() throws IOException {
+  List<Row> run() throws IOException {
     KeyTable table =
         new KeyTable(
             request.memory(), request.replicas().stream().mapToLong(Replica::sizeBytes).sum());
@@ -81,7 +109,7 @@ public final class KeyComparison {
         rounds.addAll(table.postponed());
       }
       table.close();
-      return new DifferingKeys(listed(), 0, hasUnreadableRecords);
+      return listed();
     } finally {
       table.close();
       differences.close();
@@ -105,28 +133,37 @@ public final class KeyComparison {
 
   private void judge(KeyHash key, long[] states) {
     boolean isReadCommitted = views.disagree(states, 0);
-    if (!isReadCommitted && !views.disagree(states, views.replicas())) {
+    boolean doConsumersDisagree = isReadCommitted || views.disagree(states, views.replicas());
+    boolean isLagCounted = countsLag.test(key);
+    boolean isDisputed =
+        views.dispute(states, 0, isLagCounted)
+            || (views.isOfLogs() && views.dispute(states, views.replicas(), isLagCounted));
+    int flags =
+        (isReadCommitted ? READ_COMMITTED_DISAGREE : 0)
+            | (doConsumersDisagree ? CONSUMERS_DISAGREE : 0)
+            | (isDisputed ? DISPUTED : 0);
+    if (flags == 0) {
       return;
     }
-    int first = isReadCommitted ? 0 : views.replicas();
-    int row = differences.addRow(Long.MAX_VALUE, key.high(), key.low(), isReadCommitted ? 1 : 0);
-    for (int r = 0; r < views.replicas(); r++) {
-      long state = states[first + r];
+    int first = doConsumersDisagree && !isReadCommitted && !views.isOfLogs() ? views.replicas() : 0;
+    int row = differences.addRow(Long.MAX_VALUE, key.high(), key.low(), flags);
+    for (int view = 0; view < keptViews; view++) {
+      long state = states[first + view];
       long offset = ConsumerViews.isValue(state) ? ConsumerViews.offset(state) : -1;
-      differences.set(row, VALUE_OFFSETS + r, offset);
+      differences.set(row, STATES + view, state);
       if (offset >= 0 && offset < differences.get(row, OFFSET)) {
         differences.set(row, OFFSET, offset);
       }
     }
   }
 
-  private List<DifferingKeys.Key> listed() throws IOException {
+  private List<Row> listed() throws IOException {
     differences.sort();
     BitSet holding = new BitSet();
     for (int i = 0; i < chunks.size(); i++) {
       holding.set(i, hasOneIn(chunks.get(i).first(), chunks.get(i).last()));
     }
-    ListWriter<DifferingKeys.Key> listed =
+    ListWriter<Row> listed =
         new ListWriter<>(request.listing().scratch(), KeyComparison::write, KeyComparison::read);
     try (KeyBytes bytes = new KeyBytes(request.memory(), differences.size())) {
       if (!holding.isEmpty()) {
@@ -139,28 +176,22 @@ public final class KeyComparison {
     return listed.toList();
   }
 
-  private DifferingKeys.Key keyIn(int row, Bytes key) throws IOException {
+  private Row keyIn(int row, Bytes key) throws IOException {
     if (key == null) {
       throw new IOException(
           "the record at offset " + differences.get(row, OFFSET) + " changed while reading");
     }
-    Long[] offsets = new Long[views.replicas()];
-    Arrays.setAll(offsets, r -> differences.get(row, VALUE_OFFSETS + r));
-    return new DifferingKeys.Key(
-        new KeyEvidence(key), List.of(offsets), differences.get(row, IS_READ_COMMITTED) == 1);
+    Long[] states = new Long[keptViews];
+    Arrays.setAll(states, view -> differences.get(row, STATES + view));
+    return new Row(new KeyEvidence(key), differences.getInt(row, FLAGS), List.of(states));
   }
 
-  private static void write(DifferingKeys.Key key, Block out) {
-    out.putLong(key.valueOffsets().size());
-    key.valueOffsets().forEach(out::putLong);
-    out.putBytes(key.key().bytes()).putLong(key.isReadCommitted() ? 1 : 0);
+  private static void write(Row row, Block out) {
+    out.putBytes(row.key().bytes()).putLong(row.flags()).putList(row.states(), out::putLong);
   }
 
-  private static DifferingKeys.Key read(Block in) {
-    Long[] offsets = new Long[in.getInt()];
-    Arrays.setAll(offsets, r -> in.getLong());
-    return new DifferingKeys.Key(
-        new KeyEvidence(in.getBytes()), List.of(offsets), in.getLong() == 1);
+  private static Row read(Block in) {
+    return new Row(new KeyEvidence(in.getBytes()), in.getInt(), in.getList(in::getLong));
   }
 
   private boolean hasOneIn(long first, long last) {

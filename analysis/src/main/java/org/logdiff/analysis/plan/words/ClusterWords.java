@@ -75,8 +75,11 @@ record ClusterWords(Subject subject) {
                       BrokerFiles.copy(subject.directories()))
                   .on(Nodes.REPLICAS)
                   .build();
-      case SAVE_DISPUTED_VALUES -> new ExtraValueWords(subject).save();
-      case ASK_ABOUT_KEYS -> new ExtraValueWords(subject).ask();
+      case SAVE_DISPUTED_VALUES -> new KeyRepairWords(subject).save();
+      case DECIDE_KEYS -> new KeyRepairWords(subject).decide();
+      case ASK_ABOUT_KEYS -> new KeyRepairWords(subject).askAboutSample();
+      case ASK_ABOUT_ENTRIES -> new KeyRepairWords(subject).askAboutEntries();
+      case WRITE_KEYS -> new KeyRepairWords(subject).write();
       case EXPORT_RECORDS -> exportRecords();
       case SAVE_VALUES -> new RebuildWords(subject).saveValues();
       case CATCH_UP -> catchUp();

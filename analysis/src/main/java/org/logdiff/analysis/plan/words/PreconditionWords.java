@@ -63,7 +63,8 @@ final class PreconditionWords {
               + subject.topics()
               + " no longer need the records that go, and that all consumers have read them";
       case DISPUTED_VALUES_SAVED -> "the file of the disputed values is complete";
-      case ASKED_KEYS_DELETED -> "the owners have said that none of the named keys should exist";
+      case ASKED_KEYS_DELETED -> "the owners have said that none of the named entries is needed";
+      case KEYS_DECIDED -> "every saved key is decided";
       case COMPARISON_CLEAN -> "a new comparison finds nothing";
     };
   }

@@ -39,6 +39,7 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
@@ -47,7 +48,7 @@ import org.logdiff.format.TopicPartition;
 /** Moving leadership, and making a replica anew from the leader. */
 record RebuildWords(Subject subject) {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
-  private static final String IF_DELETED = "If none should exist, ";
+  private static final String AFTER_ANSWER = "After the answer, ";
 
   Advice moveLeadership() {
     List<String> wrong = Subject.names(subject.brokers(target -> target.assessment().wrong()));
@@ -63,7 +64,7 @@ record RebuildWords(Subject subject) {
             .allMatch(target -> target.assessment().wrong().size() == wrong.size());
     String title =
         (!subject.action().phase().isUrgent()
-                ? IF_DELETED + "move"
+                ? AFTER_ANSWER + "move"
                 : started.isEmpty() ? "Move" : "Start " + Subject.together(started) + ", and move")
             + " the leadership of "
             + subject.partitionsByName()
@@ -123,7 +124,11 @@ record RebuildWords(Subject subject) {
     return advice
         .say(
             subject.checks(
-                    ASKED_KEYS_DELETED, REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR, ALL_REPLICAS_IN_ISR)
+                    Precondition.KEYS_DECIDED,
+                    ASKED_KEYS_DELETED,
+                    REPLICAS_AS_LISTED,
+                    NEW_LEADER_IN_ISR,
+                    ALL_REPLICAS_IN_ISR)
                 + " If the replicas are others, correct the lists in all steps.",
             describe())
         .say(
@@ -212,6 +217,7 @@ record RebuildWords(Subject subject) {
                 + subject.reservation())
         .say(
             subject.checks(
+                Precondition.KEYS_DECIDED,
                 ASKED_KEYS_DELETED,
                 DISPUTED_VALUES_SAVED,
                 COPIES_SAVED,
@@ -255,6 +261,7 @@ record RebuildWords(Subject subject) {
                 + subject.reservation())
         .say(
             subject.checks(
+                Precondition.KEYS_DECIDED,
                 ASKED_KEYS_DELETED,
                 DISPUTED_VALUES_SAVED,
                 SAME_TOPIC_ID,
@@ -379,7 +386,7 @@ record RebuildWords(Subject subject) {
   /** Where only this replica was examined, it may be the best one. */
   String title() {
     return (subject.has(Provision.RESTS_ON_OWNERS_ANSWER)
-            ? IF_DELETED + "rebuild "
+            ? AFTER_ANSWER + "rebuild "
             : subject.action().preconditions().contains(SOURCE_COMPARED)
                 ? "If another replica is correct, rebuild "
                 : "Rebuild ")

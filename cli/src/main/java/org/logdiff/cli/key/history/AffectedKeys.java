@@ -33,7 +33,7 @@ public final class AffectedKeys {
    *
    * @param gaps is told why they may be incomplete
    */
-  static List<Bytes> of(PartitionReport partition, Collection<String> gaps) {
+  private static List<Bytes> of(PartitionReport partition, Collection<String> gaps) {
     DifferingKeys differing = partition.background().differingKeys();
     if (differing.hasUnreadableRecords()) {
       gaps.add("some records of " + partition.partition() + " are damaged or cannot be read");

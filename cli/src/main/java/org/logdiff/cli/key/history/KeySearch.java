@@ -24,6 +24,7 @@ import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.analysis.inspect.Selection;
+import org.logdiff.analysis.repair.ReplicaRecords;
 import org.logdiff.analysis.replica.SegmentOpener;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;

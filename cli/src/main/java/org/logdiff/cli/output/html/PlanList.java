@@ -47,7 +47,11 @@ public final class PlanList {
       }
       for (Action action : step.alternatives()) {
         Advice advice = PlanWords.of(action);
-        advice("Or instead, " + PlanWords.asClause(advice.title()), advice);
+        advice(
+            "Or instead, "
+                + PlanWords.asClause(advice.title())
+                + askedKeys.of(action).map(": "::concat).orElse(""),
+            advice);
       }
       html.end().endLine();
     }

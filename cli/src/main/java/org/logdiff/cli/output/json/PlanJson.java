@@ -9,6 +9,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.AskedEntries;
 import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
@@ -154,7 +155,12 @@ public record PlanJson(
               : target.leaders().order(),
           target.files(),
           LazyList.map(
-              isOfKeys ? target.keys() : askedIn(target, asked), key -> KeyJson.of(key, keys)),
+              isOfKeys
+                  ? target.keys()
+                  : action.type() == ClusterAction.ASK_ABOUT_ENTRIES
+                      ? AskedEntries.in(target.assessment())
+                      : askedIn(target, asked),
+              key -> KeyJson.of(key, keys)),
           action.type() == ClusterAction.COMMIT_TRANSACTION
               ? target.startOffsets()
               : isOfOffsets ? target.offsets() : List.of(),

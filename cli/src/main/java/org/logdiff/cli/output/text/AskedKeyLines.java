@@ -1,12 +1,16 @@
 package org.logdiff.cli.output.text;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.AskedEntries;
 import org.logdiff.analysis.plan.AskedKeys;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.Words;
 
 /** The keys of a plan's question, as far as they may be shown. */
@@ -22,6 +26,17 @@ public final class AskedKeyLines {
 
   /** Sentences; empty if the action asks about no key. */
   public Optional<String> of(Action action) {
+    return of(action, Long.MAX_VALUE);
+  }
+
+  /** The same with only the first names of groups and transactional ids. */
+  public Optional<String> of(Action action, long mostNames) {
+    if (action.type() == ClusterAction.ASK_ABOUT_ENTRIES) {
+      return Optional.of(
+          keys == null
+              ? "logdiff compare -k names the groups and transactional ids."
+              : entries(action, mostNames));
+    }
     List<AskedKeys.Key> asked = AskedKeys.of(action);
     if (asked.isEmpty()) {
       return Optional.empty();
@@ -46,6 +61,16 @@ public final class AskedKeyLines {
                             + each.getKey())
                 .collect(Collectors.joining("; "))
             + (isHidden ? " (-k shows the " + (asked.size() == 1 ? "key)" : "keys)") : ""));
+  }
+
+  private String entries(Action action, long mostNames) {
+    List<NamedText> all = AskedEntries.of(action).toList();
+    List<String> shown = new ArrayList<>(all.stream().limit(mostNames).map(keys::of).toList());
+    if (shown.size() < all.size()) {
+      shown.add(all.size() - shown.size() + " more in --plan");
+    }
+    return Words.and(shown)
+        + (all.stream().anyMatch(keys::hidesNames) ? " (-k shows the names)" : "");
   }
 
   private String name(AskedKeys.Key key) {

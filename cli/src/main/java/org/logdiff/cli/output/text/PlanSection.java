@@ -21,8 +21,7 @@ import org.logdiff.cli.console.Paint.Style;
 public final class PlanSection {
   private static final int INDENT = 2;
   private static final int MOST_COMMANDS = 2;
-  private static final String IF_KEY_SHOULD_EXIST =
-      "If one should, rebuild nothing, and let the owners decide each saved key.";
+  private static final int MOST_NAMES = 2;
 
   private final Page page;
   private final AskedKeyLines askedKeys;
@@ -65,7 +64,8 @@ public final class PlanSection {
       if (isFull) {
         page.blank();
       }
-      Optional<String> keys = askedKeys.of(step.actions().get(0));
+      Optional<String> keys =
+          askedKeys.of(step.actions().get(0), isFull ? Long.MAX_VALUE : MOST_NAMES);
       page.item(INDENT, lead, PlanWords.title(step) + (keys.isPresent() ? ":" : "."));
       if (keys.isPresent()) {
         page.spaced(INDENT + lead.length(), "", keys.get());
@@ -74,8 +74,6 @@ public final class PlanSection {
         inFull(step, INDENT + lead.length());
       } else if (step.actions().get(0).type() == ClusterAction.DECIDE) {
         answer(step.actions().get(0), INDENT + lead.length());
-      } else if (keys.isPresent()) {
-        page.paragraph(INDENT + lead.length(), IF_KEY_SHOULD_EXIST);
       }
     }
 
@@ -186,6 +184,10 @@ public final class PlanSection {
       Advice advice = PlanWords.of(action);
       page.blank();
       page.heading(indent, Style.STRONG, "Or instead, " + PlanWords.asClause(advice.title()) + ":");
+      Optional<String> keys = askedKeys.of(action);
+      if (keys.isPresent()) {
+        page.spaced(indent, "", keys.get());
+      }
       instructions(advice, indent);
     }
   }

@@ -80,7 +80,10 @@ final class ValuesOnlyOnSome implements Cause {
   }
 
   private static List<String> holdersIn(Assessment partition) {
-    return partition.wrong().stream().map(AssessedReplica::name).sorted().toList();
+    return partition.extraValues().map(ExtraValues::holders).orElseGet(partition::wrong).stream()
+        .map(AssessedReplica::name)
+        .sorted()
+        .toList();
   }
 
   private static boolean lacksOnlyTombstones(Assessment partition) {

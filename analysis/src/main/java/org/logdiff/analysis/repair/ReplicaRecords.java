@@ -1,4 +1,4 @@
-package org.logdiff.cli.key.history;
+package org.logdiff.analysis.repair;
 
 import java.nio.file.Path;
 import java.util.Collection;
@@ -17,7 +17,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
 
 /** Hands on the records of one replica that a selection asks for, and notes what may hide some. */
-final class ReplicaRecords implements InspectionListener {
+public final class ReplicaRecords implements InspectionListener {
   private final Consumer<Item.LogRecord> records;
   private final Collection<String> gaps;
 
@@ -30,7 +30,7 @@ final class ReplicaRecords implements InspectionListener {
    * @param explains whether the outcomes of transactions are wanted, for two more passes
    * @param gaps is told of what could not be read
    */
-  static void read(
+  public static void read(
       EvidenceView view,
       Path directory,
       Selection selection,
@@ -52,7 +52,7 @@ final class ReplicaRecords implements InspectionListener {
         new ReplicaRecords(records, gaps));
   }
 
-  static Selection of(
+  public static Selection of(
       long firstOffset, long lastOffset, Optional<KeyFilter> key, OptionalLong producerId) {
     Selection all = Selection.ALL;
     return new Selection(

@@ -1,0 +1,174 @@
+package org.logdiff.analysis.assess;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.logdiff.analysis.report.DifferingKeys;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.ReplicaSummary;
+
+/**
+ * The repair of a partition in which no replica is proven correct: every disputed key is saved and
+ * decided, and the decision is written through the leader. That is safe under every cause, because
+ * the disputed keys are all that a compacted topic can lose (docs/internals/semantics.md, 5.9).
+ *
+ * @param sources the replicas that lead meanwhile, and that a rebuild copies
+ * @param rebuilt the replicas with a fault that no written key ends
+ */
+public record KeyRepair(List<AssessedReplica> sources, List<AssessedReplica> rebuilt) {
+
+  /** What a replica needs, from the best source of a rebuild to the worst. */
+  private enum Need {
+    NOTHING,
+    /** The replica has too many keys, or too few. */
+    WRITTEN_KEYS,
+    /** The replica may have given a transaction the wrong outcome. */
+    REBUILD,
+    /** A copy of the replica would be stuck, or would lack the latest records. */
+    REBUILD_FROM_OTHER
+  }
+
+  /** Empty if the partition differs in more than keys, or if no replica can be the source. */
+  static Optional<KeyRepair> of(Assessment partition) {
+    if (!differsOnlyInKeys(partition) || partition.isRepairedByProvenTombstones()) {
+      return Optional.empty();
+    }
+    Map<AssessedReplica, Need> needs = new HashMap<>();
+    partition.replicas().forEach(replica -> needs.put(replica, need(partition, replica)));
+    List<AssessedReplica> able = ableToLead(partition);
+    Need least =
+        able.stream()
+            .map(needs::get)
+            .min(Comparator.naturalOrder())
+            .orElse(Need.REBUILD_FROM_OTHER);
+    if (least == Need.REBUILD_FROM_OTHER) {
+      return Optional.empty();
+    }
+    List<AssessedReplica> best = able.stream().filter(each -> needs.get(each) == least).toList();
+    List<AssessedReplica> sources =
+        least == Need.NOTHING ? best : List.of(leaderAmong(partition, best));
+    List<AssessedReplica> rebuilt =
+        partition.replicas().stream()
+            .filter(each -> !sources.contains(each))
+            .filter(
+                each ->
+                    needs.get(each).compareTo(Need.REBUILD) >= 0
+                        || (least == Need.NOTHING && each.is(ReplicaState.WRONG)))
+            .toList();
+    boolean writesKeys = !partition.isInternal() && !partition.disputes().keys().isEmpty();
+    return rebuilt.isEmpty() && !writesKeys
+        ? Optional.empty()
+        : Optional.of(new KeyRepair(sources, rebuilt));
+  }
+
+  /**
+   * Whether the replicas differ, and the disputed keys are the whole difference. Damage and an
+   * incomplete copy can hide further keys, logs that have diverged stay different whatever is
+   * written, and the keys that {@code --known} mutes would not be saved.
+   */
+  public static boolean differsOnlyInKeys(Assessment partition) {
+    DifferingKeys keys = partition.facts().comparison().differingKeys();
+    return partition.findings().stream().anyMatch(KindMeaning::asksWhoIsCorrect)
+        && !partition.isMetadataLog()
+        && !partition.hasUnreadableReplica()
+        && !partition.hasUnlistedFindings()
+        && !keys.hasUnreadableRecords()
+        && keys.notListed() == 0
+        && partition.facts().knownFindings().stream().noneMatch(KindMeaning::asksWhoIsCorrect)
+        && partition.allFindings().stream().allMatch(KeyRepair::costsOnlyKeys)
+        && keys.disputes().areKnown();
+  }
+
+  private static boolean costsOnlyKeys(Finding finding) {
+    return !finding.mayBeOfIncompleteCopy()
+        && switch (KindMeaning.of(finding)) {
+          case MISSED, GONE_BEFORE_CATCH_UP, AT_RISK -> !finding.detail().isOfMarkerLackedByAll();
+          case LOST_RECORDS -> finding.key() != null;
+          case CONTRADICTION -> finding.kind() == FindingKind.DISPUTED_VALUE;
+          case BROKEN_FILES, DIVERGED_TAIL, UNSAFE_TO_START -> false;
+          case NONE -> finding.kind() != FindingKind.UNEVEN_COMPACTION;
+        };
+  }
+
+  private static Need need(Assessment partition, AssessedReplica replica) {
+    int number = partition.replicas().indexOf(replica);
+    List<Finding> own =
+        partition.findings().stream()
+            .filter(
+                each -> replica.name().equals(each.replica()) && KindMeaning.asksWhoIsCorrect(each))
+            .toList();
+    if (partition.disputes().stuck().contains(number)
+        || (!own.isEmpty() && partition.isStopped(replica))) {
+      return Need.REBUILD_FROM_OTHER;
+    }
+    if (partition.isInternal()) { // only Kafka writes there
+      return !own.isEmpty() || hasValueOfUnknownCause(partition, number)
+          ? Need.REBUILD_FROM_OTHER
+          : Need.NOTHING;
+    }
+    if (own.isEmpty()) {
+      return Need.NOTHING;
+    }
+    return own.stream().anyMatch(each -> KindTable.of(each).lack().isMarker())
+        ? Need.REBUILD
+        : Need.WRITTEN_KEYS;
+  }
+
+  private static boolean hasValueOfUnknownCause(Assessment partition, int replica) {
+    return KeyLists.within(
+            partition.disputes().keys(),
+            Disputes.Key::bytes,
+            FurtherKeys.keys(partition.findings(FindingKind.DISPUTED_VALUE)))
+        .stream()
+        .anyMatch(key -> key.hasValueOn(replica));
+  }
+
+  /** The replicas that were examined whole, and are not behind. */
+  private static List<AssessedReplica> ableToLead(Assessment partition) {
+    Placement placement = partition.placement();
+    List<AssessedReplica> examined =
+        partition.replicas().stream()
+            .filter(each -> each.logEndOffset() != null && !partition.isStopped(each))
+            .toList();
+    // Copies of running brokers end at different offsets, but all have what was committed before.
+    long committedEnd =
+        partition.facts().replicas().stream()
+            .map(ReplicaSummary::highWatermark)
+            .filter(Objects::nonNull)
+            .max(Long::compare)
+            .orElse(Long.MAX_VALUE);
+    long farthest = examined.stream().mapToLong(AssessedReplica::logEndOffset).max().orElse(0);
+    return examined.stream()
+        .filter(
+            each ->
+                placement.leader() >= 0 || each.logEndOffset() >= Math.min(committedEnd, farthest))
+        .filter(
+            each ->
+                partition.facts().comparison().notExamined().stream()
+                    .noneMatch(
+                        note ->
+                            each.name().equals(note.replica())
+                                && note.leavesVerdictOpen()
+                                && !isAboutKeys(note)))
+        .toList();
+  }
+
+  /** Whether a note only leaves open which value of a key is right. */
+  static boolean isAboutKeys(NotExamined note) {
+    return note.has(NotExamined.Cause.UNKNOWN_OUTCOME)
+        || note.has(NotExamined.Cause.TRUNCATED_RECORD);
+  }
+
+  /** Between replicas that all have faults, a move of the leadership would only expose others. */
+  private static AssessedReplica leaderAmong(Assessment partition, List<AssessedReplica> replicas) {
+    return replicas.stream()
+        .filter(each -> partition.placement().isLeader(each.broker()))
+        .findFirst()
+        .orElse(replicas.get(0));
+  }
+}

@@ -1,0 +1,90 @@
+package org.logdiff.analysis.plan;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.KeyRepair;
+import org.logdiff.analysis.report.Finding;
+
+/** Rows y and z of docs/reference/plan.md: saving, deciding and writing the disputed keys. */
+final class KeySteps {
+  private final Assessment assessment;
+  private final boolean isNeeded;
+  private final boolean asksAboutKeys;
+  private final boolean asksAboutEntries;
+
+  KeySteps(Assessment assessment) {
+    this.assessment = assessment;
+    isNeeded = assessment.keyRepair().isPresent() && !assessment.disputes().keys().isEmpty();
+    asksAboutKeys = isNeeded && !assessment.isInternal();
+    asksAboutEntries =
+        isNeeded && assessment.isInternal() && !AskedEntries.in(assessment).isEmpty();
+  }
+
+  /**
+   * A plan that saves keys at all saves those of every partition, so that the file has the whole
+   * incident.
+   */
+  static List<Action> savingAll(List<Action> actions) {
+    Set<String> saved =
+        actions.stream()
+            .filter(action -> action.type() == ClusterAction.SAVE_DISPUTED_VALUES)
+            .map(action -> action.targets().get(0).partition())
+            .collect(Collectors.toSet());
+    Stream<Action> further =
+        actions.stream()
+            .filter(action -> !saved.isEmpty() && action.type() == ClusterAction.SAVE_COPIES)
+            .flatMap(action -> action.targets().stream())
+            .filter(
+                target ->
+                    !saved.contains(target.partition())
+                        && !target.assessment().disputes().keys().isEmpty()
+                        && KeyRepair.differsOnlyInKeys(target.assessment()))
+            .map(
+                target ->
+                    new Action(
+                        ClusterAction.SAVE_DISPUTED_VALUES, Phase.PRESERVE, null, List.of(target)));
+    return Stream.concat(actions.stream(), further).toList();
+  }
+
+  boolean asksOwners() {
+    return asksAboutKeys || asksAboutEntries;
+  }
+
+  /** Makes an action wait until the keys are saved and decided. */
+  PartitionActions.Draft afterDecision(PartitionActions.Draft action) {
+    return action
+        .requiring(Precondition.DISPUTED_VALUES_SAVED, isNeeded)
+        .requiring(Precondition.KEYS_DECIDED, asksAboutKeys)
+        .requiring(Precondition.ASKED_KEYS_DELETED, asksAboutEntries);
+  }
+
+  void addTo(PartitionActions actions, List<Finding> findings) {
+    boolean isOffered = assessment.mayHaveServedWrongKeys(); // z
+    if (isNeeded || isOffered) {
+      actions.add(ClusterAction.SAVE_DISPUTED_VALUES, null, findings);
+    }
+    if (asksAboutEntries) {
+      actions.add(ClusterAction.ASK_ABOUT_ENTRIES, null, findings);
+    }
+    if (asksAboutKeys) {
+      actions.add(ClusterAction.DECIDE_KEYS, null, findings);
+      // A replica that stays out of the ISR could miss the new tombstones too.
+      assessment.replicas().stream()
+          .filter(
+              each ->
+                  assessment.placement().isOutOfIsr(each.broker())
+                      && !actions.has(ClusterAction.REBUILD_BY_REASSIGNMENT, each))
+          .filter(
+              each ->
+                  !actions.has(ClusterAction.MOVE_LEADERSHIP, null)
+                      || !assessment.placement().isOffline())
+          .forEach(each -> actions.add(ClusterAction.CATCH_UP, each, findings));
+    }
+    if (asksAboutKeys || isOffered) {
+      afterDecision(actions.add(ClusterAction.WRITE_KEYS, null, findings));
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package org.logdiff.analysis;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.model.Aftermath;
+import org.logdiff.analysis.model.InternalEntries;
+import org.logdiff.analysis.model.ModelRecord;
+import org.logdiff.analysis.model.RunningCluster;
+import org.logdiff.analysis.repair.DisputedKey;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.Record;
+
+/**
+ * The application's owner, who knows the truth, and decides the keys that the product has saved.
+ */
+final class KeyOwner {
+  private final RunningCluster cluster;
+  private final Aftermath evidence;
+  private final boolean callsEveryKeyDeleted;
+  private final List<DisputedKey> saved;
+  private final Set<String> harms;
+
+  KeyOwner(
+      RunningCluster cluster,
+      Aftermath evidence,
+      List<DisputedKey> saved,
+      boolean callsEveryKeyDeleted,
+      Set<String> harms) {
+    this.cluster = cluster;
+    this.evidence = evidence;
+    this.saved = saved;
+    this.callsEveryKeyDeleted = callsEveryKeyDeleted;
+    this.harms = harms;
+  }
+
+  /** The records of the model whose bytes are saved. */
+  Set<ModelRecord> savedValues() {
+    return evidence.replicas().stream()
+        .flatMap(replica -> replica.records().stream())
+        .filter(
+            record ->
+                saved.stream().flatMap(DisputedKey::records).anyMatch(each -> isSame(each, record)))
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isSame(Record saved, ModelRecord record) {
+    return saved.offset() == record.offset()
+        && Arrays.equals(saved.value().map(Bytes::toArray).orElse(null), record.valueBytes());
+  }
+
+  List<String> keys() {
+    return saved.stream().map(key -> text(key.key())).toList();
+  }
+
+  boolean shouldAnyExist(List<KeyEvidence> keys) {
+    return !callsEveryKeyDeleted && keys.stream().anyMatch(key -> living(text(key)).isPresent());
+  }
+
+  /**
+   * @param isDecided if not, the keys that the files do not decide are taken for deleted
+   */
+  void write(boolean isDecided, boolean skipsKeysWrittenSince) {
+    Set<ModelRecord> values = savedValues();
+    List<ModelRecord> log = cluster.aftermath().replica(cluster.leader()).records();
+    for (DisputedKey key : saved) {
+      String text = text(key.key());
+      long end = key.partition().disputes().endOffset();
+      if (skipsKeysWrittenSince
+          && log.stream().anyMatch(record -> record.offset() >= end && text.equals(record.key()))) {
+        continue;
+      }
+      Optional<ModelRecord> truth = living(text);
+      Optional<DisputedKey.Proposal> proven = key.proposal().filter(DisputedKey.Proposal::isProven);
+      boolean isTruthful = proven.isPresent() || !callsEveryKeyDeleted;
+      // A value that no replica has any more comes from the owner's own system.
+      Optional<ModelRecord> chosen =
+          proven.isPresent()
+              ? values.stream()
+                  .filter(each -> each.offset() == proven.get().valueOffset())
+                  .findAny()
+              : truth.filter(
+                  record ->
+                      isDecided
+                          && isTruthful
+                          && (values.contains(record) || !isInEvidence(record)));
+      if (isTruthful && !chosen.equals(truth)) {
+        harms.add(chosen.isEmpty() ? "a living key was deleted" : "a wrong value was written");
+      }
+      cluster.write(text, chosen.map(ModelRecord::value).orElse(null));
+    }
+  }
+
+  private boolean isInEvidence(ModelRecord record) {
+    return evidence.replicas().stream().anyMatch(replica -> replica.records().contains(record));
+  }
+
+  private Optional<ModelRecord> living(String key) {
+    return Optional.ofNullable(cluster.trueRecords().get(key))
+        .filter(record -> !record.isTombstone());
+  }
+
+  private static String text(KeyEvidence key) {
+    return InternalEntries.keyText(key.bytes());
+  }
+}
