@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -76,10 +77,48 @@ class ManyPartitionsTest {
           NAMES.contains(each.get("topic").asText() + "-" + each.get("partition").intValue()));
       assertEquals("[1,3]", each.get("replicas").toString());
     }
-    assertEquals("\"foo-17\"\n", paste("kafka-log-dirs.sh", ""));
     assertTrue(List.of(paste("logdiff " + cluster, "").split("\\s")).containsAll(NAMES));
     assertEquals(PARTITIONS, paste("logdiff export", "").lines().distinct().count());
     assertEquals(NAMES, paste("cp -a", "ls copy.*").lines().collect(Collectors.toSet()));
+  }
+
+  @Test
+  void thePastedBatchesHaveEachPartitionOnce() throws Exception {
+    paste(">without-2.json", "");
+    paste(">with-2.json", "");
+    List<String> rebuilt = new ArrayList<>();
+    for (int batch = 1; batch <= 3; batch++) {
+      String held =
+          paste(
+              ">with-2.json",
+              String.join(
+                  "\n",
+                  "BATCH=" + batch,
+                  line(">batch-without-2.json"),
+                  line(">batch-with-2.json"),
+                  line("kafka-log-dirs.sh") + " || true"));
+      List<String> numbers = numbersIn("batch-without-2.json");
+      assertEquals(batch < 3 ? 10 : 2, numbers.size());
+      assertEquals(numbers, numbersIn("batch-with-2.json"));
+      assertEquals(numbers.contains("17") ? "\"foo-17\"\n" : "", held);
+      rebuilt.addAll(numbers);
+    }
+    assertEquals(PARTITIONS, Set.copyOf(rebuilt).size());
+    assertFalse(plan.contains("--reassignment-json-file without-2.json"), plan);
+  }
+
+  private static String line(String words) {
+    return plan.replace("\\\n", "")
+        .lines()
+        .filter(line -> line.contains(words))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static List<String> numbersIn(String file) throws IOException {
+    return new ObjectMapper()
+        .readTree(results.resolve(file).toFile())
+        .findValuesAsText("partition");
   }
 
   @Test

@@ -63,12 +63,19 @@ public final class Action {
     return new Action(type, phase, broker, targets, toStart, notToStart);
   }
 
-  /** The brokers that a move of the leadership starts first. */
+  /** The same action for some of its targets. */
+  Action only(List<Target> some) {
+    return new Action(type, phase, broker, some, started, leftStopped);
+  }
+
+  /** The brokers that a move of the leadership or a reassignment starts first. */
   public List<Broker> started() {
     return started;
   }
 
-  /** The brokers that a move of the leadership leaves stopped for a later step. */
+  /**
+   * The brokers that a move of the leadership or a reassignment leaves stopped for a later step.
+   */
   public List<Broker> leftStopped() {
     return leftStopped;
   }

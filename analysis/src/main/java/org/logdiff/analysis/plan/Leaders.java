@@ -82,6 +82,14 @@ public record Leaders(Assessment assessment) {
         : candidates().stream().map(AssessedReplica::broker).filter(placement::isOutOfIsr).toList();
   }
 
+  /** The brokers that may be stopped while a compared partition has a leader, given or not. */
+  List<Broker> outOfIsr() {
+    Placement placement = assessment.placement();
+    return assessment.isCompared() && placement.leader() >= 0
+        ? placement.outOfIsr().keySet().stream().map(this::broker).toList()
+        : List.of();
+  }
+
   private Broker broker(Integer node) {
     return assessment.replicas().stream()
         .map(AssessedReplica::broker)

@@ -41,12 +41,15 @@ final class Operations {
       case KEEP_STOPPED ->
           action.isForQuorum() ? List.of(KEEP_STOPPED.of(Nodes.ALL)) : own(KEEP_STOPPED);
       case START_IN_ORDER -> startInOrder();
-      case MOVE_LEADERSHIP ->
-          action.started().isEmpty()
-              ? List.of()
-              : List.of(START_WHEN_SAFE.of(Nodes.of(action.started())));
+      case MOVE_LEADERSHIP -> startFirst();
       case CATCH_UP -> own(SIMULATE_START, START, WAIT_UNTIL_IN_ISR);
-      case REBUILD_BY_REASSIGNMENT -> own(WAIT_UNTIL_DIRECTORY_DROPPED, WAIT_UNTIL_IN_ISR);
+      case REBUILD_BY_REASSIGNMENT ->
+          action.leftStopped().isEmpty()
+              ? Stream.concat(
+                      startFirst().stream(),
+                      own(WAIT_UNTIL_DIRECTORY_DROPPED, WAIT_UNTIL_IN_ISR).stream())
+                  .toList()
+              : List.of();
       case REBUILD_ON_DISK ->
           own(STOP, SIMULATE_START, WAIT_UNTIL_OUT_OF_ISR_AND_ELR, START, WAIT_UNTIL_IN_ISR);
       case START_BROKER -> own(SIMULATE_START, START, WAIT_UNTIL_IN_ISR);
@@ -73,6 +76,12 @@ final class Operations {
           own(action.phase() == Phase.KEEP_STOPPED ? KEEP_STOPPED : SIMULATE_START);
       default -> stopIfRequired();
     };
+  }
+
+  private List<Operation> startFirst() {
+    return action.started().isEmpty()
+        ? List.of()
+        : List.of(START_WHEN_SAFE.of(Nodes.of(action.started())));
   }
 
   private List<Operation> stopIfRequired() {

@@ -165,7 +165,11 @@ public final class Planner {
       addAs(ways, byReassignment, WRITE_TOMBSTONES, Planner::isRepairedByTombstones);
     }
     addAs(ways, byReassignment, FileAction.SALVAGE, Planner::mayBeTheOnlyReplica);
-    return new Plan.Step(ways.subList(0, 1), ways.subList(1, ways.size()));
+    return new Plan.Step(
+        ways.get(0) == byReassignment
+            ? new AbsentBrokers(actions, starts).split(byReassignment)
+            : ways.subList(0, 1),
+        ways.subList(1, ways.size()));
   }
 
   private static void addAs(

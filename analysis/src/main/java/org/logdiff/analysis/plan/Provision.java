@@ -209,12 +209,13 @@ public enum Provision {
               .negate()
               .and(
                   partition(
-                      each ->
-                          each.replicas().stream()
-                              .anyMatch(
-                                  replica ->
-                                      each.isStopped(replica)
-                                          || action.leftStopped().contains(replica.broker()))));
+                          each ->
+                              each.replicas().stream()
+                                  .anyMatch(
+                                      replica ->
+                                          each.isStopped(replica)
+                                              || action.leftStopped().contains(replica.broker())))
+                      .or(target -> !action.started().containsAll(target.leaders().outOfIsr())));
       case MOVE_AFTER_REPAIR ->
           target ->
               electsOnly(target, action.leftStopped())

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.CompactionPause;
+import org.logdiff.analysis.plan.RebuildBatches;
 import org.logdiff.format.TopicPartition;
 
 /** Command lines for the tools of Kafka 3.x and 4.x. */
@@ -198,11 +199,40 @@ public final class KafkaTools {
         .and("--election-type preferred", "--path-to-json-file " + file);
   }
 
+  /** Copies the batch with the number in BATCH from one file of replica lists into another. */
+  Command writeBatch(String file, String batchFile) {
+    return Command.of(
+            "echo",
+            "'{\"version\":1,\"partitions\":['",
+            "\"$(" + entriesOf(file),
+            "| LC_ALL=C sort")
+        .and(
+            "| awk -v n=\"${BATCH:?}\" 'int((NR - 1) / "
+                + RebuildBatches.PARTITIONS
+                + ") + 1 == n'")
+        .and("| paste -sd, -)\"", "']}' >" + batchFile);
+  }
+
+  private static String entriesOf(String file) {
+    return "grep -o '{\"topic[^}]*}' " + file;
+  }
+
+  private Command logDirs(int nodeId) {
+    return tool("kafka-log-dirs").and("--describe", "--broker-list " + nodeId);
+  }
+
+  /** Prints those partitions in a file of replica lists of which a broker has a directory. */
+  Command listDirectories(int nodeId, String file) {
+    return logDirs(nodeId)
+        .and(
+            "| grep -oF \"$(" + entriesOf(file),
+            "| sed -E 's/.*:(\".*)\",\"partition\":([0-9]+).*/\\1-\\2\"/')\"");
+  }
+
   /** Prints those of the partitions of which a broker has a directory. */
   Command listDirectories(int nodeId, Collection<TopicPartition> partitions) {
     List<String> names = partitions.stream().map(Object::toString).toList();
-    return tool("kafka-log-dirs")
-        .and("--describe", "--broker-list " + nodeId)
+    return logDirs(nodeId)
         .andListing(
             List.of("| grep -oE", Shell.quoted("\"(" + pattern(names) + ")\"")),
             List.of(names),

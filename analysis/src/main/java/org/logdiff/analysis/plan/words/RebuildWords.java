@@ -35,12 +35,14 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
+import org.logdiff.analysis.plan.RebuildBatches;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.format.TopicPartition;
@@ -49,6 +51,7 @@ import org.logdiff.format.TopicPartition;
 record RebuildWords(Subject subject) {
   private static final KafkaTools TOOLS = KafkaTools.WITH_VARIABLES;
   private static final String AFTER_ANSWER = "After the answer, ";
+  private static final String BATCH = "batch-";
 
   Advice moveLeadership() {
     List<String> wrong = Subject.names(subject.brokers(target -> target.assessment().wrong()));
@@ -121,6 +124,17 @@ record RebuildWords(Subject subject) {
     if (moved.isEmpty()) {
       return advice.build();
     }
+    // One stopped broker would fail the move of all partitions in its file.
+    List<Target> blocked = subject.targets(Provision.LIST_MAY_HAVE_STOPPED_BROKER);
+    List<Target> movable = moved.stream().filter(each -> !blocked.contains(each)).toList();
+    List<Command> apart =
+        movable.isEmpty()
+            ? List.of()
+            : reassign(
+                blocked,
+                "other-" + file,
+                target -> target.leaders().order(),
+                TOOLS.electPreferred("other-" + file));
     return advice
         .say(
             subject.checks(
@@ -134,12 +148,20 @@ record RebuildWords(Subject subject) {
         .say(
             "Make that broker the preferred leader, and elect it. No data is copied. Do it before any other replica catches up, which would copy the leader's faults."
                 + byHand("it first"),
-            reassign(moved, file, target -> target.leaders().order(), TOOLS.electPreferred(file)))
+            reassign(
+                movable.isEmpty() ? moved : movable,
+                file,
+                target -> target.leaders().order(),
+                TOOLS.electPreferred(file)))
         .sayIf(
             subject.has(Provision.LIST_MAY_HAVE_STOPPED_BROKER),
             "The tool answers \"Unknown broker id\" if a list has a stopped broker, as that of "
                 + subject.partitions(Provision.LIST_MAY_HAVE_STOPPED_BROKER)
-                + " may. Leave such a partition out. If a wrong replica leads it, a clean restart of that broker hands the leadership to another member of the ISR.")
+                + " may. Leave such a partition out. If a wrong replica leads it, a clean restart of that broker hands the leadership to another member of the ISR."
+                + (apart.isEmpty()
+                    ? ""
+                    : " These commands are for those partitions, once their brokers run."),
+            apart.toArray(Command[]::new))
         .say(
             "Keep the earlier assignment that kafka-reassign-partitions.sh prints. If the repair takes a second plan, that plan may not know it: then execute the earlier assignment yourself at the end, and elect the preferred leaders.")
         .risk(
@@ -207,14 +229,29 @@ record RebuildWords(Subject subject) {
   Advice byReassignment() {
     Integer node = subject.action().broker().nodeId();
     String id = node == null ? "broker" : node.toString();
+    String without = "without-" + id + ".json";
+    String with = "with-" + id + ".json";
+    List<Command> takeOut = reassign(without, target -> target.leaders().orderWithout(node));
+    List<Command> addAgain = reassign(with, target -> target.leaders().order());
+    int batches = RebuildBatches.of(subject.action()).size();
+    AdviceBuilder advice = afterAbsentBrokers();
+    if (!subject.action().leftStopped().isEmpty()) {
+      return advice.build();
+    }
+    if (batches > 1) {
+      advice
+          .say("Write the replica lists of all partitions.", takeOut.get(0), addAgain.get(0))
+          .say(
+              "Do the rest of this step %d times, for up to %d partitions each time. Set BATCH=1 first, and go on to the next number only when the broker is back in all ISRs. Write the lists of the batch."
+                  .formatted(batches, RebuildBatches.PARTITIONS),
+              TOOLS.writeBatch(without, BATCH + without),
+              TOOLS.writeBatch(with, BATCH + with));
+      takeOut = List.of(TOOLS.reassign(BATCH + without));
+      addAgain = List.of(TOOLS.reassign(BATCH + with));
+    }
     List<TopicPartition> partitions =
         subject.targets().stream().flatMap(Subject::topicPartition).toList();
-    return new AdviceBuilder(
-            title()
-                + ": reassign "
-                + subject.one("it", "them")
-                + " away from that broker, and back"
-                + subject.reservation())
+    return advice
         .say(
             subject.checks(
                 Precondition.KEYS_DECIDED,
@@ -230,16 +267,19 @@ record RebuildWords(Subject subject) {
             describe())
         .say(
             "Take " + subject.broker() + " out of the replicas." + byHand("all but its id"),
-            reassign("without-" + id + ".json", target -> target.leaders().orderWithout(node)))
+            takeOut)
         .say(
             subject.checks(DIRECTORY_DROPPED)
                 + " Otherwise it keeps its old log."
                 + (node == null ? "" : " Wait until this prints nothing."),
-            node == null ? List.of() : List.of(TOOLS.listDirectories(node, partitions)))
+            node == null
+                ? List.of()
+                : List.of(
+                    batches > 1
+                        ? TOOLS.listDirectories(node, BATCH + without)
+                        : TOOLS.listDirectories(node, partitions)))
         .asking(WAIT_UNTIL_DIRECTORY_DROPPED)
-        .say(
-            "Add it again." + bytes() + byHand("its id last"),
-            reassign("with-" + id + ".json", target -> target.leaders().order()))
+        .say("Add it again." + bytes() + byHand("its id last"), addAgain)
         .say("Wait until it is back in the ISR.", describe())
         .asking(WAIT_UNTIL_IN_ISR)
         .say(
@@ -247,6 +287,48 @@ record RebuildWords(Subject subject) {
         .risk(
             "Meanwhile there is one replica fewer. The broker deletes its old log, and copies all that the leader has, faults too."
                 + ifStatementIsFalse());
+  }
+
+  /** The title of a rebuild by reassignment, and what to do first about brokers that are away. */
+  private AdviceBuilder afterAbsentBrokers() {
+    List<Broker> started = subject.action().started();
+    List<Broker> held = subject.action().leftStopped();
+    List<Broker> absent =
+        subject.alike().stream()
+            .flatMap(each -> Stream.concat(each.started().stream(), each.leftStopped().stream()))
+            .distinct()
+            .toList();
+    String first =
+        absent.isEmpty()
+            ? ""
+            : (started.isEmpty() && held.isEmpty() ? "; some wait until " : ", once ")
+                + Subject.together(absent)
+                + (absent.size() == 1 ? " is" : " are")
+                + " started";
+    AdviceBuilder advice =
+        new AdviceBuilder(
+            title()
+                + ": reassign "
+                + subject.one("it", "them")
+                + " away from that broker, and back"
+                + first
+                + subject.reservation());
+    String reason = "kafka-reassign-partitions.sh refuses a replica list with a stopped broker. ";
+    if (!started.isEmpty()) {
+      advice
+          .say(
+              reason
+                  + "So first bring "
+                  + Subject.together(started)
+                  + " back into the ISR, while a correct replica leads. Check a stopped broker with logdiff start, and start it if that is safe. If a broker is gone for good, put another broker's id in its place in the lists below.")
+          .asking(START_WHEN_SAFE);
+    }
+    return advice.sayIf(
+        !held.isEmpty(),
+        reason
+            + "This plan does not start "
+            + Subject.together(held)
+            + " yet, so go on with the next step. The next comparison plans this rebuild again.");
   }
 
   Advice onDisk() {

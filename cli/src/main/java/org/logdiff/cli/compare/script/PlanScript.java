@@ -28,6 +28,7 @@ import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
+import org.logdiff.analysis.plan.RebuildBatches;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.cli.output.json.RunJson;
@@ -120,6 +121,18 @@ public final class PlanScript {
             .toList());
     script.table(
         "repaired_partitions", steps.repaired.stream().map(PlanScript::partition).toList());
+    Postponable postponable = new Postponable(plan);
+    script.table(
+        "waiting_partitions",
+        postponable.waitingForAnswer().stream().map(PlanScript::partition).toList());
+    script.table(
+        "partitions_needing_all_brokers",
+        postponable.needingAllBrokers().stream()
+            .filter(steps.partitions::contains)
+            .map(PlanScript::partition)
+            .toList());
+    script.line("STARTED_BROKERS=" + list(postponable.startedBrokers()));
+    script.line("BATCH_PARTITIONS=${BATCH_PARTITIONS:-" + RebuildBatches.PARTITIONS + "}");
     script.table("rights", steps.rights.rows());
     script.table("other_ways", OtherWays.of(plan).stream().map(script::printable).toList());
     plan.assessments().stream()
@@ -135,6 +148,7 @@ public final class PlanScript {
         "state.sh",
         "settings.sh",
         "replicas.sh",
+        "postponed.sh",
         "values.sh",
         "plan.sh");
     return steps.keys;
@@ -167,19 +181,10 @@ public final class PlanScript {
               .flatMap(action -> targetsOfTopics(action).stream())
               .toList();
       boolean isPauseDue = !paused.isEmpty();
-      boolean endsWithQuestion =
-          plan.actions().stream().anyMatch(action -> action.phase() == Phase.QUESTION);
+      // The round that follows the answer compares these, and only then undoes their changes.
+      repaired.addAll(new Postponable(plan).waitingForAnswer());
+      partitions.addAll(repaired);
       for (Action action : plan.actions()) {
-        if (endsWithQuestion && action.type() instanceof ClusterAction) {
-          // The round that follows the answer compares them all, and only then undoes the changes.
-          for (Target target : targetsOfTopics(action)) {
-            partitions.add(target.assessment());
-            repaired.add(target.assessment());
-          }
-          if (action.phase() == Phase.FINISH) {
-            continue;
-          }
-        }
         if (isPauseDue && isDuringPause(action)) {
           isPauseDue = false;
           add(
@@ -283,7 +288,7 @@ public final class PlanScript {
   }
 
   /** Those that are partitions of a topic, which Kafka's tools can be asked about. */
-  private static List<Target> targetsOfTopics(Action action) {
+  static List<Target> targetsOfTopics(Action action) {
     return action.targets().stream()
         .filter(target -> ScriptText.isOfTopic(target.assessment()))
         .filter(target -> !target.assessment().isMetadataLog())

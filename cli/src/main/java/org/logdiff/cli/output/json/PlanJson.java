@@ -14,6 +14,7 @@ import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.RebuildBatches;
 import org.logdiff.analysis.plan.Relief;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.Advice;
@@ -98,7 +99,10 @@ public record PlanJson(
       @JsonInclude(JsonInclude.Include.NON_NULL) Long bytesToCopy,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OperationJson> operations) {
     static List<ActionJson> of(List<Action> actions, KeyDisclosure keys) {
-      return actions.stream().map(action -> of(action, keys)).toList();
+      return actions.stream()
+          .flatMap(action -> RebuildBatches.of(action).stream())
+          .map(action -> of(action, keys))
+          .toList();
     }
 
     private static ActionJson of(Action action, KeyDisclosure keys) {

@@ -16,7 +16,7 @@ for_next_round() {
   leave_out 'this step. Do it, and compare again for a new script.'
 }
 
-# The last step of a plan that waits for an answer. Nothing is undone before the next round.
+# The last step of a plan that waits for an answer. Its partitions stay as they are until the next round.
 ask_question() {
   remark
   stop 'the rest of the repair depends on the answer. Run the command above for the next round, and add --plan-script FILE if it lacks that option.'
@@ -118,7 +118,8 @@ compare() {
 check_compared() {
   local status=2 next=${0%.sh}.next.sh
   [ ! -e "$work/compared" ] || return 0
-  { repaired_partitions && among "$work/topics" "$state/repairing"; } | sort -u >"$work/repaired"
+  { repaired_partitions && among "$work/topics" "$state/repairing"; } | sort -u |
+    of_finished_partitions - >"$work/repaired"
   if "$acts" && [ -s "$work/repaired" ]; then
     describe
     check_all_in_sync "$work/repaired"
@@ -157,7 +158,7 @@ resume_compaction() {
 restore_preferred_leaders() {
   check_compared
   if "$acts"; then
-    cp "$work/topics" "$work/visible"
+    among "$work/topics" "$state/order" | of_finished_partitions - >"$work/visible"
     restore_order "$work/visible"
   else
     say 'It would give the replicas their earlier order, and elect the preferred leaders.'
@@ -168,7 +169,8 @@ restore_preferred_leaders() {
 resume_reconciliation() {
   check_compared
   if "$acts" && grep -q ' - -$' "$state/resources"; then remark; fi # they were annotated by hand
-  if "$acts"; then undo_changes "$work/topics"; fi
+  of_finished_topics "$work/topics" >"$work/finished"
+  if "$acts"; then undo_changes "$work/finished"; fi
 }
 
 # undo_changes TOPICS: undoes what any round has changed in these topics.
@@ -177,7 +179,8 @@ undo_changes() {
   cp "$1" "$work/undone"
   : >"$work/must-be-paused"
   remove_throttle
-  restore_order "$work/undone"
+  among "$work/undone" "$state/order" >"$work/moved"
+  restore_order "$work/moved"
   among "$work/undone" "$state/paused" >"$work/resumed"
   resume_topics "$work/resumed"
   resume_resources "$work/undone"
@@ -187,6 +190,11 @@ undo_changes() {
 
 # The steps of this plan undo its own changes. Those of earlier rounds are undone here.
 finish_rounds() {
+  [ ! -s "$work/postponed" ] || return 0
+  if [ -s "$work/waiting" ]; then
+    : >"$work/waiting"
+    rm -f "$work/compared"
+  fi
   if has_changes; then
     say
     say 'Undoing the changes of earlier rounds.'
@@ -211,6 +219,10 @@ step() {
     return
   elif is_repeated "$1" && is_done compared; then
     say 'No longer needed.'
+    return
+  elif ! leave_out_postponed "$1"; then
+    say "Left out, because the repair of $(names "$work/postponed") has to wait."
+    left_out=1
     return
   elif [ -z "$BOOTSTRAP_SERVER" ]; then
     remark
@@ -240,6 +252,7 @@ step() {
 is_repeated() { [[ $1 =~ ^(move_leadership|pause_compaction|pause_reconciliation|save_disputed_values)$ ]]; }
 
 finish() {
+  [ -z "$postponement" ] || say "Left out: $postponement" >&2
   if "$is_locked"; then
     show_changes >&2
     rm -f "$state/lock"
@@ -276,6 +289,10 @@ read_arguments() {
     esac
     shift
   done
+  if ! [[ $BATCH_PARTITIONS =~ ^[1-9][0-9]{0,8}$ ]]; then
+    say "BATCH_PARTITIONS must be a positive number, but is $BATCH_PARTITIONS." >&2
+    exit 2
+  fi
   BOOTSTRAP_SERVER=${given[0]:-${BOOTSTRAP_SERVER:-}}
   COMMAND_CONFIG=${given[1]:-${COMMAND_CONFIG:-}}
   if ! "$HAS_STEPS" && { [ -z "$BOOTSTRAP_SERVER" ] || [ ! -d "${STATE_DIR:-$(state_root)}" ]; }; then
@@ -296,12 +313,13 @@ restore() {
 
 main() {
   read_arguments "$@"
-  is_locked=false
+  is_locked=false postponement=
   begin
   trap finish EXIT
   state=$work/state
   mkdir "$state"
-  touch "$state/done" "$state/values" "$work/must-be-paused"
+  touch "$state/done" "$state/values" "$work/must-be-paused" "$work/postponed"
+  waiting_partitions >"$work/waiting"
   if [ -n "$BOOTSTRAP_SERVER" ]; then
     connect
     open_state
@@ -322,6 +340,7 @@ main() {
     check_rights
     check_throttle
   fi
+  [ -z "$BOOTSTRAP_SERVER" ] || postpone_for_stopped_brokers
   steps
   [ -z "$BOOTSTRAP_SERVER" ] || finish_rounds
   say

@@ -150,19 +150,30 @@ lead_from() {
 
 # Rows: TOPIC PARTITION CANDIDATES WRONG NEEDS_ALL_IN_ISR. Leaders change, so each run does it anew.
 move_leadership() {
+  local topic partition leader candidates
   look "$work/rows"
-  awk '$5 == "true"' "$work/rows" >"$work/doubtful"
+  find_stopped "$work/rows"
+  except "$work/stopped" "$work/rows" >"$work/movable"
+  # A replica that a later step starts would copy the faults of a wrong leader.
+  partitions_needing_all_brokers >"$work/needing"
+  except "$work/movable" "$work/rows" | except "$work/needing" - | except "$work/waiting" - >"$work/starting"
+  with_present "$work/starting"
+  [ ! -s "$work/stopped" ] || explain_stopped
+  while read -r topic partition leader _ _ _ _ _ candidates _; do
+    has "$candidates" "$leader" ||
+      stop "the leader of $topic-$partition is $leader, and none of the brokers $candidates that are to lead. Run this again when one of them leads."
+  done <"$work/present"
+  awk '$5 == "true"' "$work/movable" >"$work/doubtful"
   check_all_in_sync "$work/doubtful"
-  lead_from "$work/rows"
+  [ ! -s "$work/movable" ] || lead_from "$work/movable"
 }
 
-# restore_order TOPICS: gives the replicas of these topics the order that they had before round one.
+# restore_order FILE, with rows of $state/order: gives the replicas the order that they had before round one.
 restore_order() {
   local topic partition leader replicas earlier
-  among "$1" "$state/order" >"$work/earlier"
-  [ -s "$work/earlier" ] || return 0
+  [ -s "$1" ] || return 0
   describe
-  check_all_in_sync "$work/earlier"
+  check_all_in_sync "$1"
   while read -r topic partition leader replicas _ _ _ _ earlier; do
     if [ "$(sorted "$replicas")" != "$(sorted "$earlier")" ]; then
       say "$topic-$partition has moved from $earlier to $replicas meanwhile, and stays so." >&2
@@ -171,7 +182,7 @@ restore_order() {
     fi
   done <"$work/present" >"$work/orders"
   [ ! -s "$work/orders" ] || reorder "$work/orders"
-  forget order "$1"
+  keep order except "$1" "$state/order"
 }
 
 # list_directories BROKER FILE: writes into $work/held those rows whose partition the broker has. It
@@ -259,7 +270,7 @@ add_broker_again() {
   elif [ -n "$of_step" ]; then
     await "broker $broker is in the ISR" is_in_sync "$broker" "$work/rebuilt"
   fi
-  [ -z "$of_step" ] || say "$of_step" >>"$state/done"
+  [ -z "$of_step" ] || cut -d ' ' -f 7- "$state/rebuild" >>"$state/done"
   rm -f "$state/rebuild" "$state/dropped"
   remove_throttle
 }
@@ -273,11 +284,27 @@ check_unchanged() {
 }
 
 # rebuild_by_reassignment BROKER. Rows: TOPIC PARTITION SOURCES REPLICAS_IN_THE_EVIDENCE.
+# A partition has a replica fewer meanwhile, so a batch begins only when the one before is in the ISR.
 rebuild_by_reassignment() {
-  local broker=$1 topic partition leader replicas isr min_isr is_moving sources earlier
+  local total first
   check_copies_saved
+  awk -v step="$PLAN_ID $step" -v broker="$1" \
+    'FILENAME == ARGV[1] { done[$0]; next } !((step " " $1 " " $2 " " broker) in done)' \
+    "$state/done" "$work/rows" >"$work/unbuilt"
+  total=$(awk 'END { print NR }' "$work/unbuilt")
+  for ((first = 1; first <= total; first += BATCH_PARTITIONS)); do
+    ((total <= BATCH_PARTITIONS)) ||
+      say "Batch $(((first - 1) / BATCH_PARTITIONS + 1)) of $(((total - 1) / BATCH_PARTITIONS + 1)):"
+    sed -n "$first,$((first + BATCH_PARTITIONS - 1))p" "$work/unbuilt" >"$work/batch"
+    rebuild_batch "$1"
+  done
+}
+
+# rebuild_batch BROKER, for the rows in $work/batch.
+rebuild_batch() {
+  local broker=$1 topic partition leader replicas isr min_isr is_moving sources earlier
   check_values_saved
-  look "$work/rows"
+  look "$work/batch"
   check_pause_holds
   : >"$work/fewer"
   : >"$work/record"
@@ -305,16 +332,17 @@ rebuild_by_reassignment() {
   remember_repair
   throttle_replicas "$broker" "$work/record"
   throttle_broker "$broker"
-  if [ -n "$throttle" ]; then check_unchanged "$work/rows"; fi
+  if [ -n "$throttle" ]; then check_unchanged "$work/batch"; fi
   rm -f "$state/dropped"
   keep rebuild awk -v step="$PLAN_ID $step" 'FILENAME == ARGV[1] { id[$1] = $2; next }
-    { print $1, $2, id[$1], $3, $4, $5, step }' "$work/topics" "$work/record"
+    { print $1, $2, id[$1], $3, $4, $5, step, $1, $2, $3 }' "$work/topics" "$work/record"
   if [ -s "$work/fewer" ]; then
     reassign "$work/fewer"
     await "broker $broker is no replica" is_assigned "$work/fewer"
   fi
   add_broker_again
-  is_done "$step" || stop "broker $broker was a replica again too early. Run this again."
+  read -r topic partition _ <"$work/batch"
+  is_done "$step $topic $partition $broker" || stop "broker $broker was a replica again too early. Run this again."
 }
 
 # A broker that is in the ISR or the ELR can be elected with its empty log (KIP-966).

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154,SC2034,SC2016
 # ---- The state directory. All scripts for one cluster share it, so that the last round of a repair
 # can undo what the first has changed:
-#   done       PLAN_ID STEP, for each step that is done
+#   done       PLAN_ID STEP, for each step that is done, or a partition that is rebuilt or postponed
 #   topics     TOPIC TOPIC_ID, for the topics in the files below
 #   repairing  TOPIC PARTITION, which must be consistent before anything is undone
 #   order      TOPIC PARTITION REPLICAS, as they were before the leadership was first moved

@@ -46,6 +46,9 @@ final class ModelCluster {
   final Map<String, Topic> topics = new TreeMap<>();
   final Map<String, String> brokerSettings = new TreeMap<>();
 
+  /** A test takes these brokers out of the ISRs itself. */
+  final Set<Integer> stopped = new HashSet<>();
+
   /** As in "Alter -" and "Read foo". */
   final Set<String> denied = new HashSet<>();
 
@@ -228,6 +231,13 @@ final class ModelCluster {
     if (words.contains("--list")) {
       return denied.contains("Describe -") ? DENIED : Answer.of("");
     }
+    for (JsonNode each : partitionsIn(after(words, "--reassignment-json-file"))) {
+      for (JsonNode id : each.get("replicas")) {
+        if (stopped.contains(id.asInt())) {
+          return Answer.failed("Unknown broker id " + id);
+        }
+      }
+    }
     List<String> lists = new ArrayList<>();
     for (JsonNode each : partitionsIn(after(words, "--reassignment-json-file"))) {
       Topic topic = topics.get(each.get("topic").asText());
@@ -253,6 +263,9 @@ final class ModelCluster {
   }
 
   private Answer logDirs(int broker) {
+    if (stopped.contains(broker)) {
+      return Answer.failed("ERROR: The given brokers do not exist from --broker-list: " + broker);
+    }
     return Answer.of(
         "{\"brokers\":[{\"broker\":%d,\"logDirs\":[{\"partitions\":[%s],\"error\":null,\"logDir\":\"d\"}]}]}\n"
             .formatted(

@@ -193,7 +193,7 @@ class PlanScriptTest {
   }
 
   @Test
-  void aQuestionEndsTheRoundWithCompactionPaused() throws Exception {
+  void aQuestionLeavesOnlyItsOwnTopicsPaused() throws Exception {
     ModelCluster.Topic bar = cluster.topic("bar");
     String before = cluster.state();
     Finding lost = Reports.lostTombstone().with(List.of());
@@ -225,7 +225,9 @@ class PlanScriptTest {
         .run("first", "", "--execute", SERVER)
         .ends(1, "depends on the answer", "Which brokers were down");
     assertTrue(bar.settings.containsKey(MIN_LAG));
-    assertTrue(cluster.calls.stream().noneMatch(call -> call.startsWith("logdiff compare")));
+    assertFalse(foo.settings.containsKey(MIN_LAG));
+    assertEquals(List.of(2, 1, 3), foo.replicas);
+    assertTrue(cluster.calls.stream().noneMatch(call -> call.matches("logdiff compare.*bar-0.*")));
 
     write("second", Comparison.resultOf(Reports.of(lostTombstone("bar"))).plan());
     tools.run("second", "", "--execute", SERVER).ends(0, "is carried out");

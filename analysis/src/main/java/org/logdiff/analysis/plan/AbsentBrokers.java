@@ -1,0 +1,54 @@
+package org.logdiff.analysis.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.logdiff.analysis.assess.Broker;
+
+/**
+ * The brokers of a replica list that may still be stopped when another broker is rebuilt. For one
+ * such broker, {@code ReassignPartitionsCommand.verifyBrokerIds} (Kafka 4.4.0) refuses the whole
+ * reassignment.
+ */
+record AbsentBrokers(List<Action> actions, FirstStarts starts) {
+  /**
+   * Splits a rebuild by reassignment. First come the partitions whose brokers run, then those whose
+   * brokers can be started, and last those with a broker that must stay stopped for now.
+   */
+  List<Action> split(Action rebuild) {
+    Map<Integer, List<Target>> parts = new TreeMap<>();
+    for (Target target : rebuild.targets()) {
+      List<Broker> absent = absentIn(List.of(target));
+      int place = absent.isEmpty() ? 0 : absent.stream().anyMatch(starts::staysStopped) ? 2 : 1;
+      parts.computeIfAbsent(place, any -> new ArrayList<>()).add(target);
+    }
+    return parts.values().stream().map(targets -> part(rebuild, targets)).toList();
+  }
+
+  private Action part(Action rebuild, List<Target> targets) {
+    List<Broker> absent = absentIn(targets);
+    List<Broker> held = absent.stream().filter(starts::staysStopped).toList();
+    return rebuild.only(targets).after(held.isEmpty() ? absent : List.of(), held);
+  }
+
+  private List<Broker> absentIn(List<Target> targets) {
+    return targets.stream()
+        .flatMap(target -> target.leaders().outOfIsr().stream())
+        .filter(broker -> !isBackBeforeRebuild(broker))
+        .distinct()
+        .toList();
+  }
+
+  /** Stopped brokers are rebuilt before running ones. */
+  private boolean isBackBeforeRebuild(Broker broker) {
+    return starts.started().stream().anyMatch(broker::isSame)
+        || actions.stream()
+            .filter(action -> action.broker() != null && broker.isSame(action.broker()))
+            .anyMatch(
+                action ->
+                    action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT
+                        || (action.type() == ClusterAction.CATCH_UP
+                            && !starts.staysStopped(broker)));
+  }
+}

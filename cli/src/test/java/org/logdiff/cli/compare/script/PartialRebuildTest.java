@@ -1,0 +1,175 @@
+package org.logdiff.cli.compare.script;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.Operation;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.words.Command;
+import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.Reports;
+import org.logdiff.cli.output.json.PlanJson;
+import org.logdiff.samples.Effort;
+
+/** Broker 2 is rebuilt in parts: in batches, and without the partitions of a stopped broker. */
+class PartialRebuildTest {
+  @TempDir Path directory;
+  private final ModelCluster cluster = new ModelCluster();
+  private StandIns tools;
+
+  @Test
+  void theJsonHasOneActionForEachBatch() {
+    Plan plan = plan(IntStream.range(0, 11).mapToObj(i -> "t" + i).toArray(String[]::new));
+    JsonNode actions = new ObjectMapper().valueToTree(PlanJson.of(plan)).at("/steps/2/actions");
+
+    assertEquals(
+        List.of(10, 1), actions.findValues("targets").stream().map(JsonNode::size).toList());
+    assertFalse(actions.toString().contains("BATCH"));
+  }
+
+  @Test
+  void thePlanStartsAStoppedBrokerBeforeAListNamesIt() {
+    stopBroker4In("bar");
+    Plan plan = plan("bar", "foo");
+    List<Action> parts = plan.steps().get(2).actions();
+
+    assertEquals(
+        "[rebuild-by-reassignment kafka2 [foo-0], rebuild-by-reassignment kafka2 [bar-0]]",
+        parts.toString());
+    assertEquals(Operation.Type.START_WHEN_SAFE, parts.get(1).operations().get(0).type());
+    assertTrue(PlanWords.of(parts.get(1)).title().endsWith("once broker 4 is started"));
+    assertEquals(
+        List.of(false, true),
+        PlanWords.of(plan.actions().get(0)).instructions().stream()
+            .flatMap(each -> each.commands().stream())
+            .map(Command::text)
+            .filter(text -> text.startsWith("echo"))
+            .map(text -> text.contains("bar"))
+            .toList());
+  }
+
+  @Test
+  @Tag(Effort.SLOW)
+  void anInterruptedScriptGoesOnWithTheNextBatch() throws Exception {
+    write(plan("a", "b", "c"));
+    String before = cluster.state();
+    tools.environment.put("BATCH_PARTITIONS", "0");
+    execute().ends(2, "must be a positive number");
+    tools.environment.put("BATCH_PARTITIONS", "2");
+    cluster.events.put(7, () -> cluster.topic("b").isr.remove(2));
+    execute().ends(1, "Batch 1 of 2", "until broker 2 is in the ISR").never("Batch 2");
+
+    cluster.topic("b").isr.add(2);
+    execute().ends(0, "is carried out");
+    assertEquals(
+        List.of(
+            "reassign 1,3 1,3",
+            "reassign 1,3,2 1,3,2",
+            "reassign 1,3",
+            "reassign 1,3,2",
+            "configure a"),
+        cluster.changes.subList(5, 10));
+    assertEquals(before, cluster.state());
+  }
+
+  @Test
+  @Tag(Effort.SLOW)
+  void theScriptFinishesThePartitionsWithoutTheStoppedBroker() throws Exception {
+    stopBroker4In("bar");
+    write(plan("bar", "foo"));
+    execute()
+        .ends(1, "broker 4", "Left out: the repair of bar-0", "the logs grow: bar.")
+        .never("still moved")
+        .never("is carried out");
+    assertTrue(cluster.changes.contains("reassign 1,3"));
+
+    // The backup of this plan lacks bar-0.
+    startBroker4In("bar");
+    cluster.changes.clear();
+    execute().ends(1, "compare again with --plan-script");
+    assertEquals(List.of(), cluster.changes);
+
+    write(plan("bar"));
+    execute().ends(0, "is carried out").never("still");
+  }
+
+  @Test
+  @Tag(Effort.SLOW)
+  void aScriptWhosePartitionsAllWaitCanBeRunAgain() throws Exception {
+    stopBroker4In("bar");
+    write(plan("bar"));
+    execute().ends(1, "start it, and run this script again");
+    assertEquals(List.of("configure bar"), cluster.changes);
+
+    startBroker4In("bar");
+    execute()
+        .ends(0, "Fetching all replicas", "replicas for a moment 1,3,4", "is carried out")
+        .never("still");
+  }
+
+  private void stopBroker4In(String topic) {
+    cluster.topic(topic).replicas = List.of(2, 1, 3, 4);
+    cluster.stopped.add(4);
+  }
+
+  private void startBroker4In(String topic) {
+    cluster.topic(topic).isr.add(4);
+    cluster.stopped.clear();
+  }
+
+  private Plan plan(String... topics) {
+    return Planner.of(
+        Stream.of(topics)
+            .map(this::lostTombstone)
+            .map(PartitionFacts::of)
+            .map(Planner::resultOf)
+            .toList());
+  }
+
+  private PartitionReport lostTombstone(String name) {
+    ModelCluster.Topic topic = cluster.topic(name);
+    PartitionReport report =
+        Compared.of(name, 9, 0, List.of(Reports.lostTombstone().with(List.of())));
+    Placement placement =
+        new Placement(
+            topic.replicas,
+            List.copyOf(topic.isr),
+            List.of(),
+            topic.leader,
+            null,
+            null,
+            Set.of(),
+            Map.of());
+    return report.withBackground(report.background().withPlacement(placement));
+  }
+
+  private void write(Plan plan) throws Exception {
+    tools = tools == null ? new StandIns(directory, cluster) : tools;
+    StringWriter script = new StringWriter();
+    new PlanScript(Compared.TOOL, Compared.RUN).render(plan, script);
+    Files.writeString(tools.file("script"), script.toString());
+  }
+
+  private StandIns.Run execute() throws Exception {
+    return tools.run("script", "", "--execute", StandIns.SERVER);
+  }
+}
