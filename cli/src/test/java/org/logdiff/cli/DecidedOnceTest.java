@@ -53,4 +53,15 @@ class DecidedOnceTest {
         .getField(ControlRecord.Type.class, "ABORT")
         .check(ProgramClasses.ALL);
   }
+
+  @Test
+  void onlyOnePackageOpensArchives() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("..input.unpack")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(".*(ArchiveInputStream|ZipInputStream|ZipFile|TarFile)")
+        .check(ProgramClasses.ALL);
+  }
 }

@@ -2,9 +2,7 @@ package org.logdiff.cli.input.logs;
 
 import java.io.BufferedInputStream;
 import java.io.File;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -25,15 +23,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.apache.commons.compress.archivers.ArchiveEntry;
-import org.apache.commons.compress.archivers.ArchiveInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
-import org.apache.commons.io.input.CloseShieldInputStream;
 import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.file.OutputFile;
-import org.logdiff.cli.input.unpack.Packing;
+import org.logdiff.cli.input.unpack.PackedFiles;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -46,24 +39,25 @@ public final class TextLogFiles {
       Pattern.compile(
           "(.*/)?(\\d{20}[.-][^/]*|[\\w-]+-checkpoint|bootstrap\\.checkpoint|meta\\.properties|partition\\.metadata|quorum-state|\\.lock|\\.kafka_cleanshutdown|\\._[^/]*)");
 
-  private static final int BUFFER_BYTES = 1 << 16;
-  private static final int MOST_LAYERS = 4;
   private static final int FILES_NAMED = 5;
 
   private final BrokerLogs logs = new BrokerLogs(new SpilledLines());
   private final boolean hidesNames;
+  private final Consumer<String> complaints;
   private final List<String> unrecognised = new ArrayList<>();
   private int files;
   private int ofLogDirs;
   private long lines;
 
-  private TextLogFiles(boolean hidesNames) {
+  private TextLogFiles(boolean hidesNames, Consumer<String> complaints) {
+    this.complaints = complaints;
     this.hidesNames = hidesNames;
   }
 
   /**
    * @param hidesNames whether to call the files "log-1", "log-2" and so on
-   * @param complaints is told if nothing at all was recognised
+   * @param complaints is told of each file that was not read to its end, and if nothing at all was
+   *     recognised
    * @throws IOException if a given path cannot be listed
    */
   public static BrokerLogs read(List<Path> paths, boolean hidesNames, Consumer<String> complaints)
@@ -72,7 +66,7 @@ public final class TextLogFiles {
     for (Path path : paths) {
       find(path, found);
     }
-    TextLogFiles reader = new TextLogFiles(hidesNames);
+    TextLogFiles reader = new TextLogFiles(hidesNames, complaints);
     names(found).forEach((name, file) -> reader.readFile(name, file));
     if (!reader.unrecognised.isEmpty()) {
       reader.logs.note(
@@ -147,52 +141,34 @@ public final class TextLogFiles {
   }
 
   private void readFile(String name, Path file) {
-    if (OF_LOG_DIR.matcher(name).matches()) {
-      ofLogDirs++;
-      return;
-    }
-    try (InputStream in = new FileInputStream(file.toFile())) {
-      read(name, String.valueOf(file.getParent()), in, 0);
+    PackedFiles.Reader reader =
+        new PackedFiles.Reader() {
+          @Override
+          public boolean wants(String each) {
+            boolean isOfLogDir = OF_LOG_DIR.matcher(each).matches();
+            ofLogDirs += isOfLogDir ? 1 : 0;
+            return !isOfLogDir;
+          }
+
+          @Override
+          public void read(String each, BufferedInputStream content) throws IOException {
+            String folder =
+                each.equals(name)
+                    ? String.valueOf(file.getParent())
+                    : each.substring(0, each.lastIndexOf('/'));
+            readText(each, folder, content);
+          }
+        };
+    try {
+      new PackedFiles(reader).read(name, file);
     } catch (IOException e) {
+      String what = "--broker-logs " + numbered(name);
       logs.note(
-          "--broker-logs " + numbered(name),
+          what,
           "it was not read to its end"
               + (hidesNames ? "" : ": " + Shown.foreign(OutputFile.reason(e))));
-    }
-  }
-
-  private void read(String name, String folder, InputStream given, int layer) throws IOException {
-    BufferedInputStream in =
-        new BufferedInputStream(CloseShieldInputStream.wrap(given), BUFFER_BYTES);
-    in.mark(Packing.TAR_RECORD_BYTES);
-    Packing packing = Packing.of(in.readNBytes(Packing.TAR_RECORD_BYTES), 0);
-    in.reset();
-    if (packing == Packing.OTHER || layer > MOST_LAYERS) {
-      throw new IOException("logdiff cannot unpack it");
-    }
-    switch (packing) {
-      case NONE -> readText(name, folder, in);
-      case TAR -> readEntries(name, new TarArchiveInputStream(in), layer);
-      case ZIP -> readEntries(name, new ZipArchiveInputStream(in), layer);
-      default -> {
-        try (InputStream plain = packing.decompressed(in)) {
-          read(name, folder, plain, layer + 1);
-        }
-      }
-    }
-  }
-
-  private void readEntries(String name, ArchiveInputStream<?> archive, int layer)
-      throws IOException {
-    for (ArchiveEntry entry = archive.getNextEntry();
-        entry != null;
-        entry = archive.getNextEntry()) {
-      String inside = name + "/" + entry.getName().replaceFirst("^\\./", "");
-      if (OF_LOG_DIR.matcher(inside).matches()) {
-        ofLogDirs++;
-      } else if (!entry.isDirectory()) {
-        read(inside, inside.substring(0, inside.lastIndexOf('/')), archive, layer + 1);
-      }
+      complaints.accept(
+          what + " was not read to its end" + (hidesNames ? "" : ": " + OutputFile.reason(e)));
     }
   }
 

@@ -31,7 +31,7 @@ public final class Unpacker implements StandIns.Unpacking {
   private static final int START_BYTES = 16 << 10;
 
   /** A file can be made that decompresses to itself. */
-  private static final int MOST_LAYERS = 4;
+  static final int MOST_LAYERS = 4;
 
   private static final Pattern COMPRESSED = Pattern.compile("(?i).*\\.(gz|zst|bz2|xz|lz4)");
 
