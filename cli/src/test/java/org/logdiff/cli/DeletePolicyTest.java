@@ -36,6 +36,19 @@ class DeletePolicyTest {
   }
 
   @Test
+  void aDescriptionWithoutAPolicyShowsThatItsOverrideWasDeleted(@TempDir Path folder)
+      throws IOException {
+    compactTwoOfThree();
+    String config =
+        "--config="
+            + Files.writeString(
+                folder.resolve("topics.txt"),
+                "Topic: foo\tTopicId: AAAAAAAAAAAAAAAAAAAAAg\tPartitionCount: 1\tConfigs: \n");
+    assertTrue(words(run(0, cluster, "-p", "foo-0", config)).contains("Broker 3 has 4 records"));
+    assertEquals("0,1,2,3,4,5,6,", exportOfAll(0, config).out());
+  }
+
+  @Test
   void exportTakesTheWholeReplica() throws IOException {
     compactTwoOfThree();
     assertEquals("0,1,2,3,4,5,6,", exportOfAll(0, DELETE).out());

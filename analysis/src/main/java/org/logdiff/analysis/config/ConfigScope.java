@@ -16,6 +16,11 @@ record ConfigScope(Level level, String resource) implements Serializable {
     /** {@code K=V} under the key's own name. */
     OVERRIDE,
     TOPIC,
+    /**
+     * What a topic inherits beyond its description. The scope is empty, and exists only if that is
+     * known.
+     */
+    INHERITED,
     /** A broker's dynamic settings; without a resource those for all brokers. */
     DYNAMIC_BROKER,
     /** {@code K=V} under a broker's name for it, which stands for a line of every broker's file. */

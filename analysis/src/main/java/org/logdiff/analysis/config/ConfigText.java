@@ -100,6 +100,9 @@ final class ConfigText {
         read.line(i + 1, lines.get(i));
       }
       read.topicIds.putAll(read.listing.topicIds());
+      read.listing
+          .topicsWithInheritedSettings()
+          .forEach(topic -> read.of(new ConfigScope(Level.INHERITED, topic)));
       read.listing.note().ifPresent(read.notes::add);
       read.placeLoose();
     }

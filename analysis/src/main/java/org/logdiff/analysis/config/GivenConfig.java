@@ -454,6 +454,17 @@ public final class GivenConfig implements Serializable {
   }
 
   /**
+   * Whether the topic's description would list the key if a broker set it. A value from a weaker
+   * name, such as {@code log.retention.hours}, is not listed, because the broker reports it as a
+   * default ({@code ConfigHelper.configSynonyms}, Kafka 2.8.2).
+   */
+  boolean describesInherited(String topic, ConfigKey key) {
+    return key.isOfTopic()
+        && key.brokerNames().size() == 1
+        && settings.containsKey(new ConfigScope(Level.INHERITED, topic));
+  }
+
+  /**
    * The file with that broker's id. Brokers are set up alike, so else one without an id, else the
    * first.
    */

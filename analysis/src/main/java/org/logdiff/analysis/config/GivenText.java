@@ -39,7 +39,10 @@ record GivenText(
     Map<ConfigScope, Map<String, String>> others = new LinkedHashMap<>(settings);
     others
         .keySet()
-        .removeIf(scope -> scope.level() == Level.TOPIC && topics.contains(scope.resource()));
+        .removeIf(
+            scope ->
+                (scope.level() == Level.TOPIC || scope.level() == Level.INHERITED)
+                    && topics.contains(scope.resource()));
     return new GivenText(
         others,
         without(partitions, topics),

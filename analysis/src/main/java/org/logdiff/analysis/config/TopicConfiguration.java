@@ -294,6 +294,7 @@ public final class TopicConfiguration {
             : ofBroker.isPresent()
                     || key.brokerNames().isEmpty()
                     || given.fileOf(nodeId).isPresent()
+                    || given.describesInherited(name, key)
                 ? Certainty.KNOWN
                 : Certainty.UNLESS_BROKER_FILE_SETS_IT;
     ConfigValue value =

@@ -3,9 +3,11 @@ package org.logdiff.analysis.config;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -41,6 +43,8 @@ final class TopicListing {
   private final Map<TopicPartition, DescribedPartition> partitions = new LinkedHashMap<>();
   private final Map<String, String> topicIds = new LinkedHashMap<>();
   private final Map<String, Integer> partitionCounts = new LinkedHashMap<>();
+  private final Set<String> withSettings = new LinkedHashSet<>();
+  private boolean hasElr;
   private final SortedSet<Integer> unreadLines = new TreeSet<>();
   private final BiConsumer<String, String> settings;
 
@@ -95,6 +99,7 @@ final class TopicListing {
       unreadLines.addAll(between);
     }
     isAfterHeading = false;
+    hasElr |= partition.group(5) != null;
     partitions.put(
         new TopicPartition(start.group(1), Integer.parseInt(partition.group(1))),
         new DescribedPartition(
@@ -131,6 +136,7 @@ final class TopicListing {
         name,
         rest.substring(configs + CONFIGS.length()).replaceFirst("\\s+MarkedForDeletion.*", ""));
     isAfterHeading = true;
+    withSettings.add(name);
     return true;
   }
 
@@ -170,5 +176,16 @@ final class TopicListing {
 
   Map<String, Integer> partitionCounts() {
     return partitionCounts;
+  }
+
+  /**
+   * The topics whose headings also have what they inherit from a broker's settings. The tool prints
+   * every value that is not Kafka's default, but with {@code --zookeeper} only the topic's own
+   * ({@code TopicCommand}, Kafka 2.8.2 and 4.4.0). The two forms look alike. So a description
+   * counts if it has a column of Kafka 2.8 or later; 2.8 was the last release with that deprecated
+   * option.
+   */
+  List<String> topicsWithInheritedSettings() {
+    return withSettings.stream().filter(name -> hasElr || topicIds.containsKey(name)).toList();
   }
 }

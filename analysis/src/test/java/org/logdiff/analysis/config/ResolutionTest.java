@@ -85,9 +85,7 @@ Dynamic configs for broker 2 are:
   void aDescriptionIsForItsTopicAlone() throws Exception {
     GivenConfig given = files(CLUSTER);
     assertEquals("cleanup.policy=compact (given)", policy("foo", given));
-    assertEquals(
-        "cleanup.policy=delete (Kafka's default, unless server.properties sets it)",
-        policy("bar", given));
+    assertEquals("cleanup.policy=delete (Kafka's default)", policy("bar", given));
     assertEquals(
         "cleanup.policy=delete (Kafka's default, unless the topic sets it)",
         policy("other", given));
@@ -189,5 +187,25 @@ kind: List
     assertTrue(unasked.notes().get(0).why().contains("on ZooKeeper"));
     assertTrue(
         ClusterMetadataLog.read(List.of(logDir), Set.of("foo"), true).topic("foo").isPresent());
+  }
+
+  @Test
+  void whatABrokersDescriptionOmitsIsTheDefault() throws Exception {
+    String heading = "Topic: foo\t%sPartitionCount: 1\tReplicationFactor: 1\tConfigs: \n";
+    String partition = "\tTopic: foo\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1";
+    for (String text :
+        List.of(
+            heading.formatted("TopicId: AAAAAAAAAAAAAAAAAAAAAg\t"),
+            heading.formatted("") + partition + "\tElr: \tLastKnownElr: ")) {
+      ReplicaConfig config = of("foo", files(text), 1, true);
+      assertEquals(
+          "cleanup.policy=delete (Kafka's default)",
+          config.value(ConfigKey.CLEANUP_POLICY).inWords());
+      assertFalse(config.value(ConfigKey.RETENTION_MS).isKnown());
+      assertFalse(config.value(ConfigKey.LOG_CLEANER_ENABLE).isKnown());
+      assertTrue(of("foo", files(text, "log.cleanup.policy=compact"), 1, true).isCompacted());
+    }
+    assertTrue(of("foo", files(heading.formatted("") + partition), 1, true).isCompacted());
+    assertTrue(of("foo", files("Dynamic configs for topic foo are:"), 1, true).isCompacted());
   }
 }
