@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,6 +116,36 @@ class WholeBrokerPlanTest {
     Files.write(logDir.resolve("replication-offset-checkpoint"), new byte[40]);
     List<String> actions = actions(JsonRun.of("check", logDir, "-p", "foo-0"));
     assertTrue(actions.stream().anyMatch(action -> action.contains("solo-0")), actions::toString);
+  }
+
+  @Test
+  void retentionThatAnotherBrokerHasYetToApplyAddsNoStep() throws IOException {
+    Sample sample =
+        Samples.named("lost-tombstone-and-abort-zookeeper").copyTo(folder.resolve("copy"));
+    List<String> before = actions(JsonRun.of(sample.directory(), "-p", "foo-0"));
+    for (Path logDir : sample.brokers()) {
+      Path directory = Files.createDirectory(logDir.resolve("totals-0"));
+      for (String name :
+          List.of("recovery-point-offset-checkpoint", "replication-offset-checkpoint")) {
+        List<String> lines = new ArrayList<>(Files.readAllLines(logDir.resolve(name)));
+        lines.add("totals 0 4");
+        lines.set(1, Integer.toString(lines.size() - 2));
+        Files.write(logDir.resolve(name), lines);
+      }
+      int logStart = logDir.endsWith("kafka1") ? 1 : 2;
+      Files.writeString(directory.resolve("leader-epoch-checkpoint"), "0\n1\n0 " + logStart + "\n");
+      for (int offset = logStart; offset < 4; offset++) {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        ManyFindingsTest.append(log, offset, "key");
+        Files.write(directory.resolve("%020d.log".formatted(offset)), log.toByteArray());
+      }
+    }
+    String config = "--config=totals:retention.ms=-1";
+    assertTrue(
+        JsonRun.of("start", sample.broker("kafka2"), config, "--beside", sample.broker("kafka1"))
+            .toString()
+            .contains("they would not expire"));
+    assertEquals(before, actions(JsonRun.of(sample.directory(), "-p", "foo-0", config)));
   }
 
   @Test

@@ -28,6 +28,7 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.check.account.Reason;
 import org.logdiff.analysis.check.start.PartitionStart;
 import org.logdiff.analysis.check.start.StartFindings;
 import org.logdiff.analysis.check.start.TopicIdsLeftOut;
@@ -279,6 +280,7 @@ public final class PlannedStarts {
       List<Finding> findings =
           facts.findings().stream()
               .filter(finding -> matters(finding, partition, broker, isDown))
+              .filter(finding -> !isUnevenRetention(finding, partition, started, isDown))
               .filter(finding -> !reported.contains(finding.fingerprint()))
               .toList();
       if (partition.equals(Assessment.LOG_DIR) || present.contains(partition)) {
@@ -312,6 +314,22 @@ public final class PlannedStarts {
       }
     }
     return partitions;
+  }
+
+  /**
+   * Each broker applies retention at its own time, so another replica often has segments that this
+   * one has deleted in the regular way. The comparison accepts that in the partitions that it
+   * examines. A stopped broker is held back only if the settings show that retention was lowered.
+   */
+  private static boolean isUnevenRetention(
+      Finding finding, String partition, StartReport.StartedBroker started, boolean isDown) {
+    Hazard hazard = finding.detail().hazard();
+    return hazard.cause() == Hazard.Cause.MISSING_SEGMENTS
+        && started.balances().stream()
+            .filter(balance -> balance.partition().toString().equals(partition))
+            .flatMap(balance -> balance.absent().stream())
+            .filter(entry -> entry.isDeletedOnlyHere() && entry.offsets().equals(hazard.offsets()))
+            .anyMatch(entry -> !isDown || entry.reason() == Reason.DELETION_UNEXPLAINED);
   }
 
   private boolean matters(Finding finding, String partition, Broker broker, boolean isDown) {
