@@ -6,6 +6,7 @@ import java.util.List;
 import org.logdiff.analysis.transaction.health.Abort;
 import org.logdiff.analysis.transaction.health.AbortCause;
 import org.logdiff.analysis.transaction.health.AbortedData;
+import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;
 
 /** An aborted transaction in one partition. */
@@ -17,7 +18,9 @@ record AbortJson(
     long markerOffset,
     long markerMs,
     CauseJson cause,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Path directory) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Path directory,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @BrokerName List<String> replicas,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean lacksEarlierMarker) {
   /**
    * @param directory null to leave it out
    */
@@ -31,7 +34,11 @@ record AbortJson(
         data.marker().offset(),
         data.marker().timestampMs(),
         abort.cause() == null ? null : CauseJson.of(abort.cause()),
-        directory);
+        directory,
+        abort.isDisputed()
+            ? abort.views().stream().map(view -> view.broker().name()).toList()
+            : null,
+        abort.isDisputed() ? abort.lacksEarlierMarker() : null);
   }
 
   /** Why it was aborted. */

@@ -9,8 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.Result;
-import org.logdiff.analysis.transaction.health.Abort;
-import org.logdiff.analysis.transaction.health.AbortedData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.survey.BlockedPartition;
@@ -19,12 +17,10 @@ import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
-import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlanSection;
-import org.logdiff.cli.output.text.Times;
 
 /**
  * The transactions of a broker or a cluster, for people.
@@ -49,7 +45,7 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
         new PlanSection(page).render(result.plan(), detail);
       }
       if (filter.aborted()) {
-        aborts(report, page);
+        new AbortSection(report).render(page, most);
       }
       new TimeoutSection(page, report.isOfCluster()).render(report.aborts(), most);
       new FiguresSection(page).render(report, most);
@@ -220,44 +216,5 @@ public record SurveyRenderer(Paint paint, Printable printable, Detail detail, in
       }
     }
     return String.join(" ", sentences);
-  }
-
-  private void aborts(SurveyReport report, Page page) throws IOException {
-    List<Abort> all = report.aborts();
-    page.blank();
-    if (all.isEmpty() && report.abortsNotListed() == 0) {
-      page.paragraph(INDENT, "No transaction with an ABORT marker has data in these partitions.");
-      return;
-    }
-    int skipped = Math.max(0, all.size() - most);
-    Columns table =
-        new Columns(
-            "llrlll",
-            "partition",
-            "offsets",
-            "records",
-            "aborted by",
-            "at (UTC)",
-            "transactional id");
-    for (Abort abort : all.subList(skipped, all.size())) {
-      AbortedData data = abort.data();
-      table.add(
-          abort.partition(),
-          data.firstOffset() + "-" + data.lastOffset(),
-          Long.toString(data.records()),
-          abort.cause() == null ? "unknown" : OutlookWords.shortCause(abort.cause()),
-          Times.readable(data.marker().timestampMs()).replace(" UTC", ""),
-          abort.cause() == null
-              ? "producer " + data.producerId()
-              : abort.cause().transactionalId());
-    }
-    table.render(page, INDENT);
-    if (skipped + report.abortsNotListed() > 0) {
-      page.paragraph(
-          INDENT,
-          "Not listed: "
-              + Phrases.count(skipped + report.abortsNotListed(), "earlier abort", "earlier aborts")
-              + ". --limit N lists more.");
-    }
   }
 }

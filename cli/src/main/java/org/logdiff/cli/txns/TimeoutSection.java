@@ -56,7 +56,11 @@ final class TimeoutSection {
           "- ",
           "%s, %s: %s of %s, aborted at %s (transaction.timeout.ms=%d)."
               .formatted(
-                  abort.partition(),
+                  abort.partition()
+                      + (abort.isDisputed() ? " on " + AbortSection.brokers(abort) : "")
+                      + (abort.lacksEarlierMarker()
+                          ? " (with an earlier transaction whose marker is lost)"
+                          : ""),
                   Phrases.offsets(new OffsetRange(data.firstOffset(), data.lastOffset())),
                   Phrases.count(data.records(), "record", "records"),
                   OutlookWords.producer(abort.cause().transactionalId(), data.producerId()),
@@ -69,9 +73,18 @@ final class TimeoutSection {
           "- ",
           "and " + (timedOut.size() - shown.size()) + " earlier: see --limit N or --json.");
     }
-    List<Abort> withRecords = timedOut.stream().filter(each -> each.data().records() > 0).toList();
+    List<Abort> withRecords =
+        timedOut.stream()
+            .filter(each -> each.data().records() > 0)
+            .filter(each -> !each.lacksEarlierMarker())
+            .toList();
     if (withRecords.isEmpty()) {
-      page.paragraph(INDENT, CONSEQUENCE + " Their records are no longer in the log.");
+      page.paragraph(
+          INDENT,
+          CONSEQUENCE
+              + (timedOut.stream().anyMatch(Abort::lacksEarlierMarker)
+                  ? ""
+                  : " Their records are no longer in the log."));
     } else {
       Abort last = withRecords.get(withRecords.size() - 1);
       recovery(

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.LongPredicate;
+import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
@@ -214,8 +215,18 @@ public final class Outlooks {
   }
 
   public Abort abort(ReplicaSource source, AbortedData data) {
+    return abort(
+        source.partition(),
+        List.of(new Abort.View(new Broker(source.name(), null), source.directory(), data)));
+  }
+
+  /** The views are of one ABORT marker. */
+  Abort abort(TopicPartition partition, List<Abort.View> views) {
     return new Abort(
-        source.partition().toString(), source.directory(), data, digest.causeOf(data).orElse(null));
+        partition.toString(),
+        views,
+        digest.causeOf(views.get(0).data()).orElse(null),
+        Abort.Agreement.UNDISPUTED);
   }
 
   /** What could not be read. */

@@ -96,7 +96,7 @@ public record SurveyReport(
         isOfCluster,
         partitions,
         blocked,
-        aborts,
+        aborts.stream().flatMap(abort -> abort.splitBy(lost).stream()).toList(),
         abortsNotListed,
         topics,
         producers,

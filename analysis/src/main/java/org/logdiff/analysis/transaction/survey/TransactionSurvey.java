@@ -70,9 +70,6 @@ public final class TransactionSurvey {
     void advanced(String what, long bytesDone, long bytesTotal);
   }
 
-  /** An aborted transaction, and the replica that has most of its records left. */
-  private record Aborted(ReplicaSource source, AbortedData data) {}
-
   private static final class Job {
     final TopicPartition partition;
     final List<ReplicaSource> sources;
@@ -81,7 +78,7 @@ public final class TransactionSurvey {
     ReadPartition read;
 
     /** By the offset of the marker. */
-    final Map<Long, Aborted> aborted = new TreeMap<>();
+    final Map<Long, List<Abort.View>> aborted = new TreeMap<>();
 
     Job(TopicPartition partition, List<ReplicaSource> sources) {
       this.partition = partition;
@@ -255,10 +252,9 @@ public final class TransactionSurvey {
       replicas.stream().min(longestFirst.thenComparing(leaderFirst)).ifPresent(r -> count(job, r));
       for (ReadReplica replica : replicas) {
         for (AbortedData data : replica.facts().aborted()) {
-          job.aborted.merge(
-              data.marker().offset(),
-              new Aborted(replica.source(), data),
-              (a, b) -> b.data().records() > a.data().records() ? b : a);
+          job.aborted
+              .computeIfAbsent(data.marker().offset(), any -> new ArrayList<>(replicas.size()))
+              .add(new Abort.View(replica.broker(), replica.source().directory(), data));
         }
       }
     }
@@ -302,8 +298,8 @@ public final class TransactionSurvey {
             .flatMap(
                 job ->
                     job.aborted.values().stream()
-                        .filter(each -> isAskedFor(each.data().producerId()))
-                        .map(each -> outlooks.abort(each.source(), each.data())))
+                        .map(views -> outlooks.abort(job.partition, views)))
+            .filter(abort -> isAskedFor(abort.data().producerId()))
             .filter(abort -> abort.isTimeout() || request.filter().aborted())
             .sorted(Comparator.comparingLong(abort -> abort.data().marker().timestampMs()))
             .toList();
