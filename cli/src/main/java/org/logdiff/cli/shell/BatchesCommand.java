@@ -46,7 +46,7 @@ abstract class BatchesCommand extends SessionCommand {
       name = "markers",
       description = {
         "Lists the transaction markers from the current offset on.",
-        "'batches' also shows the empty batches that removed markers have left."
+        "It compares the replicas first, and shows a lost marker as MISSING. 'batches' also shows the empty batches that removed markers have left."
       },
       synopsisHeading = "Usage: ",
       customSynopsis = "markers [COUNT]")
@@ -58,6 +58,12 @@ abstract class BatchesCommand extends SessionCommand {
     @Override
     int sideBySide(long from, int most) throws NotHere, IOException {
       return new ReplicaLists(session()).markers(from, most);
+    }
+
+    @Override
+    int ofOneReplica(OptionalLong here) throws NotHere {
+      new Comparisons(session()).warnOfLostMarkers();
+      return super.ofOneReplica(here);
     }
   }
 
@@ -80,7 +86,7 @@ abstract class BatchesCommand extends SessionCommand {
     return status;
   }
 
-  private int ofOneReplica(OptionalLong here) throws NotHere {
+  int ofOneReplica(OptionalLong here) throws NotHere {
     List<String> words = new ArrayList<>(List.of("inspect", "--batches", "--limit=" + count));
     words.addAll(filter);
     here.ifPresent(offset -> words.add("--offsets=" + offset + ".."));

@@ -59,17 +59,18 @@ final class EntryView {
 
   /** What all replicas of the partition have around an offset. */
   void around(long offset, int before, int after) throws NotHere, IOException {
-    show(session.around(offset, before, after));
+    show(session.around(offset, before, after), List.of());
   }
 
-  void show(Neighbourhood found) throws IOException {
+  void show(Neighbourhood found, List<MissingMarker> missing) throws IOException {
     session.complainOfUnread(found.failures());
     Printable printable = session.console().printable();
     RecordCells cells = new RecordCells(style(), new ShownBytes(printable, CUT_BYTES));
     new NeighbourhoodText(
             new Page(session.console().out(), session.paint(), printable),
             record -> content(decoded(record), cells),
-            session.columns())
+            session.columns(),
+            missing)
         .render(found);
   }
 

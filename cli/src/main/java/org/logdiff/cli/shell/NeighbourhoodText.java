@@ -44,6 +44,7 @@ final class NeighbourhoodText {
   private final Page page;
   private final Function<Item.LogRecord, Content> contents;
   private final int width;
+  private final List<MissingMarker> missing;
   private int offsetColumns;
 
   /** Empty if the replicas are too many for words, so that each has only a mark. */
@@ -61,7 +62,12 @@ final class NeighbourhoodText {
    */
   record Content(String key, String value, boolean isKeyWanted, boolean isValueWanted) {}
 
-  NeighbourhoodText(Page page, Function<Item.LogRecord, Content> contents, int columns) {
+  NeighbourhoodText(
+      Page page,
+      Function<Item.LogRecord, Content> contents,
+      int columns,
+      List<MissingMarker> missing) {
+    this.missing = missing;
     this.page = page;
     this.contents = contents;
     this.width = columns;
@@ -120,7 +126,8 @@ final class NeighbourhoodText {
     for (int i = 0; i < found.replicas().size(); i++) {
       int columns = Printable.columns(page.shown(found.replicas().get(i)));
       for (Row row : found.rows()) {
-        columns = Math.max(columns, word(row.cells().get(i), row.isSame()).length());
+        columns =
+            Math.max(columns, word(row, row.cells().get(i), found.replicas().get(i)).length());
       }
       cellColumns.add(columns);
     }
@@ -152,7 +159,7 @@ final class NeighbourhoodText {
       line.append(
           cellColumns.isEmpty()
               ? mark(cell, row.isSame())
-              : GAP + padded(word(cell, row.isSame()), cellColumns.get(i)));
+              : GAP + padded(word(row, cell, replicas.get(i)), cellColumns.get(i)));
     }
     int cellsEnd = line.length();
     List<String> below = new ArrayList<>();
@@ -177,6 +184,9 @@ final class NeighbourhoodText {
             Piece.plain(line.substring(cellsEnd))));
     for (String text : below) {
       below(text, isMiddle ? LINES_OF_CURRENT_RECORD : LINES_OF_A_RECORD);
+    }
+    for (MissingMarker marker : missingAt(row)) {
+      page.paragraph(SECOND_LINE_INDENT, marker.sentence());
     }
   }
 
@@ -252,12 +262,12 @@ final class NeighbourhoodText {
   }
 
   /** What some replicas have and others have not is what one looks for. */
-  private static Style style(Row row) {
+  private Style style(Row row) {
     boolean isPresent =
         row.cells().stream().anyMatch(cell -> cell.state() == Neighbourhood.State.PRESENT);
     boolean isAbsent =
         row.cells().stream().anyMatch(cell -> cell.state() == Neighbourhood.State.ABSENT);
-    if (!row.isSame()) {
+    if (!row.isSame() || !missingAt(row).isEmpty()) {
       return Style.BAD;
     }
     return isPresent && isAbsent ? Style.WARNING : Style.PLAIN;
@@ -276,7 +286,15 @@ final class NeighbourhoodText {
     };
   }
 
-  private static String word(Cell cell, boolean isSame) {
+  private List<MissingMarker> missingAt(Row row) {
+    return missing.stream().filter(marker -> marker.isAt(row)).toList();
+  }
+
+  private String word(Row row, Cell cell, String replica) {
+    if (missingAt(row).stream().anyMatch(marker -> replica.equals(marker.replica()))) {
+      return "MISSING";
+    }
+    boolean isSame = row.isSame();
     return cell.state() == Neighbourhood.State.PRESENT
         ? (isSame ? "" : "X ") + word(cell.entry().orElseThrow())
         : String.valueOf(mark(cell, isSame));

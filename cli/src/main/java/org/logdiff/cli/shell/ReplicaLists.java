@@ -27,6 +27,9 @@ import org.logdiff.format.batch.RecordBatchHeader;
 
 /** Lists the batches or the markers of all replicas side by side. */
 final class ReplicaLists {
+  private static final Comparator<OffsetRange> IN_LOG_ORDER =
+      Comparator.comparingLong(OffsetRange::first).thenComparingLong(OffsetRange::last);
+
   private final Session session;
   private final List<HeldReplica> replicas;
   private final List<String> names;
@@ -41,29 +44,31 @@ final class ReplicaLists {
 
   /** Returns the exit status. */
   int markers(long from, int most) throws NotHere, IOException {
-    SortedSet<Long> offsets = new TreeSet<>();
+    SortedSet<OffsetRange> offsets = new TreeSet<>(IN_LOG_ORDER);
+    List<MissingMarker> missing = MissingMarker.from(session, from, most);
+    missing.forEach(marker -> offsets.add(marker.offsets()));
     for (HeldReplica replica : replicas) {
       LogSteps log = session.steps(replica);
-      log.markersFrom(from, most).forEach(entry -> offsets.add(entry.offset()));
+      log.markersFrom(from, most)
+          .forEach(entry -> offsets.add(new OffsetRange(entry.offset(), entry.offset())));
       finish(replica, log);
     }
     List<Neighbourhood.Row> rows = new ArrayList<>();
-    for (long offset : offsets.stream().limit(most).toList()) {
-      rows.add(rowAt(offset));
+    for (OffsetRange range : offsets.stream().limit(most).toList()) {
+      Neighbourhood.Row row = rowAt(range.first());
+      rows.add(new Neighbourhood.Row(range.first(), range.last(), row.cells(), row.isSame()));
     }
     if (rows.isEmpty() && damage.isEmpty() && !isIncomplete) {
       session.say("No replica has a transaction marker there.");
     } else {
-      new EntryView(session).show(new Neighbourhood(-1, names, rows, damage, List.of()));
+      new EntryView(session).show(new Neighbourhood(-1, names, rows, damage, List.of()), missing);
     }
     return status();
   }
 
   /** Returns the exit status. */
   int batches(long from, int most) throws NotHere, IOException {
-    SortedMap<OffsetRange, Map<Integer, Item.Batch>> all =
-        new TreeMap<>(
-            Comparator.comparingLong(OffsetRange::first).thenComparingLong(OffsetRange::last));
+    SortedMap<OffsetRange, Map<Integer, Item.Batch>> all = new TreeMap<>(IN_LOG_ORDER);
     for (int i = 0; i < replicas.size(); i++) {
       LogSteps log = session.steps(replicas.get(i));
       for (Item.Batch batch : log.batchesFrom(from, most)) {

@@ -1,11 +1,13 @@
 package org.logdiff.cli.shell;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.replica.select.Glob;
 import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.file.EvidenceGuard;
@@ -14,6 +16,7 @@ import org.logdiff.cli.inspect.Decoder;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.option.SchemaOptions;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.disk.DirectoryEntry;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -45,7 +48,15 @@ final class SessionDefaults {
     List<String> whole = new ArrayList<>(List.of(words.get(0)));
     whole.addAll(settings(words.get(0), parsed));
     whole.addAll(partition(words.get(0), parsed));
-    whole.addAll(words.subList(1, words.size()));
+    List<String> paths = new ArrayList<>();
+    if (List.of("inspect", "check").contains(words.get(0))
+        && !parsed.hasMatchedOption("--bootstrap-server")
+        && parsed.hasMatchedPositional(0)) {
+      paths.addAll(parsed.matchedPositional(0).originalStringValues());
+    }
+    for (String word : words.subList(1, words.size())) {
+      whole.addAll(paths.contains(word) ? pathsOf(word) : List.of(word));
+    }
     int given = parsed.matchedPositionals().size();
     whole.addAll(
         parsed.hasMatchedOption("--bootstrap-server") && words.get(0).equals("txns")
@@ -57,6 +68,28 @@ final class SessionDefaults {
       session.finding().ifPresent(finding -> whole.add(finding.kind().id()));
     }
     return whole;
+  }
+
+  /**
+   * A name that {@code ls} lists in a partition means that file, on each replica of the position
+   * that has it.
+   */
+  private List<String> pathsOf(String name) throws NotHere {
+    List<String> paths = new ArrayList<>();
+    if (session.position().partition().isPresent()) {
+      for (HeldReplica replica : session.holdings().at(session.position())) {
+        try {
+          session.view().list(replica.directory()).stream()
+              .map(DirectoryEntry::name)
+              .filter(Glob.pattern(name).asMatchPredicate())
+              .sorted()
+              .forEach(file -> paths.add(replica.directory().resolve(file).toString()));
+        } catch (IOException e) {
+          throw new NotHere("cannot list " + replica.directory() + ": " + OutputFile.reason(e));
+        }
+      }
+    }
+    return paths.isEmpty() ? List.of(name) : paths;
   }
 
   private ParseResult parse(List<String> words) {

@@ -87,7 +87,7 @@ final class TransactionText {
     Neighbourhood rows = rows(cited.orElse(session.offset(null)));
     if (!rows.rows().isEmpty()) {
       session.say("");
-      new EntryView(session).show(rows);
+      new EntryView(session).show(rows, List.of());
       long listed = rows.rows().stream().filter(this::hasData).count();
       if (transaction.parts().stream().anyMatch(part -> part.records() > listed)) {
         page.paragraph(0, "The table leaves out some records. 'around OFFSET' shows them.");

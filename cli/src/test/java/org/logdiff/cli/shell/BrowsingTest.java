@@ -302,4 +302,31 @@ class BrowsingTest {
         shown.startsWith("Transaction of producer 2000, epoch 0, in foo-0: offset 6."), shown);
     assertTrue(shown.contains("COMPLETE_COMMIT") && !shown.contains("COMPLETE_ABORT"), shown);
   }
+
+  @Test
+  void markersShowsTheMarkerThatNoReplicaHasAnyMore() {
+    String out = Sessions.run("lost-commit-marker-tv2-killed", "cd foo-0", "markers").out();
+    assertTrue(
+        out.matches("(?s).*\\d +_ +MISSING +_\\s+Finding 1: .*COMMIT.*ABORT +ABORT +ABORT.*"), out);
+    assertTrue(
+        Sessions.run("lost-commit-marker-tv2-killed", "cd kafka2/foo-0", "markers")
+            .out()
+            .contains("Finding 1: "));
+  }
+
+  @Test
+  void inspectAndCheckTakeAFileThatLsHasListed() {
+    String sample = "lost-commit-marker-tv2-killed";
+    String name =
+        Sessions.run(sample, "cd kafka2/foo-0", "ls")
+            .out()
+            .replaceFirst("(?s).*(\\d{20}\\.txnindex).*", "$1");
+    for (String command : List.of("inspect " + name, "inspect *.txnindex", "check " + name)) {
+      for (String place : List.of("kafka2/foo-0", "foo-0")) {
+        Sessions.Result result = Sessions.run(sample, "cd " + place, command);
+        assertEquals("", result.err(), command);
+        assertTrue(command.startsWith("check") || result.out().contains(name), result.out());
+      }
+    }
+  }
 }

@@ -1,0 +1,52 @@
+package org.logdiff.cli.shell;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.assess.EachMarker;
+import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.inspect.Neighbourhood;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.OffsetRange;
+
+/**
+ * A transaction marker that a replica has missed, by the comparison.
+ *
+ * @param offsets the marker was at one of them
+ * @param sentence the finding's number and summary
+ */
+record MissingMarker(String replica, OffsetRange offsets, String sentence) {
+  /** The first ones of the current partition that can lie at or above an offset. */
+  static List<MissingMarker> from(Session session, long offset, int most) throws NotHere {
+    List<HeldReplica> replicas = session.allReplicas();
+    if (replicas.size() < 2) {
+      return List.of();
+    }
+    List<MissingMarker> all = new ArrayList<>();
+    for (Comparisons.Numbered numbered :
+        new Comparisons(session).findingsOf(replicas.get(0).partition().toString())) {
+      for (Finding finding : EachMarker.in(List.of(numbered.finding()))) {
+        LossDetail.Offsets.possibleFor(finding)
+            .map(LossDetail.Offsets::span)
+            .filter(
+                span -> span.last() >= offset && TxnCommand.placeOfLostMarker(finding).isPresent())
+            .ifPresent(
+                span ->
+                    all.add(
+                        new MissingMarker(
+                            finding.replica(),
+                            span,
+                            "Finding " + numbered.number() + ": " + finding.summary() + ".")));
+      }
+    }
+    return all.stream()
+        .sorted(Comparator.comparingLong(each -> each.offsets.first()))
+        .limit(most)
+        .toList();
+  }
+
+  boolean isAt(Neighbourhood.Row row) {
+    return row.first() == offsets.first() && row.last() == offsets.last();
+  }
+}
