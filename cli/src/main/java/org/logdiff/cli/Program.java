@@ -1,6 +1,7 @@
 package org.logdiff.cli;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.cli.command.Build;
@@ -59,6 +60,10 @@ public final class Program {
     try {
       UnreadFiles unread = UnreadFiles.fromNowOn(console.view());
       CommandLine tree = commands.get();
+      Optional<ParameterException> typo = UnknownOption.withOneDash(tree, List.of(arguments));
+      if (typo.isPresent()) {
+        return Mishap.ofArguments(typo.get(), List.of(arguments), console);
+      }
       Mishaps mishaps = new Mishaps(console);
       tree.setParameterExceptionHandler(mishaps);
       tree.setExecutionExceptionHandler(mishaps);

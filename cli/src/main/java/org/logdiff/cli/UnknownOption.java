@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
@@ -12,6 +13,7 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Console;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Says which option a user probably meant. */
@@ -65,6 +67,28 @@ final class UnknownOption {
             ? outputs(options, name, value)
             : ofOtherCommands(name, console).or(() -> nearest(name, options));
     return "Unknown option: '" + name + "'" + advice.map("; "::concat).orElse("");
+  }
+
+  /**
+   * Finds a long option with one dash. picocli would read {@code -partition} as {@code -p
+   * artition}.
+   */
+  static Optional<ParameterException> withOneDash(CommandLine tree, List<String> arguments) {
+    CommandLine command =
+        arguments.isEmpty() ? tree : tree.getSubcommands().getOrDefault(arguments.get(0), tree);
+    Map<String, OptionSpec> options = command.getCommandSpec().optionsMap();
+    boolean isValue = false;
+    for (String word : arguments.stream().takeWhile(each -> !each.equals("--")).toList()) {
+      String name = word.split("=", 2)[0];
+      OptionSpec meant = name.startsWith("-") ? options.get("-" + name) : null;
+      if (!isValue && meant != null && !meant.usageHelp()) {
+        return Optional.of(
+            new ParameterException(
+                command, "Unknown option: '" + name + "'; did you mean -" + name + "?"));
+      }
+      isValue = !isValue && options.containsKey(word) && options.get(word).arity().min() > 0;
+    }
+    return Optional.empty();
   }
 
   private static List<String> namesIn(CommandLine command) {

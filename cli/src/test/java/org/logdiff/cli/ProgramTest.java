@@ -78,6 +78,8 @@ class ProgramTest {
         "--json x help | 'help' is a command and must come first, but follows --json x; write a directory of that name as ./help",
         "help nope | there is no command 'nope'; commands: COMMANDS",
         "/a /b --bogus | Unknown option: '--bogus'",
+        "/a /b -partition foo-0 | Unknown option: '-partition'; did you mean --partition?",
+        "/a /b -topic=foo | Unknown option: '-topic'; did you mean --topic?",
         "/a /b --partition foo | --partition: 'foo' is not a partition; write foo-0, foo:0 or --topic foo --partition 0",
         "/a /b --partition | Missing required parameter for option '--partition' (T-P)",
         "/a /b --json x --json y | --json takes one value, but was given 'x' and 'y'",
