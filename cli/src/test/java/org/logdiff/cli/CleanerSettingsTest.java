@@ -4,8 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,5 +67,29 @@ class CleanerSettingsTest {
     assertTrue(late.contains("up to offset 686, which kafka1 has compacted to"), late);
     String soon = run(USAGE + "2026-11-30T21:42:00Z" + beside);
     assertTrue(soon.contains("next compaction"), soon);
+  }
+
+  @Test
+  void aRecordAboveTheDecompressedLimitIsNamedWithItsRemedy() throws IOException {
+    Path directory = Files.createDirectory(folder.resolve("docs-0"));
+    for (long offset = 0; offset < 3; offset++) {
+      ByteBuffer batch =
+          MemoryRecords.withRecords(
+                  offset,
+                  Compression.gzip().build(),
+                  new SimpleRecord(1L, new byte[1], new byte[100]))
+              .buffer();
+      Files.write(
+          directory.resolve("%020d.log".formatted(offset)),
+          Arrays.copyOf(batch.array(), batch.limit()));
+    }
+    String given = directory + " --config cleanup.policy=compact,max.decompressed.message.bytes=99";
+    String reason =
+        "offset 0 has 108 bytes once decompressed, more than max.decompressed.message.bytes=99";
+    String usage = run("usage --deep --plan " + given);
+    assertTrue(usage.contains(reason) && usage.contains("message.bytes=2147483639"), usage);
+    assertFalse(usage.contains("next compaction"), usage);
+    String clean = run("clean " + given);
+    assertTrue(clean.contains(reason) && clean.contains("cannot compact"), clean);
   }
 }

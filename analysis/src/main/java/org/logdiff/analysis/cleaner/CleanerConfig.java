@@ -19,6 +19,7 @@ import org.logdiff.format.Internal;
  * @param dedupeBufferBytes of one cleaner thread: {@code log.cleaner.dedupe.buffer.size} divided by
  *     {@code log.cleaner.threads} (broker)
  * @param dedupeBufferLoadFactor {@code log.cleaner.io.buffer.load.factor} (broker)
+ * @param maxDecompressedMessageBytes {@code max.decompressed.message.bytes}
  */
 @Internal
 public record CleanerConfig(
@@ -32,7 +33,8 @@ public record CleanerConfig(
     int indexIntervalBytes,
     long producerIdExpirationMs,
     long dedupeBufferBytes,
-    double dedupeBufferLoadFactor) {
+    double dedupeBufferLoadFactor,
+    int maxDecompressedMessageBytes) {
   /** Bytes of a slot of Kafka's key map: an MD5 and an offset. */
   static final int BYTES_PER_SLOT = 16 + Long.BYTES;
 
@@ -51,6 +53,34 @@ public record CleanerConfig(
           128L << 20,
           0.9);
 
+  /** With Kafka's default for the size of a decompressed record. */
+  public CleanerConfig(
+      boolean compacted,
+      long deleteRetentionMs,
+      double minCleanableDirtyRatio,
+      long minCompactionLagMs,
+      long maxCompactionLagMs,
+      int segmentBytes,
+      int segmentIndexBytes,
+      int indexIntervalBytes,
+      long producerIdExpirationMs,
+      long dedupeBufferBytes,
+      double dedupeBufferLoadFactor) {
+    this(
+        compacted,
+        deleteRetentionMs,
+        minCleanableDirtyRatio,
+        minCompactionLagMs,
+        maxCompactionLagMs,
+        segmentBytes,
+        segmentIndexBytes,
+        indexIntervalBytes,
+        producerIdExpirationMs,
+        dedupeBufferBytes,
+        dedupeBufferLoadFactor,
+        RecordLimit.NONE.bytes());
+  }
+
   /** As far as a pass depends on it. */
   public static CleanerConfig of(ReplicaConfig config) {
     long threads = Math.max(1, config.longValue(ConfigKey.LOG_CLEANER_THREADS));
@@ -65,7 +95,8 @@ public record CleanerConfig(
         (int) config.longValue(ConfigKey.INDEX_INTERVAL_BYTES),
         config.longValue(ConfigKey.PRODUCER_ID_EXPIRATION_MS),
         config.longValue(ConfigKey.LOG_CLEANER_DEDUPE_BUFFER_SIZE) / threads,
-        config.doubleValue(ConfigKey.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR));
+        config.doubleValue(ConfigKey.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR),
+        (int) config.longValue(ConfigKey.MAX_DECOMPRESSED_MESSAGE_BYTES));
   }
 
   /** The same, but that any dirt is enough for a pass. */
@@ -81,7 +112,8 @@ public record CleanerConfig(
         indexIntervalBytes,
         producerIdExpirationMs,
         dedupeBufferBytes,
-        dedupeBufferLoadFactor);
+        dedupeBufferLoadFactor,
+        maxDecompressedMessageBytes);
   }
 
   /**

@@ -83,16 +83,24 @@ public final class CleanerReplay {
     if (!range.choice().isPass()) {
       return none(range, Optional.empty());
     }
-    try (KeyMap keys = KeyMap.of(log, range, config.keysPerPass(), bytesRead)) {
+    try (KeyMap keys =
+        KeyMap.of(log, range, config.keysPerPass(), RecordLimit.of(config, profile), bytesRead)) {
       return pass(log, range, keys, nowMs, listener, output);
     } catch (UncleanableLog e) {
-      return none(range, Optional.of(e.getMessage()));
+      return none(range, Optional.of(e));
     }
   }
 
-  private PassResult none(CleaningRange range, Optional<String> obstacle) {
+  private PassResult none(CleaningRange range, Optional<UncleanableLog> obstacle) {
     return new PassResult(
-        range, 0, config.keysPerPass(), false, range.firstDirtyOffset(), List.of(), obstacle);
+        range,
+        0,
+        config.keysPerPass(),
+        false,
+        range.firstDirtyOffset(),
+        List.of(),
+        obstacle.map(UncleanableLog::getMessage),
+        obstacle.filter(each -> each.isRecordTooLarge).isPresent());
   }
 
   private PassResult pass(

@@ -133,7 +133,7 @@ public record CleaningReport(
   /** Whether anything that was asked for is missing. */
   public boolean isIncomplete() {
     return !failures.isEmpty()
-        || passes.stream().anyMatch(pass -> pass.obstacle().isPresent())
+        || passes.stream().anyMatch(pass -> pass.obstacle().isPresent() && !pass.isRecordTooLarge())
         || notExamined.stream().anyMatch(NotExamined::leavesVerdictOpen);
   }
 }

@@ -105,7 +105,7 @@ final class GroupCleaning {
     BatchCase row = row(header, horizon);
     KeptFor keptFor = rules.keptFor(header);
     tombstones = TombstoneRule.of(header.isLegacy(), rules.isYoung(segment), horizon);
-    decideRecords(header, row);
+    decideRecords(header, row, rules.limit(row, keptFor));
     boolean isConverted = header.isLegacy() && rules.convertsLegacy();
     boolean stamps =
         horizon == Horizon.UNSET
@@ -145,12 +145,14 @@ final class GroupCleaning {
     return BatchCase.ofControl(control.kind(), control.ended().isMet(), horizon);
   }
 
-  private void decideRecords(RecordBatchHeader header, BatchCase row) throws UncleanableLog {
+  private void decideRecords(RecordBatchHeader header, BatchCase row, RecordLimit limit)
+      throws UncleanableLog {
     kept = 0;
     keepsTombstone = false;
     keepsOtherMagic = false;
     open();
     while (records.next()) {
+      limit.check(batches, records);
       long latestOffset = rules.latestOffset(records);
       RecordCase record = decide(row, latestOffset);
       counter.record(record);

@@ -28,6 +28,7 @@ final class KeyMap implements AutoCloseable {
 
   private final LatestOffsets offsets;
   private final long capacityKeys;
+  private final RecordLimit limit;
 
   /** Takes the records in place of the map; null if they are mapped. */
   private final Consumer<RecordCursor> visitor;
@@ -37,7 +38,8 @@ final class KeyMap implements AutoCloseable {
   private long latestOffset = NO_OFFSET;
   private boolean isFull;
 
-  private KeyMap(long capacityKeys, Consumer<RecordCursor> visitor) {
+  private KeyMap(long capacityKeys, RecordLimit limit, Consumer<RecordCursor> visitor) {
+    this.limit = limit;
     this.visitor = visitor;
     this.capacityKeys = capacityKeys;
     offsets = new LatestOffsets(new PagePool(Long.MAX_VALUE));
@@ -50,9 +52,14 @@ final class KeyMap implements AutoCloseable {
    * @throws IOException if the medium fails
    * @throws UncleanableLog if the range cannot be read
    */
-  static KeyMap of(LogState log, CleaningRange range, long capacityKeys, LongConsumer bytesRead)
+  static KeyMap of(
+      LogState log,
+      CleaningRange range,
+      long capacityKeys,
+      RecordLimit limit,
+      LongConsumer bytesRead)
       throws IOException, UncleanableLog {
-    KeyMap map = new KeyMap(capacityKeys, null);
+    KeyMap map = new KeyMap(capacityKeys, limit, null);
     try {
       map.build(log, range.firstDirtyOffset(), range.firstUncleanableOffset(), bytesRead);
       return map;
@@ -64,9 +71,14 @@ final class KeyMap implements AutoCloseable {
 
   /** Shows a visitor each record of a range that a pass would map, and stores none of them. */
   static void visit(
-      LogState log, long from, long to, Consumer<RecordCursor> visitor, LongConsumer bytesRead)
+      LogState log,
+      long from,
+      long to,
+      RecordLimit limit,
+      Consumer<RecordCursor> visitor,
+      LongConsumer bytesRead)
       throws IOException, UncleanableLog {
-    try (KeyMap map = new KeyMap(Long.MAX_VALUE, visitor)) {
+    try (KeyMap map = new KeyMap(Long.MAX_VALUE, limit, visitor)) {
       map.build(log, from, to, bytesRead);
     }
   }
@@ -137,6 +149,7 @@ final class KeyMap implements AutoCloseable {
   private boolean takeRecords(SegmentCursor batch, long from) throws UncleanableLog {
     records.open(batch.array(), batch.at());
     while (records.next()) {
+      limit.check(batch, records);
       if (records.hasKey() && records.offset() >= from) {
         if (offsets.size() >= capacityKeys) {
           return false;

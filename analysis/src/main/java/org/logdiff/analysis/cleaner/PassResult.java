@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param groups the segments written, by base offset; empty without a pass
  * @param obstacle why the pass could not be replayed to its end; then what there is of it is not to
  *     be trusted
+ * @param isRecordTooLarge whether the obstacle is a record above {@code
+ *     max.decompressed.message.bytes}
  */
 public record PassResult(
     CleaningRange range,
@@ -23,9 +25,22 @@ public record PassResult(
     boolean isMapFull,
     long cleanedTo,
     List<Group> groups,
-    Optional<String> obstacle) {
+    Optional<String> obstacle,
+    boolean isRecordTooLarge) {
   public PassResult {
     groups = List.copyOf(groups);
+  }
+
+  /** A pass that has met no record that is too large. */
+  public PassResult(
+      CleaningRange range,
+      long keys,
+      long keysPerPass,
+      boolean isMapFull,
+      long cleanedTo,
+      List<Group> groups,
+      Optional<String> obstacle) {
+    this(range, keys, keysPerPass, isMapFull, cleanedTo, groups, obstacle, false);
   }
 
   /**

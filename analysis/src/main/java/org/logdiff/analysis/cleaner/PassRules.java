@@ -45,6 +45,13 @@ final class PassRules {
     return config;
   }
 
+  /** {@code MemoryRecords.filterTo} does not decompress a batch that it deletes as a whole. */
+  RecordLimit limit(BatchCase row, KeptFor keptFor) {
+    return row.discards() && keptFor == KeptFor.NOTHING
+        ? RecordLimit.NONE
+        : RecordLimit.of(config, profile);
+  }
+
   boolean convertsLegacy() {
     return profile.convertsLegacy();
   }

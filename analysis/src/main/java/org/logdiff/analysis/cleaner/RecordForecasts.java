@@ -115,7 +115,13 @@ final class RecordForecasts implements Forecasts {
           }
         };
     try {
-      KeyMap.visit(log, reach.firstDirtyOffset(), log.logEndOffset(), visitor, bytesRead);
+      KeyMap.visit(
+          log,
+          reach.firstDirtyOffset(),
+          log.logEndOffset(),
+          new RecordLimit(config.maxDecompressedMessageBytes()),
+          visitor,
+          bytesRead);
     } catch (UncleanableLog e) {
       records.forEach(record -> record.isUncertain = true); // a broker's pass fails there too
     }

@@ -4,14 +4,21 @@ import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 
 /**
- * Where a pass cannot be replayed: what lies there is damaged, or of a kind that is not replayed.
- * Never leaves this package.
+ * Where a pass cannot be replayed: what lies there is damaged, too large, or of a kind that is not
+ * replayed. Never leaves this package.
  */
 final class UncleanableLog extends Exception {
   private static final long serialVersionUID = 1;
 
+  final boolean isRecordTooLarge;
+
   UncleanableLog(String message) {
+    this(message, false);
+  }
+
+  UncleanableLog(String message, boolean isRecordTooLarge) {
     super(message, null, false, false);
+    this.isRecordTooLarge = isRecordTooLarge;
   }
 
   static UncleanableLog at(SegmentCursor span, String why) {

@@ -72,7 +72,12 @@ public enum ConfigKey {
   TRANSACTIONAL_ID_EXPIRATION_MS(
       "transactional.id.expiration.ms",
       "604800000",
-      ConfigDomain.wholeNumber(1, Integer.MAX_VALUE));
+      ConfigDomain.wholeNumber(1, Integer.MAX_VALUE)),
+  /** From Kafka 4.4 on. */
+  MAX_DECOMPRESSED_MESSAGE_BYTES(
+      "max.decompressed.message.bytes",
+      "2147483639",
+      ConfigDomain.wholeNumber(1, Integer.MAX_VALUE - 8));
 
   private static final class Bounds {
     static final ConfigDomain NOT_NEGATIVE = ConfigDomain.wholeNumber(0, Long.MAX_VALUE);

@@ -19,7 +19,8 @@ public final class ReplicaConfig {
           ConfigKey.CONFLUENT_TIER_ENABLE,
           ConfigKey.LOG_CLEANER_ENABLE,
           ConfigKey.LOG_CLEANER_BACKOFF_MS,
-          ConfigKey.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND);
+          ConfigKey.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND,
+          ConfigKey.MAX_DECOMPRESSED_MESSAGE_BYTES);
 
   private final Function<ConfigKey, ConfigValue> resolver;
 

@@ -51,7 +51,8 @@ final class CompactionAccount {
           Kind.CLEANER_BEHIND,
           Kind.STALLED_CLEANER,
           Kind.DAMAGED_BATCH,
-          Kind.OVERSIZED_BATCH);
+          Kind.OVERSIZED_BATCH,
+          Kind.OVERSIZED_RECORD);
 
   private final Account account;
   private final StoredLog log;
@@ -172,6 +173,8 @@ final class CompactionAccount {
         account.need(Note.RAISE_MAX_MESSAGE_BYTES, relief);
         account.need(Note.CHECK_CLEANER, relief);
       }
+      case OVERSIZED_RECORD ->
+          account.need(SpaceAction.RAISE_RECORD_LIMIT, withDefault(relief, obstacle));
       case DAMAGED_BATCH -> account.need(SpaceAction.CHECK_DAMAGE, relief);
       case OFFSET_MAP_FULL ->
           account.need(

@@ -23,6 +23,9 @@ public enum BrokerVersion {
   KAFKA_4_2("4.2", CleanerProfile.V4_0),
   KAFKA_4_4("4.4", CleanerProfile.V4_4);
 
+  /** {@code DefaultRecord.readFrom}. */
+  private static final String RECORD_TOO_LARGE = "exceeds the configured maximum record size";
+
   /** {@code MemoryRecords.filterTo}. */
   private static final String EMPTY_OLD_MESSAGE =
       "Empty batches are only supported for magic v2 and above";
@@ -54,7 +57,8 @@ public enum BrokerVersion {
       try {
         return OptionalLong.of(((LongUnaryOperator) cleaner).applyAsLong(nowMs));
       } catch (IllegalStateException e) {
-        if (e.getMessage().contains(EMPTY_OLD_MESSAGE)) {
+        if (e.getMessage().contains(EMPTY_OLD_MESSAGE)
+            || e.getMessage().contains(RECORD_TOO_LARGE)) {
           return OptionalLong.empty();
         }
         throw e;
@@ -82,15 +86,26 @@ public enum BrokerVersion {
       long loadedAtMs) {
     Map<String, String> settings =
         Map.of(
-            "cleanup.policy", config.compacted() ? "compact" : "delete",
-            "delete.retention.ms", Long.toString(config.deleteRetentionMs()),
-            "min.cleanable.dirty.ratio", Double.toString(config.minCleanableDirtyRatio()),
-            "min.compaction.lag.ms", Long.toString(config.minCompactionLagMs()),
-            "max.compaction.lag.ms", Long.toString(config.maxCompactionLagMs()),
-            "internal.segment.bytes", Integer.toString(config.segmentBytes()),
-            "segment.index.bytes", Integer.toString(config.segmentIndexBytes()),
-            "index.interval.bytes", Integer.toString(config.indexIntervalBytes()),
-            "segment.ms", Long.toString(Long.MAX_VALUE));
+            "cleanup.policy",
+            config.compacted() ? "compact" : "delete",
+            "delete.retention.ms",
+            Long.toString(config.deleteRetentionMs()),
+            "min.cleanable.dirty.ratio",
+            Double.toString(config.minCleanableDirtyRatio()),
+            "min.compaction.lag.ms",
+            Long.toString(config.minCompactionLagMs()),
+            "max.compaction.lag.ms",
+            Long.toString(config.maxCompactionLagMs()),
+            "internal.segment.bytes",
+            Integer.toString(config.segmentBytes()),
+            "segment.index.bytes",
+            Integer.toString(config.segmentIndexBytes()),
+            "index.interval.bytes",
+            Integer.toString(config.indexIntervalBytes()),
+            "max.decompressed.message.bytes",
+            Integer.toString(config.maxDecompressedMessageBytes()),
+            "segment.ms",
+            Long.toString(Long.MAX_VALUE));
     try {
       return new Cleaner(
           oracle("KafkaCleaner")

@@ -3,14 +3,23 @@ package org.logdiff.analysis.cleaner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.BatchEncoding;
@@ -57,6 +66,35 @@ class GeneratedLogsOracleTest {
     }
     if (LOGS >= ENOUGH_TO_MEET_ALL) {
       assertEquals(Set.of(), met.missing(version.profile), met::toString);
+    }
+  }
+
+  /** Each format has a limit at which the broker's pass fails, and passes with one byte more. */
+  @ParameterizedTest
+  @CsvSource({"0, gzip, 115", "1, gzip, 123", "2, gzip, 108", "2, none, 108"})
+  void failsAtTheSameDecompressedSize(byte magic, String codec, int bodyBytes, @TempDir Path logDir)
+      throws Exception {
+    Path directory = Files.createDirectory(logDir.resolve(PARTITION.toString()));
+    for (long offset = 0; offset < 3; offset++) {
+      ByteBuffer batch =
+          MemoryRecords.withRecords(
+                  magic,
+                  offset,
+                  Compression.of(codec).build(),
+                  TimestampType.CREATE_TIME,
+                  new SimpleRecord(NOW_MS, new byte[1], new byte[100]))
+              .buffer();
+      Files.write(
+          directory.resolve("%020d.log".formatted(offset)),
+          Arrays.copyOf(batch.array(), batch.limit()));
+    }
+    for (int limitBytes : List.of(bodyBytes - 1, bodyBytes)) {
+      CleanerConfig config =
+          new CleanerConfig(
+              true, 0, 0, 0, Long.MAX_VALUE, 1 << 30, 1024, 4096, 1000, 4096, 1.0, limitBytes);
+      ComparedPasses passes = new ComparedPasses(BrokerVersion.KAFKA_4_4, config, new MetCases());
+      passes.compare("limit " + limitBytes, logDir, PARTITION, NOW_MS + 1);
+      assertEquals(limitBytes < bodyBytes && codec.equals("gzip") ? 0 : 1, passes.passes());
     }
   }
 

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.coordinator.transaction.TransactionLogConfig;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.apache.kafka.storage.internals.log.CleanerConfig;
 import org.apache.kafka.storage.internals.log.LogConfig;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -69,6 +71,48 @@ class ConfigKeyTest {
   /** What earlier releases took. */
   private static final Map<ConfigKey, List<String>> TAKEN =
       Map.of(ConfigKey.SEGMENT_BYTES, List.of("14"));
+
+  /** The settings of a topic that logdiff does not read, by the reason why. */
+  private static final Map<String, List<String>> IRRELEVANT =
+      Map.of(
+          "They shape or refuse new batches, and the files show the result.",
+          List.of(
+              "compression.type",
+              "compression.gzip.level",
+              "compression.lz4.level",
+              "compression.zstd.level",
+              "message.timestamp.type",
+              "message.timestamp.before.max.ms",
+              "message.timestamp.after.max.ms",
+              "preallocate",
+              "errors.deadletterqueue.group.enable"),
+          "They change when a file is flushed, rolled, uploaded or erased, and not its records.",
+          List.of(
+              "flush.messages",
+              "flush.ms",
+              "file.delete.delay.ms",
+              "segment.jitter.ms",
+              "remote.copy.lag.ms",
+              "remote.copy.lag.bytes"),
+          "They only slow replication down.",
+          List.of(
+              "leader.replication.throttled.replicas", "follower.replication.throttled.replicas"),
+          "It acts only on tiered storage, at the moment when that is switched off.",
+          List.of("remote.log.delete.on.disable"));
+
+  @Test
+  void eachTopicSettingOfKafkaIsEitherUsedOrIrrelevant() {
+    assertEquals(
+        LogConfig.configDefCopy().names().stream().sorted().toList(),
+        Stream.concat(
+                Stream.of(ConfigKey.values())
+                    .filter(key -> !key.name().equals(OF_CONFLUENT))
+                    .map(ConfigKey::topicNames),
+                IRRELEVANT.values().stream())
+            .flatMap(List::stream)
+            .sorted()
+            .toList());
+  }
 
   private static ConfigDef.ConfigKey kafkaKey(ConfigKey key) {
     Map<String, ConfigDef.ConfigKey> all = new HashMap<>();

@@ -105,6 +105,9 @@ public final class CleaningRenderer {
       return "the cleaner's pass was not simulated";
     }
     PassResult first = passes.get(0);
+    if (first.isRecordTooLarge()) {
+      return "the cleaner cannot compact it, because a record exceeds max.decompressed.message.bytes";
+    }
     if (first.obstacle().isPresent()) {
       return "the cleaner's pass cannot be simulated";
     }
@@ -200,7 +203,9 @@ public final class CleaningRenderer {
     if (pass.obstacle().isPresent()) {
       page.paragraph(
           INDENT,
-          "The pass cannot be simulated, and a broker may stop cleaning this partition here: "
+          (pass.isRecordTooLarge()
+                  ? "The pass fails, and the broker marks the partition as uncleanable: "
+                  : "The pass cannot be simulated, and a broker may stop cleaning this partition here: ")
               + pass.obstacle().get());
       return;
     }

@@ -588,6 +588,20 @@ public final class RecordCursor {
             bytes, at, at + length, other.bytes, otherAt, otherAt + Math.max(0, otherLength));
   }
 
+  /** The size of the current record after its length field, without compression. */
+  public int bodyBytes() {
+    if (isLegacy) {
+      // The checksum, magic, attributes and the two lengths; from magic 1 on, also a timestamp.
+      int fieldBytes = 3 * Integer.BYTES + 2 + (magic > 0 ? Long.BYTES : 0);
+      return fieldBytes + Math.max(0, keyLength) + Math.max(0, valueLength);
+    }
+    int lastOfLength = recordAt;
+    while (bytes[lastOfLength] < 0) {
+      lastOfLength++;
+    }
+    return headersEnd - lastOfLength - 1;
+  }
+
   public boolean hasHeaders() {
     return headersCount > 0;
   }

@@ -249,6 +249,15 @@ public final class CleanerObstacles {
     long bytes = range.dirtyBytes();
     String untilRebuilt = "Nothing is compacted while the damage is there.";
     Optional<String> refusal = next.flatMap(PassResult::obstacle);
+    if (next.filter(PassResult::isRecordTooLarge).isPresent()) {
+      return Optional.of(
+          new Obstacle(
+              Kind.OVERSIZED_RECORD,
+              bytes,
+              "The cleaner cannot compact this partition: " + refusal.orElseThrow() + ".",
+              "The partition stays uncleanable until that setting is raised and the broker is restarted.",
+              config.value(ConfigKey.MAX_DECOMPRESSED_MESSAGE_BYTES)));
+    }
     if (refusal.isPresent()) {
       return Optional.of(
           new Obstacle(

@@ -60,6 +60,7 @@ public record Obstacle(
     CLEANER_BEHIND("cleaner is behind", false),
     DAMAGED_BATCH("damaged batch", false),
     OVERSIZED_BATCH("oversized batch", false),
+    OVERSIZED_RECORD("oversized record", false),
     OFFSET_MAP_FULL("offset map too small", false),
     UNIQUE_KEYS("keys do not repeat", true),
     UNFINISHED_UPLOAD("upload has not ended", false),

@@ -250,6 +250,11 @@ final class SpaceWords {
                   TOOLS.alterBrokerConfig(
                       subject.action().broker().nodeId(), Relief.settingsFor(subject.targets())))
               .risk(SUPERSEDED_ONLY);
+      case RAISE_RECORD_LIMIT ->
+          setting(
+                  "Raise max.decompressed.message.bytes of " + topics + compacts(),
+                  "The command sets Kafka's default, which is no limit. A cleaner that has failed on the record skips the partition until its broker's next restart.")
+              .risk(SUPERSEDED_ONLY);
       case DELETE_RECORDS -> deleteRecords();
       case ENABLE_DELETION ->
           setting(
