@@ -2,6 +2,8 @@ package org.logdiff.analysis.plan;
 
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Impact;
 
 /** What is done, after the repair, for an application that may have read a wrong replica. */
@@ -9,7 +11,19 @@ public enum ApplicationAction implements ActionType {
   CHECK_CONSUMER_GROUPS,
   RESTART_SCHEMA_REGISTRY,
   RESTART_CONNECT_WORKERS,
-  RESTORE_STREAMS_STORES;
+  RESTORE_STREAMS_STORES,
+  RESTORE_STUCK_CONSUMERS;
+
+  /**
+   * A consumer that waits at a stuck LSO misses tombstones, as a replica does that is away. Those
+   * keys are equal in all logs, so no repair writes them. Known applications have their own steps.
+   */
+  static boolean mayHaveStuckConsumers(Assessment partition) {
+    return !partition.isInternal()
+        && !partition.disputes().stuck().isEmpty()
+        && partition.disputes().mayHaveLed()
+        && Target.servedImpacts(partition).isEmpty();
+  }
 
   /** Empty if the impact ends by itself when a coordinator loads a correct replica. */
   static Optional<ApplicationAction> after(Impact impact) {

@@ -261,6 +261,9 @@ final class PartitionPlanner {
     if (!hasSource) {
       decide(sure);
     }
+    if (ApplicationAction.mayHaveStuckConsumers(assessment)) { // t
+      actions.add(ApplicationAction.RESTORE_STUCK_CONSUMERS, null, List.of());
+    }
     for (Impact impact : Target.servedImpacts(assessment)) { // t
       ApplicationAction.after(impact).ifPresent(action -> actions.add(action, null, List.of()));
     }

@@ -19,6 +19,7 @@ record ApplicationWords(Subject subject) {
       case RESTART_SCHEMA_REGISTRY -> registry();
       case RESTART_CONNECT_WORKERS -> connect();
       case RESTORE_STREAMS_STORES -> streams();
+      case RESTORE_STUCK_CONSUMERS -> stuckConsumers();
     };
   }
 
@@ -80,6 +81,22 @@ record ApplicationWords(Subject subject) {
         .say(
             "Do not use kafka-streams-application-reset.sh, which deletes the changelogs. Results that were computed from the wrong state stay in the changelog and in the output topics: give the owners the keys from the comparison's --keys FILE.")
         .risk("An instance's tasks process nothing until their stores are restored.");
+  }
+
+  private Advice stuckConsumers() {
+    return new AdviceBuilder(
+            "If consumers of " + subject.topics() + " were stuck, refill their stores")
+        .say(
+            "A read_committed consumer that was stuck in "
+                + subject.partitions()
+                + " for longer than delete.retention.ms has missed the tombstones that the other replicas compacted away meanwhile, and keeps those keys. Skip this step for a consumer that was never stuck for that long, or that stores nothing.")
+        .say(
+            subject.checks(Precondition.COMPARISON_CLEAN)
+                + " Then have the consumer read "
+                + subject.one("that partition", "those partitions")
+                + " from the start into an empty store. Keep the old store until the owners have checked the new one.")
+        .risk(
+            "The consumer processes all records again. The new store lacks whatever the topic's retention has deleted.");
   }
 
   private String onlyCopy(String holder) {
