@@ -136,7 +136,7 @@ class LossRowsTest {
     String screen = run("lost-abort-marker-librdkafka", "-p", "foo-0");
     assertTrue(
         screen.matches(
-            "(?s).*- the ABORT marker of .*, at offset 1\n +Broker 2 serves the aborted .*"),
+            "(?s).*- the ABORT marker of .*, at offset 1\n +As the leader, broker 2 would serve the aborted .*"),
         screen);
     assertFalse(screen.contains("tombstone") || screen.contains("__transaction_state"), screen);
   }
@@ -169,7 +169,7 @@ class LossRowsTest {
   @Test
   void nothingIsSaidOfGroupsWhereNoneHasCommitted() {
     assertFalse(run("lost-group-offsets").contains("No group's committed offset shows"));
-    assertTrue(run("lost-tombstone").contains("even after a rebuild: group billing"));
+    assertTrue(run("lost-tombstone").contains("even after a rebuild: Group billing"));
   }
 
   @Test

@@ -104,4 +104,7 @@ interface Brokers extends AutoCloseable {
 
   @Override
   void close();
+
+  /** A broker's rack as last described, which is "" for none; empty if it was never described. */
+  Optional<String> rack(int node);
 }

@@ -700,7 +700,8 @@ public final class ClusterFetch implements AutoCloseable {
               hasMoreParts ? List.of() : omissions.notes(),
               hasMoreParts ? List.of() : topicsToHide(),
               FetchManifest.operatorOf(listing.addresses().getOrDefault(node, "")),
-              hasMoreParts ? List.of() : omissions.markedNotes()));
+              hasMoreParts ? List.of() : omissions.markedNotes(),
+              brokers.rack(node).orElse(null)));
     }
   }
 

@@ -111,6 +111,7 @@ final class KafkaWire implements Brokers {
           Errors.UNKNOWN_LEADER_EPOCH);
 
   private final ClassLoader plugins;
+  private final Map<Integer, String> racks = new ConcurrentHashMap<>();
   private final AdminClientConfig config;
   private final Secrets secrets;
   private final int timeoutMs;
@@ -518,10 +519,16 @@ final class KafkaWire implements Brokers {
     Map<Integer, String> addresses = new TreeMap<>();
     for (MetadataResponseData.MetadataResponseBroker broker : response.brokers()) {
       running.put(broker.nodeId(), peer(broker.host(), broker.port()));
+      racks.put(broker.nodeId(), Objects.requireNonNullElse(broker.rack(), ""));
       addresses.put(broker.nodeId(), running.get(broker.nodeId()).address());
     }
     brokers = running;
     return cluster(response, addresses);
+  }
+
+  @Override
+  public Optional<String> rack(int node) {
+    return Optional.ofNullable(racks.get(node));
   }
 
   /** As one broker knows the cluster. The addresses of the brokers are not taken from it. */

@@ -210,4 +210,9 @@ class ModelBrokers implements Brokers {
 
   @Override
   public void close() {}
+
+  @Override
+  public Optional<String> rack(int node) {
+    return Optional.of("");
+  }
 }

@@ -45,8 +45,8 @@ import picocli.CommandLine.Spec;
     description = "Compares the partitions of many clusters, as logdiff fleet does.")
 public final class FleetJob implements Callable<Integer> {
   private static final String ROW =
-      "cluster STRING, partition STRING, verdict STRING, bytes BIGINT, gravity INT, consequence STRING, wrong ARRAY<STRING>, right ARRAY<STRING>, now STRING, "
-          + "findings ARRAY<STRUCT<id: STRING, fingerprint: STRING, severity: STRING, confidence: STRING, replica: STRING, offset: BIGINT, sinceMs: BIGINT, summary: STRING, broker: STRING, loss: STRUCT<fingerprint: STRING, notListed: INT>>>, "
+      "cluster STRING, partition STRING, verdict STRING, bytes BIGINT, gravity INT, consequence STRING, wrong ARRAY<STRING>, probablyWrong ARRAY<STRING>, right ARRAY<STRING>, now STRING, "
+          + "findings ARRAY<STRUCT<id: STRING, fingerprint: STRING, severity: STRING, confidence: STRING, certainty: STRING, replica: STRING, offset: BIGINT, sinceMs: BIGINT, summary: STRING, broker: STRING, loss: STRUCT<fingerprint: STRING, notListed: INT>>>, "
           + "findingsNotListed BIGINT, findingsKnown INT, notExamined ARRAY<STRING>, failures ARRAY<STRING>";
   private static final Pattern LOCAL = Pattern.compile("local(?:\\[(\\d+|\\*)(?:, *(\\d+))?])?");
 

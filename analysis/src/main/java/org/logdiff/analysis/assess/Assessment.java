@@ -152,7 +152,7 @@ public final class Assessment {
   public boolean mayHaveServedWrongKeys() {
     return !correct().isEmpty()
         && !isInternal()
-        && disputes().mayHaveLed()
+        && (disputes().mayHaveLed() || mayBeReadOnWrongFollower())
         && !disputes().keys().isEmpty()
         && KeyRepair.differsOnlyInKeys(this);
   }
@@ -193,6 +193,23 @@ public final class Assessment {
   /** The names of the replicas that others may be rebuilt from, in the order of the replicas. */
   public List<String> correctNames() {
     return correct().stream().map(AssessedReplica::name).toList();
+  }
+
+  /** Whether consumers may fetch from a wrong replica while another one is the leader. */
+  public boolean mayBeReadOnWrongFollower() {
+    return isCompared()
+        && wrong().stream()
+            .filter(
+                each ->
+                    findings().stream()
+                        .anyMatch(
+                            own ->
+                                each.name().equals(own.replica())
+                                    && !KindMeaning.of(own).isOfReplicaBehind()))
+            .anyMatch(
+                each ->
+                    placement().followerReads().reach(each.broker().nodeId())
+                        != FollowerReads.Answer.NO);
   }
 
   /** The sorted names of the replicas in a state. */

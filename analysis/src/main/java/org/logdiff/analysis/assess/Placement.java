@@ -41,7 +41,8 @@ public record Placement(
     Set<Integer> everInIsr,
     Map<Integer, Long> leftIsrMs,
     boolean isUnderStrimzi,
-    boolean areAllStopped) {
+    boolean areAllStopped,
+    FollowerReads followerReads) {
   public static final Placement UNKNOWN =
       new Placement(List.of(), List.of(), List.of(), -1, null, null, Set.of(), Map.of());
 
@@ -55,7 +56,18 @@ public record Placement(
       Long asOfMs,
       Set<Integer> everInIsr,
       Map<Integer, Long> leftIsrMs) {
-    this(replicas, isr, elr, leader, leaderSinceMs, asOfMs, everInIsr, leftIsrMs, false, false);
+    this(
+        replicas,
+        isr,
+        elr,
+        leader,
+        leaderSinceMs,
+        asOfMs,
+        everInIsr,
+        leftIsrMs,
+        false,
+        false,
+        FollowerReads.UNKNOWN);
   }
 
   /**
@@ -78,7 +90,8 @@ public record Placement(
         everInIsr,
         leftIsrMs,
         true,
-        areAllStopped);
+        areAllStopped,
+        followerReads);
   }
 
   public Placement withAllStopped(boolean areStopped) {
@@ -92,7 +105,23 @@ public record Placement(
         everInIsr,
         leftIsrMs,
         isUnderStrimzi,
-        areStopped);
+        areStopped,
+        followerReads);
+  }
+
+  public Placement with(FollowerReads reads) {
+    return new Placement(
+        replicas,
+        isr,
+        elr,
+        leader,
+        leaderSinceMs,
+        asOfMs,
+        everInIsr,
+        leftIsrMs,
+        isUnderStrimzi,
+        areAllStopped,
+        reads);
   }
 
   private static Placement latest(
@@ -183,7 +212,8 @@ public record Placement(
             everInIsr,
             leftIsrMs,
             isUnderStrimzi,
-            areAllStopped);
+            areAllStopped,
+            followerReads);
   }
 
   /** By node id, when it left if that is known. */
@@ -230,5 +260,12 @@ public record Placement(
   /** False if that is not known. */
   public boolean isOutOfIsr(Broker broker) {
     return isKnown() && broker.nodeId() != null && !isr.contains(broker.nodeId());
+  }
+
+  /** Whether consumers fetch from a broker now, as a follower in the ISR. */
+  public FollowerReads.Answer isReadAsFollower(Broker broker) {
+    return isOffline() || isLeader(broker) || isOutOfIsr(broker)
+        ? FollowerReads.Answer.NO
+        : followerReads.reach(broker.nodeId(), leader);
   }
 }

@@ -113,7 +113,8 @@ final class ConfigText {
                 .removeIf(
                     setting ->
                         !read.counts(scope, setting.getKey())
-                            || setting.getValue().equals("null")));
+                            || (setting.getValue().equals("null")
+                                && !NodeFile.OF_FOLLOWER_READS.contains(setting.getKey()))));
     if (read.settings.isEmpty() && read.listing.partitions().isEmpty()) {
       throw new InvalidConfigException(
           "has no setting that logdiff uses, such as cleanup.policy=compact"
@@ -231,7 +232,7 @@ final class ConfigText {
     loose.forEach(
         (name, value) -> {
           Optional<ConfigKey> key = ConfigKey.named(name);
-          if (isBrokerFile) {
+          if (isBrokerFile || name.equals(NodeFile.REPLICA_SELECTOR)) {
             of(file).put(name, value);
           } else if (key.isPresent()) {
             of(key.get().brokerNames().contains(name) ? file : ConfigScope.all(Level.TOPIC))
@@ -244,6 +245,9 @@ final class ConfigText {
 
   /** Whether Kafka reads a name in that place. */
   private boolean counts(ConfigScope scope, String name) {
+    if (NodeFile.OF_FOLLOWER_READS.contains(name)) {
+      return scope.level() != Level.TOPIC;
+    }
     if (NodeFile.NAMES.contains(name)) {
       return scope.level() == Level.BROKER_FILE;
     }

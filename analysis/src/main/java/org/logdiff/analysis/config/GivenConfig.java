@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.brokerlog.BrokerLogs;
 import org.logdiff.analysis.config.ConfigScope.Level;
 import org.logdiff.analysis.config.node.NodeFile;
@@ -107,10 +108,19 @@ public final class GivenConfig implements Serializable {
       throws InvalidConfigException {
     Map<ConfigKey, ConfigValue> values = new EnumMap<>(ConfigKey.class);
     Map<String, Map<ConfigKey, ConfigValue>> byTopic = new TreeMap<>();
+    GivenConfig given = new GivenConfig();
     for (String argument : pairs) {
       Matcher ofTopic = OF_TOPIC.matcher(argument);
       boolean isOfTopic = ofTopic.matches();
       for (String pair : ConfigText.pairs(isOfTopic ? ofTopic.group(2) : argument)) {
+        if (pair.startsWith(NodeFile.REPLICA_SELECTOR + "=") && !isOfTopic) {
+          given
+              .of(ConfigScope.all(Level.BROKER_PAIR))
+              .put(
+                  NodeFile.REPLICA_SELECTOR,
+                  GivenValue.plain(pair.substring(pair.indexOf('=') + 1)));
+          continue;
+        }
         add(
             pair,
             isOfTopic
@@ -119,7 +129,6 @@ public final class GivenConfig implements Serializable {
       }
     }
     checkLags(values);
-    GivenConfig given = new GivenConfig();
     for (Map.Entry<String, Map<ConfigKey, ConfigValue>> topic : byTopic.entrySet()) {
       given.override(topic.getKey(), topic.getValue());
     }
@@ -303,6 +312,9 @@ public final class GivenConfig implements Serializable {
   private void add(FetchManifest manifest) {
     ConfigScope broker = new ConfigScope(Level.DYNAMIC_BROKER, Integer.toString(manifest.nodeId()));
     reported.add(broker);
+    if (manifest.rack() != null) {
+      of(broker).put(NodeFile.RACK, manifest.rack());
+    }
     manifest
         .topics()
         .forEach(
@@ -348,7 +360,7 @@ public final class GivenConfig implements Serializable {
       }
       for (Map.Entry<String, String> setting : scope.getValue().entrySet()) {
         String name = setting.getKey();
-        if (NodeFile.NAMES.contains(name)) {
+        if (NodeFile.NAMES.contains(name) || NodeFile.OF_FOLLOWER_READS.contains(name)) {
           values.putIfAbsent(name, GivenValue.plain(setting.getValue()));
           continue;
         }
@@ -497,6 +509,25 @@ public final class GivenConfig implements Serializable {
     return nodeFiles().stream()
         .filter(file -> file.nodeId().isEmpty() || file.nodeId().equals(nodeId))
         .max(Comparator.comparing(file -> file.nodeId().isPresent()));
+  }
+
+  /** The brokers' known values of {@code replica.selector.class}, with "" for none. */
+  @Internal
+  public List<String> replicaSelectors() {
+    return settings.values().stream()
+        .flatMap(values -> new NodeFile(values).known(NodeFile.REPLICA_SELECTOR).stream())
+        .toList();
+  }
+
+  /** A broker's rack, which is "" for none; empty if unknown. No other broker's file counts. */
+  @Internal
+  public Optional<String> rack(int nodeId) {
+    return Stream.of(Level.DYNAMIC_BROKER, Level.BROKER_FILE)
+        .map(
+            level ->
+                settings.getOrDefault(new ConfigScope(level, Integer.toString(nodeId)), Map.of()))
+        .flatMap(values -> new NodeFile(values).known(NodeFile.RACK).stream())
+        .findFirst();
   }
 
   /** The node ids in {@code controller.quorum.voters}; none if no broker's file has it. */

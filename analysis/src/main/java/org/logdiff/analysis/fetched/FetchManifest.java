@@ -29,6 +29,7 @@ import org.logdiff.format.privacy.Shown;
  * @param topicsInNotes for the redaction of logdiff 0.3.0 and earlier
  * @param operator {@link #STRIMZI} if the broker's address shows that; else null
  * @param markedNotes the notes with {@link MarkedNames}; null in the manifests of those releases
+ * @param rack the broker's rack, or "" if it has none; null if unknown
  */
 public record FetchManifest(
     int version,
@@ -41,7 +42,8 @@ public record FetchManifest(
     List<Note> notes,
     List<String> topicsInNotes,
     String operator,
-    List<Note> markedNotes) {
+    List<Note> markedNotes,
+    String rack) {
   public static final String STRIMZI = "strimzi";
   public static final String FILE_NAME = "logdiff-broker.json";
   public static final int VERSION = 1;
@@ -75,6 +77,7 @@ public record FetchManifest(
         partitions,
         notes,
         topicsInNotes,
+        null,
         null,
         null);
   }

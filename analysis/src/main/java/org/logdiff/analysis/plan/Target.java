@@ -11,6 +11,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.EachMarker;
+import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
@@ -101,7 +102,10 @@ public record Target(
 
   static List<Impact> servedImpacts(Assessment partition) {
     return partition.facts().comparison().impacts().stream()
-        .filter(impact -> impact.leadership() != Impact.Leadership.HAS_NOT_LED)
+        .filter(
+            impact ->
+                impact.leadership() != Impact.Leadership.HAS_NOT_LED
+                    || mayBeReadAsFollower(partition, impact.replica()))
         .toList();
   }
 
@@ -198,5 +202,13 @@ public record Target(
   /** Any replica stands for all if the action is about no single one. */
   public AssessedReplica replicaOrFirst() {
     return replica == null ? assessment.replicas().get(0) : replica;
+  }
+
+  private static boolean mayBeReadAsFollower(Assessment assessment, String replica) {
+    return assessment
+        .replica(replica)
+        .filter(
+            own -> assessment.placement().isReadAsFollower(own.broker()) != FollowerReads.Answer.NO)
+        .isPresent();
   }
 }

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.assess.Aliases;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
@@ -79,9 +80,9 @@ public record FindingGroup(List<Finding> findings) {
   /** In one sentence. */
   public String summary() {
     if (count() == 1) {
-      return first().summary();
+      return FindingCertainty.summaryOf(first());
     }
-    String alike = count() + " findings like this one: " + first().summary();
+    String alike = count() + " findings like this one: " + FindingCertainty.summaryOf(first());
     if (MissedKinds.choice(first()).isPresent()) {
       return alike;
     }
@@ -90,7 +91,12 @@ public record FindingGroup(List<Finding> findings) {
       return alike;
     }
     String verb = kind.meaning() == KindMeaning.MISSED ? " missed " : " can no longer fetch ";
-    return first().replica() + verb + count() + " tombstones" + written();
+    return first().replica()
+        + (FindingCertainty.of(findings) == FindingCertainty.PROVEN ? "" : " probably")
+        + verb
+        + count()
+        + " tombstones"
+        + written();
   }
 
   private String written() {

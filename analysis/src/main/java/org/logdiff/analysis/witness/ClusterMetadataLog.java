@@ -41,6 +41,7 @@ public final class ClusterMetadataLog {
   private final List<ConfigSetting> brokerConfigChanges;
   private final List<BrokerEvent> brokerEvents;
   private final Map<Integer, Integer> metadataVersions;
+  private final Map<Integer, String> racks;
   private final Optional<Integer> finalizedVersion;
   private final Set<Integer> kraftBrokers;
   private final Map<Integer, List<KafkaUuid>> logDirs;
@@ -59,6 +60,7 @@ public final class ClusterMetadataLog {
     this.brokerEvents = replay.map(r -> List.copyOf(r.state().brokerEvents())).orElse(List.of());
     this.metadataVersions =
         replay.map(r -> Map.copyOf(r.state().metadataVersions())).orElse(Map.of());
+    this.racks = replay.map(r -> Map.copyOf(r.state().racks())).orElse(Map.of());
     this.finalizedVersion = replay.map(r -> r.state().finalizedVersion());
     this.kraftBrokers = replay.map(r -> Set.copyOf(r.state().kraftBrokers())).orElse(Set.of());
     this.logDirs = replay.map(r -> Map.copyOf(r.state().logDirs())).orElse(Map.of());
@@ -345,6 +347,12 @@ public final class ClusterMetadataLog {
    */
   public Optional<Integer> metadataVersion(int nodeId) {
     return Optional.ofNullable(metadataVersions.get(nodeId));
+  }
+
+  /** The rack with which a broker last registered, which is "" for none; empty if unknown. */
+  @Internal
+  public Optional<String> rack(int nodeId) {
+    return Optional.ofNullable(racks.get(nodeId));
   }
 
   /** The broker that has registered a log dir, or else one whose replica is assigned to it. */

@@ -43,6 +43,8 @@ final class MetadataState {
 
   private final Map<Integer, Integer> metadataVersions = new HashMap<>();
 
+  private final Map<Integer, String> racks = new HashMap<>();
+
   /** By node id, the directory ids of its registration. */
   private final Map<Integer, List<KafkaUuid>> logDirs = new HashMap<>();
 
@@ -224,6 +226,7 @@ final class MetadataState {
     if (body instanceof MetadataBody.RegisterBroker broker) {
       add(broker.brokerId(), BrokerEvent.Kind.REGISTERED, at);
       logDirs.put(broker.brokerId(), broker.logDirs());
+      racks.put(broker.brokerId(), broker.rack().orElse(""));
       if (broker.isMigratingZkBroker()) {
         kraftBrokers.remove(broker.brokerId());
       } else {
@@ -296,5 +299,9 @@ final class MetadataState {
 
   Map<Integer, Integer> metadataVersions() {
     return metadataVersions;
+  }
+
+  Map<Integer, String> racks() {
+    return racks;
   }
 }

@@ -210,13 +210,16 @@ class ClusterMetadataLogTest {
         read(
             new Writer(0)
                 .write(
-                    new RegisterBrokerRecord().setBrokerId(2),
+                    new RegisterBrokerRecord().setBrokerId(2).setRack("zone-2"),
                     new RegisterBrokerRecord().setBrokerId(1).setFenced(false),
                     change.duplicate().setFenced((byte) -1),
                     change.duplicate().setInControlledShutdown((byte) 1),
                     change.duplicate().setFenced((byte) 1),
                     new FenceBrokerRecord().setId(1),
                     new UnregisterBrokerRecord().setBrokerId(2)));
+    assertEquals(
+        List.of(Optional.of(""), Optional.of("zone-2"), Optional.empty()),
+        List.of(log.rack(1), log.rack(2), log.rack(3)));
     assertEquals(
         List.of(
             "REGISTERED 1000",

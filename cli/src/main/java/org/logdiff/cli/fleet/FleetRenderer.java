@@ -71,7 +71,12 @@ public final class FleetRenderer {
                 broker ->
                     broker.name()
                         + ": "
+                        + (broker.probableErrors() == broker.errors() ? "probably " : "")
                         + Phrases.count(broker.errors(), "error", "errors")
+                        + (broker.probableErrors() == 0
+                                || broker.probableErrors() == broker.errors()
+                            ? ""
+                            : " (" + broker.probableErrors() + " not proven)")
                         + " in "
                         + Phrases.count(broker.partitions(), "partition", "partitions")
                         + (broker.sinceMs() == Long.MAX_VALUE

@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.logdiff.analysis.ClusterComparison;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.ListedFindings;
+import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -27,6 +29,7 @@ public record FleetRow(
     Integer gravity,
     String consequence,
     List<String> wrong,
+    List<String> probablyWrong,
     List<String> right,
     String now,
     List<RowFinding> findings,
@@ -47,12 +50,17 @@ public record FleetRow(
       String fingerprint,
       String severity,
       String confidence,
+      String certainty,
       String replica,
       Long offset,
       Long sinceMs,
       String summary,
       String broker,
       Loss loss) {
+
+    boolean isProbable() {
+      return word(FindingCertainty.PROBABLE).equals(certainty);
+    }
 
     /** With the findings that it stands for. */
     int count() {
@@ -65,10 +73,11 @@ public record FleetRow(
           finding.fingerprint(),
           word(finding.severity()),
           word(finding.confidence()),
+          word(FindingCertainty.of(finding)),
           names.stored(finding.replica()),
           finding.offset(),
           finding.timeline().stream().findFirst().map(TimelineEntry::fromMs).orElse(null),
-          finding.summary(),
+          FindingCertainty.summaryOf(finding),
           finding.replica() != null && names.isByNodeId(finding.replica())
               ? finding.replica()
               : null,
@@ -113,6 +122,7 @@ public record FleetRow(
         brief.isEmpty() ? null : summary.gravity(),
         summary.consequence().orElse(null),
         brief.map(Brief::wrong).orElse(List.of()).stream().map(names::stored).toList(),
+        result.assessment().names(ReplicaState.PROBABLY_WRONG).stream().map(names::stored).toList(),
         brief.map(Brief::right).orElse(List.of()).stream().map(names::stored).toList(),
         brief.map(Brief::now).orElse(null),
         listed.findings().stream().map(finding -> RowFinding.of(finding, listed, names)).toList(),
@@ -138,6 +148,7 @@ public record FleetRow(
         0,
         null,
         null,
+        List.of(),
         List.of(),
         List.of(),
         null,

@@ -73,11 +73,13 @@ public final class FleetSummary {
    *
    * @param sinceMs when the first of them came about; {@link Long#MAX_VALUE} if nothing tells
    */
-  public record Broker(String name, long errors, int partitions, long sinceMs) {
+  public record Broker(
+      String name, long errors, long probableErrors, int partitions, long sinceMs) {
     Broker plus(Broker more) {
       return new Broker(
           name,
           errors + more.errors,
+          probableErrors + more.probableErrors,
           partitions + more.partitions,
           Math.min(sinceMs, more.sinceMs));
     }
@@ -121,6 +123,10 @@ public final class FleetSummary {
                       new Broker(
                           name,
                           own.stream().mapToLong(FleetRow.RowFinding::count).sum(),
+                          own.stream()
+                              .filter(FleetRow.RowFinding::isProbable)
+                              .mapToLong(FleetRow.RowFinding::count)
+                              .sum(),
                           1,
                           own.stream()
                               .map(FleetRow.RowFinding::sinceMs)

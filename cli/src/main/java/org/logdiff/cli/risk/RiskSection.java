@@ -3,6 +3,7 @@ package org.logdiff.cli.risk;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
@@ -320,7 +321,7 @@ final class RiskSection {
             + (finding.candidateOffsets().isEmpty()
                 ? ""
                 : ", " + Phrases.offsets(finding.candidateOffsets())));
-    page.paragraph(2, finding.summary());
+    page.paragraph(2, FindingCertainty.summaryOf(finding));
     if (finding.key() != null) {
       page.item(
           2, "Key: ", keys.of(risk.partition(), finding) + keys.howToShow(finding.key().bytes()));

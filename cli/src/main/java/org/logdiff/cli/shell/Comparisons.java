@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -199,7 +200,12 @@ final class Comparisons {
           .limit(FindingGroup.FEW)
           .forEach(
               each ->
-                  session.say("Finding " + each.number() + ": " + each.finding().summary() + "."));
+                  session.say(
+                      "Finding "
+                          + each.number()
+                          + ": "
+                          + FindingCertainty.summaryOf(each.finding())
+                          + "."));
     }
   }
 

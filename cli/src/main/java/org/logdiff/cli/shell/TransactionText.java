@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.inspect.browse.TransactionBatches;
@@ -69,7 +70,12 @@ final class TransactionText {
                 transaction.data().map(Phrases::offsets).orElse("no replica has any of its data")));
     for (Comparisons.Numbered each : findings) {
       page.paragraph(
-          0, "Finding " + each.number() + ": " + Times.readableIn(each.finding().summary()) + ".");
+          0,
+          "Finding "
+              + each.number()
+              + ": "
+              + Times.readableIn(FindingCertainty.summaryOf(each.finding()))
+              + ".");
     }
     Optional<Long> cited = ofKey.flatMap(each -> each.citedOffsets().stream().findFirst());
     if (cited.isPresent()) {

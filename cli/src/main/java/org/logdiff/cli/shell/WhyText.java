@@ -2,6 +2,7 @@ package org.logdiff.cli.shell;
 
 import java.io.IOException;
 import java.util.List;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.cleaner.CleaningReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.clean.ExplanationSection;
@@ -51,7 +52,9 @@ public final class WhyText {
       page.item(
           2,
           "finding " + numbered.number() + ": ",
-          FindingSection.title(numbered.finding()) + ": " + numbered.finding().summary());
+          FindingSection.title(numbered.finding())
+              + ": "
+              + FindingCertainty.summaryOf(numbered.finding()));
     }
   }
 }

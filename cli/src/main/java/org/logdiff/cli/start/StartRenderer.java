@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Consequence;
 import org.logdiff.analysis.assess.FaultyPart;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.check.account.Balance;
@@ -203,7 +204,7 @@ public final class StartRenderer {
 
   /** The summary begins with the partition for the JSON's sake, and the text names it anyway. */
   private static Finding withoutPartition(StartReport.ReplicaError error) {
-    String summary = error.finding().summary();
+    String summary = FindingCertainty.summaryOf(error.finding());
     String prefix = error.partition() + ": ";
     return error
         .finding()
@@ -522,7 +523,7 @@ public final class StartRenderer {
       if (seen.merge(finding.kind(), 1, Integer::sum) <= IN_FULL) {
         section.render(finding);
       } else {
-        alike.add(finding.kind().id() + ": " + finding.summary());
+        alike.add(finding.kind().id() + ": " + FindingCertainty.summaryOf(finding));
       }
     }
     list("More findings like those above", alike, page);
@@ -540,7 +541,7 @@ public final class StartRenderer {
     Finding finding = error.finding();
     return "%s (%s%s).%s%s"
         .formatted(
-            finding.summary(),
+            FindingCertainty.summaryOf(finding),
             finding.kind().id(),
             finding.replica() == null ? "" : " on " + finding.replica(),
             finding.effects().stream()

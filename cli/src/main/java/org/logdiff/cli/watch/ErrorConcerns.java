@@ -67,7 +67,10 @@ record ErrorConcerns(StateView state, PageCommands commands) {
                   ? "an unrepaired error"
                   : "unrepaired errors")
               + (errors.stream().allMatch(each -> each.stored().node().isPresent())
-                  ? " on " + brokers
+                  ? (errors.stream().anyMatch(each -> each.stored().isProbable())
+                          ? ", probably on "
+                          : " on ")
+                      + brokers
                   : "")
               + ".";
     };
@@ -106,7 +109,7 @@ record ErrorConcerns(StateView state, PageCommands commands) {
               .formatted(Concerns.names(partitions(onLeaders))));
     } else if (errors.stream().allMatch(each -> each.stored().node().isPresent())) {
       facts.add(
-          "No replica with an error is the leader now. An election, as in a rolling restart, can change that.");
+          "No replica with an error is the leader now. An election, as in a rolling restart, can change that, and consumers with client.rack may read a follower.");
     }
     if (errors.stream()
         .anyMatch(

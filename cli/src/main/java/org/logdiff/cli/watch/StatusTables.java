@@ -244,7 +244,10 @@ record StatusTables(HtmlWriter html, long nowMs, boolean isBlind) {
 
   private void finding(Remembered findings, String now, String level) throws IOException {
     beginFinding(findings.partition(), findings.stored().replica(), now, level);
-    html.begin("td").text(counted(findings.stored().id(), findings.count()));
+    html.begin("td")
+        .text(
+            (findings.stored().isProbable() ? "probably " : "")
+                + counted(findings.stored().id(), findings.count()));
     html.element("span", "fingerprint " + findings.stored().fingerprint(), "class", "note").end();
     html.element("td", Times.readable(findings.stored().firstFoundAtMs())).endLine();
   }

@@ -98,6 +98,13 @@ final class StateJson {
         each -> writeMarkers(each.getKey(), each.getValue(), out),
         out);
     writeEntries(
+        "probable",
+        state.partitions.entrySet().stream()
+            .filter(each -> probable(each.getValue()).length > 0)
+            .toList(),
+        each -> writeProbable(each.getKey(), probable(each.getValue()), out),
+        out);
+    writeEntries(
         "lastSettings",
         state.partitions.entrySet().stream()
             .filter(each -> !each.getValue().lastSettings().equals(LastSettings.NONE))
@@ -140,6 +147,20 @@ final class StateJson {
       out.writeEndArray();
     }
     out.writeEndArray();
+  }
+
+  private static String[] probable(PartitionState state) {
+    return state.verdict().findings().stream()
+        .filter(StoredVerdict.StoredFindings::isProbable)
+        .map(StoredVerdict.StoredFindings::fingerprint)
+        .toArray(String[]::new);
+  }
+
+  private static void writeProbable(TopicPartition name, String[] fingerprints, JsonGenerator out)
+      throws IOException {
+    out.writeString(name.topic());
+    out.writeNumber(name.partition());
+    out.writeArray(fingerprints, 0, fingerprints.length);
   }
 
   private static boolean hasMarkers(PartitionState state) {
@@ -407,6 +428,11 @@ final class StateJson {
             addMarkers(state);
           }
         }
+        case "probable" -> {
+          while (startsEntry()) {
+            addProbable(state);
+          }
+        }
         case "lastSettings" -> {
           while (startsEntry()) {
             addLastSettings(state);
@@ -484,6 +510,20 @@ final class StateJson {
                   return each.withTimes(own[0], own[1]);
                 });
     state.partitions.put(name, plain.emptyAt(emptyAtMs).with(verdict));
+  }
+
+  private void addProbable(ClusterState state) throws IOException {
+    TopicPartition name = new TopicPartition(text(), (int) number());
+    PartitionState plain = state.partitions.get(name);
+    require(plain != null);
+    List<String> fingerprints = texts();
+    next(JsonToken.END_ARRAY);
+    state.partitions.put(
+        name,
+        plain.with(
+            plain
+                .verdict()
+                .withEach(each -> each.withProbable(fingerprints.contains(each.fingerprint())))));
   }
 
   private void addMarkers(ClusterState state) throws IOException {

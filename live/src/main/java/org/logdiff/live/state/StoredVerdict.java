@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.assess.Divergence;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
@@ -66,6 +67,7 @@ public record StoredVerdict(
    *     been taken out of the assignment; or {@link #NEVER}
    * @param aliases by the fingerprints that other runs give the same lost markers, the fingerprint
    *     of this group or those of some members; and by the group's own fingerprint, its lasting one
+   * @param isProbable whether only the most likely cause blames the replica
    */
   public record StoredFindings(
       String id,
@@ -79,7 +81,8 @@ public record StoredVerdict(
       Doubt doubt,
       long firstFoundAtMs,
       long logGoneAtMs,
-      Map<String, List<String>> aliases) {
+      Map<String, List<String>> aliases,
+      boolean isProbable) {
     static final int MOST_MEMBERS = 100;
     private static final Pattern BROKER = Pattern.compile("broker[ -](\\d{1,9})");
 
@@ -103,7 +106,8 @@ public record StoredVerdict(
           Doubt.NONE,
           foundAtMs,
           NEVER,
-          Map.of());
+          Map.of(),
+          false);
     }
 
     private static StoredFindings of(FindingGroup group, PartitionReport report, long atMs) {
@@ -121,7 +125,8 @@ public record StoredVerdict(
               group.fingerprint(),
               all.size() > MOST_MEMBERS ? List.of() : List.copyOf(all),
               atMs)
-          .with(Symptoms.of(group, report), Doubt.NONE);
+          .with(Symptoms.of(group, report), Doubt.NONE)
+          .withProbable(FindingCertainty.of(group.findings()) == FindingCertainty.PROBABLE);
     }
 
     /** A transaction that one replica of the ISR has open, and that has ended on another. */
@@ -224,7 +229,8 @@ public record StoredVerdict(
           otherDoubt,
           firstFoundAtMs,
           logGoneAtMs,
-          aliases);
+          aliases,
+          isProbable);
     }
 
     StoredFindings withTimes(long otherFirstFoundAtMs, long otherLogGoneAtMs) {
@@ -240,7 +246,8 @@ public record StoredVerdict(
           doubt,
           otherFirstFoundAtMs,
           otherLogGoneAtMs,
-          aliases);
+          aliases,
+          isProbable);
     }
 
     StoredFindings withAliases(Map<String, List<String>> others) {
@@ -256,7 +263,25 @@ public record StoredVerdict(
           doubt,
           firstFoundAtMs,
           logGoneAtMs,
-          others);
+          others,
+          isProbable);
+    }
+
+    StoredFindings withProbable(boolean isOnlyProbable) {
+      return new StoredFindings(
+          id,
+          severity,
+          replica,
+          count,
+          fingerprint,
+          members,
+          foundAtMs,
+          symptoms,
+          doubt,
+          firstFoundAtMs,
+          logGoneAtMs,
+          aliases,
+          isOnlyProbable);
     }
 
     /**

@@ -168,4 +168,23 @@ class StateFileTest {
       }
     }
   }
+
+  @Test
+  void aProbableFindingStaysProbable() throws IOException {
+    file.update(
+        CLUSTER,
+        state ->
+            state.partitions.computeIfPresent(
+                foo(0),
+                (name, own) -> own.with(own.verdict().withEach(each -> each.withProbable(true)))));
+    assertTrue(
+        new StateFile(path)
+            .update(CLUSTER, unchanged -> {})
+            .of(foo(0))
+            .orElseThrow()
+            .verdict()
+            .findings()
+            .get(0)
+            .isProbable());
+  }
 }

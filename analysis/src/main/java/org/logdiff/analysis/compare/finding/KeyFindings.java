@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.assess.CommonAssumptions;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.diagnosis.Story;
@@ -32,7 +33,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
 public final class KeyFindings {
   /** Law T and V hold for cleaners in which these bugs are fixed. */
   static final List<String> CLEANER_ASSUMPTIONS =
-      List.of("the cleaners that ran on these replicas follow Kafka's rules for tombstones");
+      List.of(CommonAssumptions.CLEANERS_KEEP_TOMBSTONES);
 
   private final PartitionContext context;
   private final PartitionTransactions transactions;

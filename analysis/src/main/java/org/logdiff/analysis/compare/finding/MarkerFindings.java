@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.CommonAssumptions;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -52,10 +53,7 @@ public final class MarkerFindings {
 
   /** What law M rests on. */
   private static final List<String> ASSUMPTIONS =
-      List.of(
-          "the replicas' .txnindex files were intact at every pass of their cleaners",
-          "the cleaners keep a marker while data of its transaction is left: KAFKA-8351,"
-              + " KAFKA-13727 and KAFKA-14055 are fixed in the brokers that ran");
+      List.of(CommonAssumptions.INDEXES_WERE_INTACT, CommonAssumptions.CLEANERS_KEEP_MARKERS);
 
   private final PartitionContext context;
   private final PartitionTransactions transactions;

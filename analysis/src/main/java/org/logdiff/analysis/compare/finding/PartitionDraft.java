@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.finding;
 import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Disputes;
+import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.assess.ReplicaStates;
@@ -244,5 +245,9 @@ public final class PartitionDraft implements Cloneable {
             placement,
             quorum,
             differingKeys));
+  }
+
+  public FollowerReads followerReads() {
+    return placement.followerReads();
   }
 }

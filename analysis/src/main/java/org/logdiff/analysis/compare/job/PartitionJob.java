@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.check.account.CompactedLogStart;
 import org.logdiff.analysis.check.start.ReplicaStarts;
@@ -288,11 +291,13 @@ public final class PartitionJob {
           examined,
           () -> witnesses.configurationOf(partition, examined.topicId(), work.request().config()),
           witnesses.metadata().lastRecordMs());
+
       compared.setCluster(
           clusterId(),
           cluster
               .placement(partition)
               .until(witnesses.metadata().lastRecordMs())
+              .with(followerReads(replicas, cluster))
               .withAllStopped(
                   replicas.stream()
                       .allMatch(
@@ -503,5 +508,12 @@ public final class PartitionJob {
         failures.add(Shown.path(replica.directory()) + ": " + Unreadable.why(e));
       }
     }
+  }
+
+  private FollowerReads followerReads(List<Replica> replicas, ClusterWord cluster) {
+    Set<Integer> nodeIds = new HashSet<>(cluster.assignedNodes());
+    replicas.forEach(replica -> replica.nodeId().ifPresent(nodeIds::add));
+    return FollowerReads.of(
+        partition.topic(), nodeIds, work.witnesses().metadata(), cluster.configuration().given());
   }
 }

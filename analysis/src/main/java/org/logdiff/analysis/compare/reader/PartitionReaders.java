@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.CitedFindings;
+import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
@@ -134,10 +135,16 @@ final class PartitionReaders implements Consumer<GroupPosition> {
 
   private void pass(Group group, long from, long until, GroupPosition before, GroupPosition after) {
     within(from, until)
-        .forEach(records -> group.note(records, Passage.of(records, before, after, leaders)));
+        .forEach(
+            records ->
+                group.note(
+                    records, Passage.of(records, before, after, leaders, draft.followerReads())));
     for (FurtherValues values : further) {
       values.note(
-          after.group(), from, until, records -> Passage.of(records, before, after, leaders));
+          after.group(),
+          from,
+          until,
+          records -> Passage.of(records, before, after, leaders, draft.followerReads()));
     }
   }
 
@@ -250,7 +257,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
         first.commits());
   }
 
-  private static Passage passage(Group group, WrongRecords records) {
+  private Passage passage(Group group, WrongRecords records) {
     Passage passage = group.byFingerprint.get(records.finding().fingerprint());
     boolean comesAgain =
         passage != null
@@ -269,12 +276,21 @@ final class PartitionReaders implements Consumer<GroupPosition> {
             .orElse(passage);
   }
 
-  private static Passage notYet(Group group, String replica) {
+  private Passage notYet(Group group, String replica) {
+    boolean isReadAsFollower =
+        !group.last.isShareGroup()
+            && draft.replicas().stream()
+                .filter(each -> each.name().equals(replica))
+                .anyMatch(
+                    each -> draft.followerReads().reach(each.nodeId()) != FollowerReads.Answer.NO);
     return new Passage(
         Standing.NOT_YET,
         null,
         group.last,
-        "to keep it unaffected, do not let " + replica + " become the leader");
+        "to keep it unaffected, do not let "
+            + replica
+            + " become the leader"
+            + (isReadAsFollower ? ", and do not let the group use client.rack" : ""));
   }
 
   /** The findings about the transaction at which a replica's last stable offset is stuck. */

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
+import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.GroupStanding.Standing;
 import org.logdiff.analysis.witness.GroupPosition;
@@ -26,6 +27,9 @@ import org.logdiff.analysis.witness.GroupPosition;
  *       deleted value, and the earlier is left. The group: has read.
  *   <li>Else. The group: may have read.
  * </ul>
+ *
+ * <p>Where consumers can fetch from followers, the leaders neither spare a group nor prove that it
+ * has read the records.
  *
  * <p>A group that is spared can still keep a deleted key: see {@link UnreadTombstone}.
  *
@@ -52,7 +56,8 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
       WrongRecords records,
       GroupPosition before,
       GroupPosition after,
-      NavigableMap<Long, Integer> leaders) {
+      NavigableMap<Long, Integer> leaders,
+      FollowerReads reads) {
     String replica = records.finding().replica();
     if (records.isReplicaStillBehind()) {
       return new Passage(
@@ -69,7 +74,24 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
             after.atMs() < records.wrongFromMs() ? 0 : records.wrongFromMs(),
             before == null ? 0 : before.atMs() - FETCHED_AHEAD_MS);
     Set<Integer> possible = during(leaders, earliestMs, after.atMs());
+    // A share group always reads from the leader.
+    FollowerReads followers = after.isShareGroup() ? FollowerReads.NONE : reads;
     if (!possible.isEmpty() && records.nodeId() != null && !possible.contains(records.nodeId())) {
+      if (possible.stream()
+          .anyMatch(
+              leader ->
+                  leader >= 0
+                      && followers.reach(records.nodeId(), leader) != FollowerReads.Answer.NO)) {
+        return new Passage(
+            Standing.MAY_HAVE_READ,
+            before,
+            after,
+            replica
+                + " was not the leader at that time, but a consumer with client.rack can fetch from a follower"
+                + (followers.reach(records.nodeId()) == FollowerReads.Answer.YES
+                    ? ""
+                    : " if the brokers set replica.selector.class"));
+      }
       return records.sources().stream()
           .filter(possible::contains)
           .findFirst()
@@ -87,6 +109,7 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
     }
     if (before != null
         && before.atMs() >= records.surelyWrongFromMs()
+        && followers.reach(records.nodeId()) == FollowerReads.Answer.NO
         && during(leaders, before.atMs(), after.atMs())
             .equals(Collections.singleton(records.nodeId()))) {
       return new Passage(

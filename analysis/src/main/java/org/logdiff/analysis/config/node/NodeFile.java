@@ -23,6 +23,8 @@ public final class NodeFile {
   public static final String CORDONED_LOG_DIRS = "cordoned.log.dirs";
   public static final String METADATA_LOG_DIR = "metadata.log.dir";
   public static final String CONTROLLER_LISTENERS = "controller.listener.names";
+  public static final String RACK = "broker.rack";
+  public static final String REPLICA_SELECTOR = "replica.selector.class";
   private static final String LOG_DIRS = "log.dirs";
   private static final String LOG_DIR = "log.dir";
   public static final Set<String> NAMES =
@@ -38,6 +40,9 @@ public final class NodeFile {
           CONTROLLER_LISTENERS,
           LOG_DIRS,
           LOG_DIR);
+
+  /** The settings that decide whether consumers fetch from followers. */
+  public static final Set<String> OF_FOLLOWER_READS = Set.of(RACK, REPLICA_SELECTOR);
 
   /** What a template, a shell or one of Kafka's config providers replaces before the start. */
   private static final Pattern PLACEHOLDER = Pattern.compile("[$<{]|%\\w+%|\\[hidden]");
@@ -56,6 +61,16 @@ public final class NodeFile {
   /** Empty if the setting has no value, or a placeholder. */
   public Optional<String> value(String name) {
     return sets(name) && !hasPlaceholder(name) ? Optional.of(settings.get(name)) : Optional.empty();
+  }
+
+  /** A broker's setting, which is "" if it is known not to be set; empty if it is unknown. */
+  public Optional<String> known(String name) {
+    if (sets(name)) {
+      return value(name).map(text -> text.equals("null") ? "" : text);
+    }
+    return settings.containsKey(name) || (isComplete() && isBroker())
+        ? Optional.of("")
+        : Optional.empty();
   }
 
   /** The entries of a list; none if the setting has no value, or a placeholder. */

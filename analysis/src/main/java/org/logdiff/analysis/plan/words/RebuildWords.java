@@ -36,6 +36,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.UtcTime;
@@ -92,6 +93,11 @@ record RebuildWords(Subject subject) {
     AdviceBuilder advice =
         new AdviceBuilder(title)
             .say(present())
+            .sayIf(
+                subject.targets().stream()
+                    .map(Target::assessment)
+                    .anyMatch(Assessment::mayBeReadOnWrongFollower),
+                "If the brokers set replica.selector.class, this step does not protect consumers with client.rack, which fetch from a follower in their rack. Unset their client.rack until the repair is done.")
             .sayIf(
                 !started.isEmpty(),
                 "Start "

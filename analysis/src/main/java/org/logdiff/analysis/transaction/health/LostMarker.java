@@ -2,6 +2,7 @@ package org.logdiff.analysis.transaction.health;
 
 import java.util.Optional;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
@@ -50,7 +51,7 @@ public record LostMarker(
             finding.detail().loss().transactionalId(),
             LossDetail.recordsOf(finding).orElse(null),
             LossDetail.Offsets.possibleFor(finding).map(LossDetail.Offsets::span).orElse(null),
-            finding.summary()));
+            FindingCertainty.summaryOf(finding)));
   }
 
   /** The most likely outcome; empty if the files show none. */

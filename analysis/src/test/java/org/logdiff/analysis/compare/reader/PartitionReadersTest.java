@@ -24,6 +24,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.NotedHistory;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.CitedFindings;
+import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.model.History;
@@ -240,6 +241,7 @@ class PartitionReadersTest {
               report.transactions());
       draft.setFindings(report.findings());
       draft.setEvidence(report.evidence());
+      draft.setCluster(null, report.background().placement(), List.of());
       readers = new PartitionReaders(draft, events);
     }
 
@@ -269,6 +271,27 @@ class PartitionReadersTest {
     Commits readers = new Commits(report, events);
     readers.accept(position(5, -1, events.get(events.size() - 1).timestampMs() + 1000));
     assertEquals(List.of(GroupStanding.Standing.SPARED), standings(readers));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "RACK_AWARE, b, MAY_HAVE_READ",
+    "UNKNOWN, b, MAY_HAVE_READ",
+    "RACK_AWARE, a, SPARED",
+    "NONE, b, SPARED"
+  })
+  void aGroupCanReadAFollowerThatNeverLeads(
+      FollowerReads.Selector selector, String rack, GroupStanding.Standing expected) {
+    List<PartitionEvent> events = new ArrayList<>();
+    PartitionReport report =
+        compared(History.history("k=1 a=1 | away 2 | k=- a=2 b=1 | clean 1 3 | back 2"), events);
+    Commits readers = new Commits(report, events);
+    readers.draft.setCluster(
+        null,
+        report.background().placement().with(new FollowerReads(selector, Map.of(1, "a", 2, rack))),
+        List.of());
+    readers.accept(position(5, -1, events.get(events.size() - 1).timestampMs() + 1000));
+    assertEquals(List.of(expected), standings(readers));
   }
 
   /** The values are at 0 to 99 and their tombstones at 100 to 199. Broker 2 never leads. */

@@ -2,6 +2,7 @@ package org.logdiff.cli.compare.html;
 
 import java.io.IOException;
 import java.util.List;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.output.html.HtmlWriter;
@@ -12,7 +13,9 @@ import org.logdiff.cli.output.html.HtmlWriter;
 final class FindingLanes {
   private static final int MOST_LANES = 6;
   private static final int LANE_HEIGHT = 20;
-  private static final int MOST_RANGES = 50;
+
+  /** What a finding's number takes of a phone's width. */
+  private static final double LABEL_PERCENT = 9;
 
   private final HtmlWriter html;
   private final Scale scale;
@@ -30,11 +33,11 @@ final class FindingLanes {
    * @param numbers of the findings on the page
    */
   void draw(List<Finding> findings, List<Integer> numbers) throws IOException {
-    Lanes lanes = new Lanes(MOST_LANES);
+    Lanes lanes = new Lanes(MOST_LANES, LABEL_PERCENT);
     int[] lane = new int[findings.size()];
     int left = 0;
     for (int i = 0; i < lane.length; i++) {
-      OffsetRange place = OutlineFigure.place(findings.get(i));
+      OffsetRange place = possible(findings.get(i));
       lane[i] = -1;
       if (place != null) {
         lane[i] = lanes.place(scale.at(place.first()), scale.at(place.last() + 1));
@@ -66,25 +69,40 @@ final class FindingLanes {
     html.endLine();
   }
 
+  /** The same span as the first screen names; null if the finding has no offsets. */
+  private static OffsetRange possible(Finding finding) {
+    OffsetRange place = OutlineFigure.place(finding);
+    return place == null
+        ? null
+        : LossDetail.Offsets.possibleFor(finding).map(LossDetail.Offsets::span).orElse(place);
+  }
+
+  private void bar(Mark mark, OffsetRange range, int top) throws IOException {
+    html.empty(
+        "rect",
+        "class",
+        legend.use(mark),
+        "x",
+        scale.left(range.first()),
+        "width",
+        scale.width(range.first(), range.last() + 1),
+        "y",
+        top + 2,
+        "height",
+        4);
+  }
+
   private void draw(Finding finding, int number, int top) throws IOException {
-    List<OffsetRange> places =
-        finding.candidateOffsets().isEmpty()
-            ? List.of(OutlineFigure.place(finding))
-            : finding.candidateOffsets();
-    for (OffsetRange range : places.stream().limit(MOST_RANGES).toList()) {
-      boolean isRuledOut = finding.offset() != null && !range.contains(finding.offset());
-      html.empty(
-          "rect",
-          "class",
-          legend.use(isRuledOut ? Mark.UNLIKELY : Mark.CANDIDATE),
-          "x",
-          scale.left(range.first()),
-          "width",
-          scale.width(range.first(), range.last() + 1),
-          "y",
-          top + 2,
-          "height",
-          4);
+    OffsetRange likeliest = OutlineFigure.place(finding);
+    if (!possible(finding).equals(likeliest)) {
+      bar(Mark.UNLIKELY, possible(finding), top);
+    }
+    List<OffsetRange> candidates =
+        finding.candidateOffsets().stream()
+            .filter(range -> finding.offset() == null || range.contains(finding.offset()))
+            .toList();
+    for (OffsetRange range : candidates.isEmpty() ? List.of(likeliest) : scale.joined(candidates)) {
+      bar(Mark.CANDIDATE, range, top);
     }
     double at = scale.middle(OutlineFigure.place(finding).first());
     if (finding.offset() != null) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Words;
@@ -138,7 +139,7 @@ final class FindingsByCause {
     Finding finding = placed.finding();
     html.begin("li", "id", FindingArticle.id(number(placed)));
     html.element("strong", "#" + number(placed) + " " + placed.partition());
-    html.text(": " + finding.summary());
+    html.text(": " + FindingCertainty.summaryOf(finding));
     html.element(
         "div",
         (finding.key() == null ? "" : "key " + keys.of(finding) + "; ")

@@ -5,16 +5,17 @@ import java.util.List;
 
 /** Puts what would lie upon each other into lanes, one below the other. */
 final class Lanes {
-  /** What a short label takes of a phone's width, in per cent. */
-  private static final double LABEL_WIDTH = 9;
+  private final double labelPercent;
 
   private final int most;
   private final List<Double> ends = new ArrayList<>();
 
   /**
    * @param most lanes
+   * @param labelPercent the share of the width that a label takes
    */
-  Lanes(int most) {
+  Lanes(int most, double labelPercent) {
+    this.labelPercent = labelPercent;
     this.most = most;
   }
 
@@ -26,8 +27,8 @@ final class Lanes {
    * @return -1 if all lanes are taken there
    */
   int place(double from, double to) {
-    double left = Math.min(from, 100 - LABEL_WIDTH);
-    double right = Math.max(to, left + LABEL_WIDTH);
+    double left = Math.min(from, 100 - labelPercent);
+    double right = Math.max(to, left + labelPercent);
     for (int lane = 0; lane < ends.size(); lane++) {
       if (ends.get(lane) <= left) {
         ends.set(lane, right + 1);

@@ -57,7 +57,7 @@ final class OutlineFigure {
       track.draw(replica, summary, accused.of(replica.name()));
     }
     axis();
-    new TransactionLanes(html, scale, legend).draw(partition.transactions());
+    new TransactionLanes(html, scale, legend).draw(partition.transactions(), partition.findings());
     new FindingLanes(html, scale, legend).draw(shown.findings(), shown.numbers());
     caption(legend);
     html.endLine();

@@ -70,10 +70,9 @@ final class PartitionAppendix {
     }
     html.element("h3", "Transactions").begin("ul", "class", "transactions");
     List<TouchedTransaction> shown = all.subList(0, Math.min(all.size(), MOST_TRANSACTIONS));
-    for (int i = 0; i < shown.size(); i++) {
-      TouchedTransaction transaction = shown.get(i);
+    for (TouchedTransaction transaction : shown) {
       String outcome = Phrases.name(transaction.outcome());
-      html.begin("li").element("strong", "T" + (i + 1)).text(" ");
+      html.begin("li");
       html.element("span", outcome, "class", "badge outcome");
       html.text(" " + text(transaction)).end();
     }

@@ -19,6 +19,7 @@ final class Scale {
   private static final int NARROWEST_PIXELS = 320;
 
   private static final int MOST_TICKS = 5;
+  private static final double NARROWEST_GAP_PERCENT = 1;
 
   private final OffsetRange offsets;
 
@@ -66,5 +67,20 @@ final class Scale {
               : offsets.first() + (long) (part * (offsets.count() - 1)));
     }
     return new ArrayList<>(ticks);
+  }
+
+  /** Joins ascending ranges wherever the gap between them is too narrow to draw. */
+  List<OffsetRange> joined(List<OffsetRange> ranges) {
+    List<OffsetRange> joined = new ArrayList<>();
+    for (OffsetRange range : ranges) {
+      int last = joined.size() - 1;
+      if (last >= 0
+          && at(range.first()) - at(joined.get(last).last() + 1) < NARROWEST_GAP_PERCENT) {
+        joined.set(last, new OffsetRange(joined.get(last).first(), range.last()));
+      } else {
+        joined.add(range);
+      }
+    }
+    return joined;
   }
 }

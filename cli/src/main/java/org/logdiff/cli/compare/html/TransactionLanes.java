@@ -2,6 +2,9 @@ package org.logdiff.cli.compare.html;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.TouchedTransaction;
 import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.cli.output.html.HtmlWriter;
@@ -11,6 +14,9 @@ final class TransactionLanes {
   private static final int MOST_LANES = 6;
   private static final int LANE_HEIGHT = 22;
   private static final int BAR_HEIGHT = 7;
+
+  /** What a producer's id takes of a phone's width. */
+  private static final double LABEL_PERCENT = 32;
 
   private final HtmlWriter html;
   private final Scale scale;
@@ -22,20 +28,27 @@ final class TransactionLanes {
     this.scale = scale;
   }
 
-  /** Draws those that are listed, as T1, T2 and so on, as many as find a place. */
-  void draw(TouchedTransactions transactions) throws IOException {
-    List<TouchedTransaction> listed = transactions.listed();
+  /** Draws the transactions that are open or that a finding is about, as many as find a place. */
+  void draw(TouchedTransactions transactions, List<Finding> findings) throws IOException {
+    List<TouchedTransaction> listed =
+        transactions.listed().stream()
+            .filter(
+                each ->
+                    each.outcome() == TouchedTransaction.Outcome.OPEN
+                        || !each.endLostOn().isEmpty()
+                        || findings.stream().anyMatch(finding -> isAbout(finding, each)))
+            .toList();
     if (listed.isEmpty()) {
       return;
     }
-    Lanes lanes = new Lanes(MOST_LANES);
+    Lanes lanes = new Lanes(MOST_LANES, LABEL_PERCENT);
     int[] lane = new int[listed.size()];
     int left = 0;
     for (int i = 0; i < lane.length; i++) {
-      lane[i] = lanes.place(scale.at(first(listed.get(i))), scale.at(last(listed.get(i)) + 1));
+      lane[i] = lanes.place(labelStart(listed.get(i)), scale.at(last(listed.get(i)) + 1));
       left += lane[i] < 0 ? 1 : 0;
     }
-    html.begin("div", "class", "track-label").element("strong", "transactions");
+    html.begin("div", "class", "track-label").element("strong", "affected transactions");
     html.text(left == 0 ? "" : " (" + left + " more do not fit)").endLine();
     html.begin(
         "svg",
@@ -51,10 +64,27 @@ final class TransactionLanes {
         "transactions by offset; they are listed below");
     for (int i = 0; i < lane.length; i++) {
       if (lane[i] >= 0) {
-        bar(listed.get(i), i + 1, lane[i] * LANE_HEIGHT);
+        bar(listed.get(i), lane[i] * LANE_HEIGHT);
       }
     }
     html.endLine();
+  }
+
+  private static boolean isAbout(Finding finding, TouchedTransaction transaction) {
+    return finding.key() == null
+        && Objects.equals(finding.producerId(), transaction.producerId())
+        && LossDetail.recordsOf(finding)
+            .filter(
+                data ->
+                    data.first() <= transaction.data().last()
+                        && transaction.data().first() <= data.last())
+            .isPresent();
+  }
+
+  /** A label near the right edge ends with its bar, and so reaches to the left. */
+  private double labelStart(TouchedTransaction transaction) {
+    double at = scale.at(first(transaction));
+    return at > 100 - LABEL_PERCENT ? at - LABEL_PERCENT : at;
   }
 
   private static long first(TouchedTransaction transaction) {
@@ -68,18 +98,18 @@ final class TransactionLanes {
         : Math.max(end.offset(), transaction.data().last());
   }
 
-  private void bar(TouchedTransaction transaction, int number, int top) throws IOException {
+  private void bar(TouchedTransaction transaction, int top) throws IOException {
     int y = top + LANE_HEIGHT - BAR_HEIGHT;
     long first = first(transaction);
     long end = transaction.data().last() + 1;
-    boolean isAtRight = scale.at(first) > 91;
+    boolean isAtRight = scale.at(first) > 100 - LABEL_PERCENT;
     html.element(
         "text",
-        "T" + number,
+        "producer " + transaction.producerId(),
         "class",
         isAtRight ? "tag last" : "tag",
         "x",
-        isAtRight ? "100%" : scale.left(first),
+        isAtRight ? scale.left(last(transaction) + 1) : scale.left(first),
         "y",
         y - 3);
     Mark mark =

@@ -17,6 +17,7 @@ import org.logdiff.analysis.assess.Aliases;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.EachMarker;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KeyListDigest;
 import org.logdiff.analysis.assess.LossDetail;
@@ -48,8 +49,10 @@ record LossJson(
     long count,
     @BrokerName String replica,
     @BrokerName List<String> wrong,
+    @BrokerName List<String> probablyWrong,
     @BrokerName List<String> correct,
     String confidence,
+    String certainty,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> otherCauses,
     List<OutageJson> outages,
     List<Long> offsets,
@@ -159,12 +162,14 @@ record LossJson(
         group.count(),
         first.replica(),
         assessment.names(ReplicaState.WRONG),
+        assessment.names(ReplicaState.PROBABLY_WRONG),
         assessment.correctNames(),
         Names.of(
             findings.stream()
                 .map(Finding::confidence)
                 .max(Comparator.naturalOrder())
                 .orElseThrow()),
+        Names.of(FindingCertainty.of(findings)),
         otherCauses(first),
         first.timeline().stream()
             .filter(TimelineEntry::isAbsence)

@@ -22,6 +22,7 @@ import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Causes;
+import org.logdiff.cli.output.text.FollowerLines;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.LossTable;
 import org.logdiff.cli.output.text.NotExaminedLines;
@@ -145,6 +146,7 @@ public final class ComparisonSummary {
 
   private Summary screen(List<Paragraph> ofCauses, Optional<Paragraph> impacts) {
     List<Paragraph> paragraphs = new ArrayList<>(ofCauses);
+    FollowerLines.advice(causes.findings()).map(Paragraph::new).ifPresent(paragraphs::add);
     ReaderLines.inShort(unwell).map(Paragraph::new).ifPresent(paragraphs::add);
     impacts.ifPresent(paragraphs::add);
     Stream.of(

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.logdiff.analysis.assess.ExtraValues;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.text.KeyLine;
@@ -49,8 +49,12 @@ public record LossRows(List<OfReplica> lists, Optional<String> rest, boolean hid
     List<Loss> shown = losses.stream().limit(MOST_ROWS).toList();
     Map<String, OfReplica> lists = new LinkedHashMap<>();
     boolean hidesKeys = false;
+    KeyLine amongAll = keys;
     for (Loss loss : shown) {
-      LossWords words = new LossWords(loss, keys);
+      amongAll = new LossWords(loss, amongAll).amongExamples();
+    }
+    for (Loss loss : shown) {
+      LossWords words = new LossWords(loss, amongAll);
       hidesKeys |= words.hidesKeys();
       lists
           .computeIfAbsent(
@@ -80,7 +84,7 @@ public record LossRows(List<OfReplica> lists, Optional<String> rest, boolean hid
                   placed.partition(),
                   finding.replica(),
                   finding.kind(),
-                  ExtraValues.isInDoubt(finding),
+                  FindingCertainty.of(finding),
                   Symptom.stuckAt(finding).isPresent(),
                   MissedKinds.choice(finding).isPresent()),
               any -> new ArrayList<>())

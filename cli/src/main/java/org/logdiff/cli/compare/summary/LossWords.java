@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
-import org.logdiff.analysis.assess.ExtraValues;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.assess.LossDetail;
@@ -50,13 +50,14 @@ public final class LossWords {
 
   /** Sentences. */
   String effect() {
+    boolean isConditional = isProbable() && loss.symptom() != Symptom.STUCK;
     String effect = loss.kind().isMarker() ? effectOfMarker() : effectOfTombstone();
     // The name of a directory keeps its case.
     if (effect.startsWith(loss.replica())
         && BrokerId.of(loss.replica()) instanceof BrokerId.Directory) {
-      return (isProbable() ? "If so, " : "") + effect;
+      return (isConditional ? "If so, " : "") + effect;
     }
-    return isProbable()
+    return isConditional
         ? "If so, " + Character.toLowerCase(effect.charAt(0)) + effect.substring(1)
         : Phrases.capital(effect);
   }
@@ -75,7 +76,7 @@ public final class LossWords {
   }
 
   private boolean isProbable() {
-    return ExtraValues.isInDoubt(loss.first().finding());
+    return FindingCertainty.of(loss.first().finding()) != FindingCertainty.PROVEN;
   }
 
   private boolean isBehind() {
@@ -143,8 +144,9 @@ public final class LossWords {
         (symptom == Symptom.ABORTED_READ && loss.kind() == Lack.ABORT)
             || (symptom == Symptom.COMMITTED_HIDDEN && loss.kind() == Lack.COMMIT);
     if (isOfOwnRecords && !isBehind() && loss.records().isPresent() && lostKeys.count() > 0) {
-      return loss.replica()
-          + (symptom == Symptom.ABORTED_READ ? " serves the aborted " : " hides the committed ")
+      return (symptom == Symptom.ABORTED_READ
+              ? does("serve") + " the aborted "
+              : does("hide") + " the committed ")
           + (loss.records().get().count() == 1 ? "record" : "records")
           + records()
           + " ("
@@ -155,13 +157,20 @@ public final class LossWords {
         .collect(Collectors.joining(" "));
   }
 
+  /** The replica with a verb, which is in the present tense only if consumers read that replica. */
+  private String does(String verb) {
+    return loss.first().isServedNow()
+        ? loss.replica() + " " + verb + "s"
+        : "As the leader, " + loss.replica() + " would " + verb;
+  }
+
   private String symptom(Symptom symptom) {
     if (isBehind()) {
       return loss.replica() + " would never learn the outcome.";
     }
     return switch (symptom) {
-      case ABORTED_READ -> loss.replica() + " serves aborted records.";
-      case COMMITTED_HIDDEN -> loss.replica() + " hides committed records.";
+      case ABORTED_READ -> does("serve") + " aborted records.";
+      case COMMITTED_HIDDEN -> does("hide") + " committed records.";
       case STUCK ->
           loss.heldOffset()
               .map(
@@ -180,7 +189,7 @@ public final class LossWords {
       case COMMITTED_HIDDEN_LATER -> loss.replica() + " will hide committed records.";
       case WRONG_OUTCOME -> loss.replica() + " may have the wrong outcome.";
       case NONE_SEEN -> "Consumers see no difference so far.";
-      default -> loss.replica() + " serves wrong values.";
+      default -> does("serve") + " wrong values.";
     };
   }
 
@@ -237,14 +246,22 @@ public final class LossWords {
     return (names.size() == 1 ? "key " : "keys ") + Words.and(names);
   }
 
+  /** The {@link KeyLine} that also keeps the example keys of this loss apart. */
+  KeyLine amongExamples() {
+    return keys.among(loss.partition(), lostKeys.examples(), exhibits());
+  }
+
   private List<String> examples() {
-    List<Exhibit> exhibits =
-        loss.findings().stream()
-            .limit(LossDetail.Keys.MOST_EXAMPLES)
-            .flatMap(each -> each.finding().exhibits().stream())
-            .toList();
+    KeyLine line = amongExamples();
     return lostKeys.examples().stream()
-        .map(key -> keys.inShort(loss.partition(), key, exhibits))
+        .map(key -> line.inShort(loss.partition(), key, exhibits()))
+        .toList();
+  }
+
+  private List<Exhibit> exhibits() {
+    return loss.findings().stream()
+        .limit(LossDetail.Keys.MOST_EXAMPLES)
+        .flatMap(each -> each.finding().exhibits().stream())
         .toList();
   }
 

@@ -106,7 +106,11 @@ public final class PartitionSummary {
         .flatMap(List::stream)
         .filter(reader -> reader.standing() == GroupStanding.Standing.HAS_READ)
         .findFirst()
-        .map(any -> " Wrong data has already been read.");
+        .map(
+            any ->
+                ReaderLines.isProvenRead(List.of(report))
+                    ? " Wrong data has already been read."
+                    : " Wrong data has probably been read.");
   }
 
   /** A coordinator that is down is worse than anything that the consumers of one topic see. */

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.logdiff.analysis.assess.FindingCertainty;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Words;
@@ -64,26 +66,39 @@ public final class ReaderLines {
           : Optional.empty();
     }
     return groups.entrySet().stream()
-        .map(
-            each ->
-                switch (each.getKey()) {
-                      case AHEAD_OF_LOG -> "Has read records that are now lost: ";
-                      case HAS_READ -> "Already read wrong data: ";
-                      case MAY_HAVE_READ -> "May have read wrong data: ";
-                      case MAY_MISS_TOMBSTONE -> "May keep deleted keys, even after a rebuild: ";
-                      default -> "May get stuck with read_committed: ";
-                    }
-                    + (each.getValue().size() == 1 ? "group " : "groups ")
-                    + Words.some(each.getValue(), GROUPS_IN_SHORT)
-                    + (partitions.size() == 1
-                        ? ""
-                        : " (in " + where(partitions, each.getKey()) + ")")
-                    + ".")
+        .map(each -> sentence(each.getKey(), each.getValue(), partitions))
         .reduce((one, other) -> one + " " + other);
   }
 
+  private static String sentence(
+      GroupStanding.Standing standing, List<String> groups, List<PartitionReport> partitions) {
+    String has = groups.size() == 1 ? " has" : " have";
+    String where = partitions.size() == 1 ? "" : " in " + where(partitions, standing);
+    boolean isOneKey =
+        partitions.stream().mapToLong(each -> FurtherKeys.count(each.findings())).sum() == 1;
+    return (groups.size() == 1 ? "Group " : "Groups ")
+        + Words.some(groups, GROUPS_IN_SHORT)
+        + switch (standing) {
+          case AHEAD_OF_LOG -> has + " read records" + where + " that are now lost.";
+          case HAS_READ ->
+              has
+                  + (isProvenRead(partitions) ? " already" : " probably")
+                  + " read wrong data"
+                  + where
+                  + ".";
+          case MAY_HAVE_READ -> " may have read wrong data" + where + ".";
+          case MAY_MISS_TOMBSTONE ->
+              isOneKey
+                  ? " may have stored the deleted key. A rebuild does not remove it there."
+                  : " may have stored keys that were deleted"
+                      + where
+                      + ". A rebuild does not remove them there.";
+          default -> " may get stuck" + where + " with read_committed.";
+        };
+  }
+
   private static String where(List<PartitionReport> partitions, GroupStanding.Standing standing) {
-    return Words.some(
+    List<String> names =
         partitions.stream()
             .filter(
                 each ->
@@ -91,7 +106,18 @@ public final class ReaderLines {
                         && each.background().readers().stream()
                             .anyMatch(reader -> reader.standing() == standing))
             .map(PartitionReport::partition)
-            .toList(),
-        2);
+            .toList();
+    return names.size() <= 2 ? Words.and(names) : names.size() + " partitions";
+  }
+
+  /** Whether the records that groups have read are proven to be wrong. */
+  static boolean isProvenRead(List<PartitionReport> partitions) {
+    return partitions.stream()
+        .filter(each -> each.background().readers() != null)
+        .filter(
+            each ->
+                each.background().readers().stream()
+                    .anyMatch(reader -> reader.standing() == GroupStanding.Standing.HAS_READ))
+        .allMatch(each -> FindingCertainty.of(each.findings()) == FindingCertainty.PROVEN);
   }
 }

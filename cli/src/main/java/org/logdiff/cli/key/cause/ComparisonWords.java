@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.deletion.KeyCause;
@@ -81,8 +82,7 @@ public final class ComparisonWords {
     }
     for (PlacedFinding loss : losses) {
       answer.detail(
-          (loss.isOnlyProbable() ? "Most likely, " : "")
-              + summary(loss.finding(), history)
+          summary(loss.finding(), history)
               + "."
               + (loss.finding().key() == null
                   ? " The history below has the outcome that each replica serves."
@@ -124,8 +124,9 @@ public final class ComparisonWords {
   /** The sentence of an example has the offsets of another key. */
   private static String summary(Finding finding, KeyHistory history) {
     return finding.key() == null || finding.key().bytes().equals(history.key())
-        ? finding.summary()
+        ? FindingCertainty.summaryOf(finding)
         : finding.replica()
+            + (FindingCertainty.of(finding) == FindingCertainty.PROVEN ? "" : " probably")
             + " has the finding "
             + finding.kind().id()
             + " for this key, and for many others";

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.cleaner.fate.Fate;
 import org.logdiff.analysis.cleaner.fate.RecordType;
@@ -119,7 +120,8 @@ public record CleanerGrid(
       return "";
     }
     List<String> names = new ArrayList<>();
-    examples.forEach(key -> names.add(keys.inShort(partition, key, List.of())));
+    KeyLine line = keys.among(partition, examples, List.of());
+    examples.forEach(key -> names.add(line.inShort(partition, key, List.of())));
     if (ofTransaction != null && ofTransaction.count() > examples.size()) {
       names.add("others");
     }
@@ -140,9 +142,9 @@ public record CleanerGrid(
             loss ->
                 section.hasOtherCauses()
                     ? "Finding: "
-                        + loss.summary()
+                        + FindingCertainty.summaryOf(loss)
                         + ". Other causes fit the files too, and these rows follow the most likely one."
-                    : "Finding: " + loss.summary() + ".")
+                    : "Finding: " + FindingCertainty.summaryOf(loss) + ".")
         .orElse("");
   }
 

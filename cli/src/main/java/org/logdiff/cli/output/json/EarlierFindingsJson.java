@@ -18,7 +18,8 @@ public record EarlierFindingsJson(
     String doubt,
     List<Long> wrongOffsets,
     long firstFoundAtMs,
-    boolean leftOnBroker) {
+    boolean leftOnBroker,
+    boolean probable) {
 
   /**
    * @param showsNames false for a redacted report, which gets only the numbers
@@ -37,6 +38,7 @@ public record EarlierFindingsJson(
         stored.doubt() == Doubt.NONE ? null : Names.hyphenated(stored.doubt()),
         stored.symptoms().wrongOffsets(),
         stored.firstFoundAtMs(),
-        findings.isLeftOnBroker());
+        findings.isLeftOnBroker(),
+        stored.isProbable());
   }
 }

@@ -3,6 +3,7 @@ package org.logdiff.cli.output.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.ListedFindings;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.bulk.LazyList;
@@ -21,6 +22,7 @@ public record FindingJson(
     String fingerprint,
     String severity,
     String confidence,
+    String certainty,
     @BrokerName String replica,
     Long offset,
     List<List<Long>> candidateOffsets,
@@ -48,12 +50,13 @@ public record FindingJson(
         finding.fingerprint(),
         Names.of(finding.severity()),
         Names.of(finding.confidence()),
+        Names.of(FindingCertainty.of(finding)),
         finding.replica(),
         finding.offset(),
         finding.candidateOffsets().stream().map(Names::of).toList(),
         KeyJson.of(finding.key(), keys),
         finding.producerId(),
-        finding.summary(),
+        FindingCertainty.summaryOf(finding),
         finding.reasoning().stream().map(StepJson::of).toList(),
         finding.timeline().stream().map(entry -> TimelineJson.of(entry, finding)).toList(),
         finding.assumptions(),

@@ -145,6 +145,8 @@ final class RedactedCopy {
       case "topic" -> of(value, Shown::topic);
       case "partition", "partitions" ->
           of(value, each -> each.equals(Assessment.LOG_DIR) ? each : Shown.partition(each));
+      case "racks" ->
+          of(value, rack -> rack.isEmpty() ? rack : "rack-" + salt.digest(rack).substring(0, 8));
       case "group" -> of(value, Shown::group);
       case "transactionalId" -> of(value, Shown::transactionalId);
       case "directories" -> of(value, Shown::fileName);

@@ -73,7 +73,8 @@ public final class AskedKeyLines {
         + (all.stream().anyMatch(keys::hidesNames) ? " (-k shows the names)" : "");
   }
 
+  /** Whole, because somebody has to look the key up. */
   private String name(AskedKeys.Key key) {
-    return keys.inShort(key.partition().partition(), key.example().key(), List.of());
+    return keys.whole(key.partition().partition(), key.example().key(), List.of());
   }
 }

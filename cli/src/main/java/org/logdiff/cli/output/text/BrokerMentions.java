@@ -13,7 +13,7 @@ import org.logdiff.analysis.replica.request.BrokerNames;
  */
 public final class BrokerMentions {
   private static final Pattern NODE_ID =
-      Pattern.compile("(?<![\\w./-])(broker|node) \\d+(?![\\w/-])");
+      Pattern.compile("(?<![\\w./-])(brokers?|node) \\d+(?![\\w/-])");
 
   private final Set<String> introduced = new HashSet<>();
   private final BrokerNames names;

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Aliases;
+import org.logdiff.analysis.assess.CommonAssumptions;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.MissedKinds;
@@ -77,6 +79,10 @@ public final class Causes {
     return causes.stream().filter(Causes::isGrave).mapToInt(Cause::gravity).findFirst();
   }
 
+  public List<PlacedFinding> findings() {
+    return findings;
+  }
+
   /** The number of findings that are errors. */
   public long errors() {
     return FurtherKeys.count(
@@ -122,12 +128,22 @@ public final class Causes {
   /** As {@link #paragraphs}, below rows that identify the {@link #losses}. */
   public List<Paragraph> paragraphsBelowRows(boolean namesPartitions, boolean isConsequenceTold) {
     List<Paragraph> paragraphs = new ArrayList<>();
-    for (Cause cause : told()) {
+    List<Cause> left = told();
+    while (!left.isEmpty()) {
+      Cause cause = left.remove(0);
       boolean isFirst = isConsequenceTold && paragraphs.isEmpty();
-      paragraphs.add(
-          cause instanceof MissedRecords missed
-              ? missed.paragraphBelowRows(namesPartitions, isFirst)
-              : cause.paragraph(namesPartitions, isFirst));
+      if (cause instanceof MissedRecords missed) {
+        List<MissedRecords> alike = new ArrayList<>(List.of(missed));
+        for (Cause other : left) {
+          if (other instanceof MissedRecords next && missed.isWrongLike(next)) {
+            alike.add(next);
+          }
+        }
+        left.removeAll(alike);
+        paragraphs.add(MissedRecords.paragraphBelowRows(alike, namesPartitions, isFirst));
+      } else {
+        paragraphs.add(cause.paragraph(namesPartitions, isFirst));
+      }
     }
     return paragraphs;
   }
@@ -223,9 +239,35 @@ public final class Causes {
                             switch (least) {
                               case OBSERVED -> "certain; the files show it directly";
                               case DERIVED -> "certain; it follows from the files by Kafka's rules";
-                              case INFERRED ->
-                                  "certain only under the assumptions that --verbose lists";
+                              case INFERRED -> assumptions();
                             }));
+  }
+
+  private String assumptions() {
+    Set<String> others =
+        causes.stream()
+            .filter(Causes::isGrave)
+            .flatMap(cause -> cause.findings().stream())
+            .flatMap(placed -> CommonAssumptions.behind(placed.finding()))
+            .collect(Collectors.toCollection(LinkedHashSet::new));
+    int all = others.size();
+    others.removeAll(
+        List.of(
+            CommonAssumptions.CLEANERS_KEEP_TOMBSTONES, CommonAssumptions.CLEANERS_KEEP_MARKERS));
+    boolean needsIndexes = others.remove(CommonAssumptions.INDEXES_WERE_INTACT);
+    if (all == 0) {
+      return "inferred from the files; --verbose has the reasoning";
+    }
+    if (others.isEmpty()) {
+      return "certain, unless Kafka's cleaner "
+          + (needsIndexes ? "or a .txnindex file " : "")
+          + "is faulty";
+    }
+    return "certain if "
+        + others.iterator().next()
+        + (all == 1
+            ? ""
+            : " (--verbose has " + Phrases.count(all - 1, "more assumption)", "more assumptions)"));
   }
 
   /** Whether the answer rests on no assumption, and no other cause fits. */

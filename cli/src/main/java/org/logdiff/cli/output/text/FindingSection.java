@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Aliases;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -37,7 +38,7 @@ public final class FindingSection {
   private void body(Finding finding) throws IOException {
     page.blank();
     page.heading(0, Phrases.style(finding.severity()), title(finding));
-    page.paragraph(2, finding.summary());
+    page.paragraph(2, FindingCertainty.summaryOf(finding));
     if (finding.hasAssumedPlace()) {
       page.item(2, "Offset: ", "probably" + where(finding) + ", if the assumptions below hold");
     }
@@ -52,9 +53,10 @@ public final class FindingSection {
       page.spaced(2, "Transactional id: ", keys.quoted(loss.transactionalId()));
     }
     if (loss.keys() != null && loss.keys().count() > 0) {
+      KeyLine line = keys.among("", loss.keys().examples(), finding.exhibits());
       List<String> examples =
           loss.keys().examples().stream()
-              .map(key -> keys.inShort("", key, finding.exhibits()))
+              .map(key -> line.inShort("", key, finding.exhibits()))
               .toList();
       page.spaced(
           2,
@@ -80,7 +82,10 @@ public final class FindingSection {
     page.paragraph(2, group.summary());
     for (Finding finding : group.findings().subList(0, FindingGroup.FEW)) {
       page.item(
-          2, "- ", finding.summary() + (finding.key() == null ? "" : "; key: " + keys.of(finding)));
+          2,
+          "- ",
+          FindingCertainty.summaryOf(finding)
+              + (finding.key() == null ? "" : "; key: " + keys.of(finding)));
     }
     page.item(
         2,

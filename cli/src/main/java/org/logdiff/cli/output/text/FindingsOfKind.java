@@ -158,7 +158,6 @@ final class FindingsOfKind implements Cause {
   private String point(PlacedFinding placed, boolean namesPartition) {
     Finding finding = placed.finding();
     return (namesPartition && placed.partition() != null ? placed.partition() + ": " : "")
-        + (placed.isOnlyProbable() && finding.replica() != null ? "Most likely, " : "")
         + placed.sentence()
         + finding.effects().stream()
             .filter(

@@ -2,6 +2,7 @@ package org.logdiff.cli.output.text;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.inspect.search.RecordFilter;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
@@ -19,7 +20,10 @@ import org.logdiff.format.batch.RecordHeader;
 
 /** A key in one phrase: as much of it as was asked for. */
 public final class KeyLine {
-  /** Bytes of a key that are shown: longer ones would bury the finding. The JSON has them whole. */
+  /**
+   * Characters of a key that are shown: longer ones would bury the finding. The JSON has them
+   * whole.
+   */
   private static final int LONGEST_SHOWN = 256;
 
   /** Of a key in a row of the first screen. */
@@ -28,7 +32,15 @@ public final class KeyLine {
   private final Printable printable;
   private final KeyDisclosure disclosure;
 
+  /** The whole texts of the keys that are shown together. */
+  private final List<String> neighbours;
+
   public KeyLine(Printable printable, KeyDisclosure disclosure) {
+    this(printable, disclosure, List.of());
+  }
+
+  private KeyLine(Printable printable, KeyDisclosure disclosure, List<String> neighbours) {
+    this.neighbours = neighbours;
     this.printable = printable;
     this.disclosure = disclosure;
   }
@@ -47,15 +59,33 @@ public final class KeyLine {
     return of(evidence, decode(evidence, "", exhibits));
   }
 
+  /** The same for a few more keys that are shown together, and must not be cut to the same text. */
+  public KeyLine among(String partition, List<KeyEvidence> keys, List<Exhibit> exhibits) {
+    return new KeyLine(
+        printable,
+        disclosure,
+        Stream.concat(
+                neighbours.stream(), keys.stream().map(key -> whole(partition, key, exhibits)))
+            .toList());
+  }
+
   /** The key alone, cut to fit a line, or the shortest hash that {@code --reveal} takes. */
   public String inShort(String partition, KeyEvidence evidence, List<Exhibit> exhibits) {
+    String text = whole(partition, evidence, exhibits);
+    return disclosure.inPartition(partition, evidence).decoded() != null
+        ? text
+        : Abbreviations.of(text, neighbours, LONGEST_IN_SHORT);
+  }
+
+  /** The same without any cut. */
+  String whole(String partition, KeyEvidence evidence, List<Exhibit> exhibits) {
     KeyEvidence key = disclosure.inPartition(partition, evidence);
     if (!disclosure.shows(key.bytes())) {
       return disclosure.shortDigest(key.bytes());
     }
     return key.decoded() != null
         ? "[" + disclosure.decoded(key, printable::quoted) + "]"
-        : content(key.bytes(), decode(key, topicOf(partition), exhibits), LONGEST_IN_SHORT);
+        : content(key.bytes(), decode(key, topicOf(partition), exhibits));
   }
 
   /** A name from the evidence that is no key, such as a transactional id. */
@@ -146,25 +176,24 @@ public final class KeyLine {
     if (!disclosure.shows(bytes)) {
       return size + ", " + disclosure.lineDigest(bytes) + "...";
     }
-    return content(bytes, decoded, LONGEST_SHOWN)
+    String whole = content(bytes, decoded);
+    String shown = Abbreviations.of(whole, neighbours, LONGEST_SHOWN);
+    return shown
         + " ("
         + size
+        + (shown.equals(whole) ? "" : ", " + disclosure.shortDigest(bytes))
         + printable.text(
             decoded.source().map(", "::concat).orElse("")
                 + decoded.note().map("; "::concat).orElse(""))
         + ")";
   }
 
-  private String content(Bytes bytes, Decoded decoded, int longest) {
-    boolean whole = bytes.length() <= longest;
-    Bytes shown = whole ? bytes : Bytes.copyOf(bytes.toArray(), 0, longest);
-    Optional<String> text = whole ? WellFormedText.of(shown) : Optional.empty();
+  private String content(Bytes bytes, Decoded decoded) {
     return decoded
         .json()
-        .map(new ShownBytes(printable, longest)::decoded)
-        .orElseGet(
-            () ->
-                text.map(printable::quoted).orElseGet(() -> quoted(shown)) + (whole ? "" : "..."));
+        .map(printable::text)
+        .or(() -> WellFormedText.of(bytes).map(printable::quoted))
+        .orElseGet(() -> quoted(bytes));
   }
 
   private static String quoted(Bytes bytes) {

@@ -17,6 +17,7 @@ import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
@@ -52,7 +53,10 @@ final class MissedRecords implements Cause {
     this.findings =
         findings.stream()
             .sorted(
-                Comparator.comparing((PlacedFinding placed) -> !placed.isOnLeader())
+                Comparator.comparing(
+                        (PlacedFinding placed) -> Symptom.of(placed) == Symptom.NONE_SEEN)
+                    .thenComparing(placed -> !placed.isOnLeader())
+                    .thenComparing(PlacedFinding::isReadAsFollower, Comparator.reverseOrder())
                     .thenComparing(placed -> Symptom.of(placed)))
             .toList();
     PlacedFinding first = findings.get(0);
@@ -104,7 +108,7 @@ final class MissedRecords implements Cause {
     if (meaning != KindMeaning.MISSED) {
       return meaning == KindMeaning.AT_RISK ? Urgency.WARNING : Urgency.DIVERGES_ON_RETURN;
     }
-    return findings.get(0).isOnLeader()
+    return findings.get(0).isServedNow()
         ? Urgency.AFFECTS_CONSUMERS_NOW
         : Urgency.AFFECTS_CONSUMERS_LATER;
   }
@@ -170,7 +174,28 @@ final class MissedRecords implements Cause {
     if (symptom == Symptom.NONE_SEEN) {
       return Optional.of(broker + " " + probably + "lacks a transaction marker.");
     }
-    if (isOnlyProbable) {
+    boolean isConditional = isOnlyProbable && gravest.isEffectOnlyProbable();
+    if (gravest.isReadAsFollower() == FollowerReads.Answer.YES) {
+      return Optional.of(
+          (isConditional ? "Probably happening now" : "Happening now")
+              + FollowerLines.rack(gravest).map(" in rack "::concat).orElse("")
+              + ", where "
+              + broker
+              + " is read as a follower"
+              + ": "
+              + symptom.words()
+              + ".");
+    }
+    if (gravest.isReadAsFollower() == FollowerReads.Answer.UNKNOWN && isLeaderKnown(gravest)) {
+      return Optional.of(
+          (isConditional
+                  ? broker + " is probably wrong. If it is wrong, and"
+                  : "Possibly happening now: if " + broker)
+              + " is read as a follower (client.rack) or becomes the leader, "
+              + symptom.words()
+              + ".");
+    }
+    if (isConditional) {
       return Optional.of(
           broker
               + " is probably wrong"
@@ -182,9 +207,9 @@ final class MissedRecords implements Cause {
               + ".");
     }
     if (gravest.isOnLeader()) {
-      int led = count(PlacedFinding::isOnLeader);
+      int led = count(placed -> placed.isOnLeader() && Symptom.of(placed) == symptom);
       return Optional.of(
-          "Happening now"
+          (gravest.isEffectOnlyProbable() ? "Probably happening now" : "Happening now")
               + (led < partitions.size()
                   ? " in " + Phrases.count(led, "partition", "partitions")
                   : "")
@@ -216,7 +241,7 @@ final class MissedRecords implements Cause {
     }
     return new Paragraph(
         Style.PLAIN,
-        joined(what(namesPartitions, isFirst), isPresent ? when() : untilReturn(), whoIsCorrect()),
+        joined(what(namesPartitions), isPresent ? when() : untilReturn(), whoIsCorrect()),
         points);
   }
 
@@ -252,6 +277,40 @@ final class MissedRecords implements Cause {
         points);
   }
 
+  /** Whether one paragraph can call this broker and another one wrong. */
+  boolean isWrongLike(MissedRecords other) {
+    return meaning == KindMeaning.MISSED
+        && other.meaning == meaning
+        && !mayBeReopened()
+        && !other.mayBeReopened()
+        && other.isOnlyProbable == isOnlyProbable
+        && partitions.size() == 1
+        && other.partitions.equals(partitions);
+  }
+
+  /** One paragraph for several brokers, of which each {@link #isWrongLike} the first. */
+  static Paragraph paragraphBelowRows(
+      List<MissedRecords> alike, boolean namesPartitions, boolean isFirst) {
+    MissedRecords first = alike.get(0);
+    if (alike.size() == 1) {
+      return first.paragraphBelowRows(namesPartitions, isFirst);
+    }
+    return new Paragraph(
+        joined(
+            Phrases.brokers(alike.stream().map(each -> each.broker).toList())
+                + (first.isOnlyProbable ? " are probably" : " are")
+                + (alike.size() == 2 ? " both wrong" : " all wrong")
+                + (namesPartitions ? " in " + first.partitions.get(0) : "")
+                + ".",
+            first.whoIsCorrect(),
+            joined(alike.stream().map(MissedRecords::when).toArray(String[]::new)),
+            joined(
+                alike.stream()
+                    .flatMap(each -> each.leadership(isFirst).stream())
+                    .distinct()
+                    .toArray(String[]::new))));
+  }
+
   private static String joined(String... sentences) {
     return Stream.of(sentences)
         .filter(sentence -> !sentence.isEmpty())
@@ -268,13 +327,11 @@ final class MissedRecords implements Cause {
     return findings.size() > 1 ? name + "s" : name;
   }
 
-  private String what(boolean namesPartitions, boolean isFirst) {
-    String likely = !isOnlyProbable ? "" : isFirst ? "Most likely, " : "Less certain: ";
+  private String what(boolean namesPartitions) {
     if (findings.size() == 1 && meaning == KindMeaning.MISSED) {
-      return likely
-          + (namesPartitions ? (isOnlyProbable ? "in " : "In ") + partitions.get(0) + ", " : "")
-          + findings.get(0).sentence();
+      return (namesPartitions ? "In " + partitions.get(0) + ", " : "") + findings.get(0).sentence();
     }
+    String probably = PlacedFinding.areProven(findings) ? "" : " probably";
     String where =
         !namesPartitions
             ? ""
@@ -282,19 +339,22 @@ final class MissedRecords implements Cause {
                 + (partitions.size() > 1 && meaning == KindMeaning.MISSED
                     ? partitions.size() + " partitions"
                     : Phrases.partitions(partitions));
-    return likely
-        + broker
+    return broker
         + switch (meaning) {
           case GONE_BEFORE_CATCH_UP ->
               " is behind"
                   + where
-                  + ". The other replicas have already compacted away "
+                  + ". The other replicas have"
+                  + probably
+                  + " already compacted away "
                   + counts()
                   + " that it needs.";
           case AT_RISK ->
               " is behind"
                   + where
-                  + ". Some replicas have already compacted away "
+                  + ". Some replicas have"
+                  + probably
+                  + " already compacted away "
                   + counts()
                   + " that it needs.";
           default ->
@@ -303,8 +363,10 @@ final class MissedRecords implements Cause {
                       + PlacedFinding.count(findings)
                       + " transactions open"
                       + where
-                      + " that have ended."
-                  : " missed " + counts() + where + ".";
+                      + " that have"
+                      + probably
+                      + " ended."
+                  : probably + " missed " + counts() + where + ".";
         };
   }
 
@@ -398,13 +460,13 @@ final class MissedRecords implements Cause {
             + outages.map(times -> " " + times).orElse("");
     return findings.stream()
             .anyMatch(placed -> placed.finding().detail().has(Detail.Fact.MAY_BE_COPIED))
-        ? "Either the leader"
+        ? (isOnlyProbable ? "If so, either the leader" : "Either the leader")
             + missed
             + ", or "
             + broker
             + " copied its replica from a broker that had missed "
             + (findings.size() > 1 ? "them." : "it.")
-        : "The leader" + missed + ".";
+        : (isOnlyProbable ? "If so, the leader" : "The leader") + missed + ".";
   }
 
   /** When the broker was out of the ISR, or else what the files show of that time. */
@@ -468,6 +530,8 @@ final class MissedRecords implements Cause {
             .toList();
     List<String> suspects = names(assessments, ReplicaState.NOT_RULED_OUT);
     suspects.remove(broker);
+    suspects.removeAll(names(assessments, ReplicaState.WRONG));
+    suspects.removeAll(names(assessments, ReplicaState.PROBABLY_WRONG));
     if (without.size() == assessments.size()) {
       return suspects.isEmpty()
           ? "No replica is known to be correct."
@@ -612,7 +676,9 @@ final class MissedRecords implements Cause {
         .forEach(
             (symptom, alike) ->
                 points.add(
-                    "Happening now"
+                    (alike.stream().anyMatch(PlacedFinding::isEffectOnlyProbable)
+                            ? "Probably happening now"
+                            : "Happening now")
                         + (partitions.size() == 1
                             ? ""
                             : " in " + Phrases.partitions(PlacedFinding.partitions(alike)))
@@ -648,6 +714,13 @@ final class MissedRecords implements Cause {
               + "If "
               + broker
               + " is the leader, "
+              + effects);
+    }
+    if (others.stream().anyMatch(placed -> placed.isReadAsFollower() != FollowerReads.Answer.NO)) {
+      return Optional.of(
+          (partitions.size() == 1 ? "If " : "In " + names + ", if ")
+              + broker
+              + " is read as a follower or becomes the leader, "
               + effects);
     }
     return Optional.of(

@@ -6,6 +6,7 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.FurtherKeys;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Picture;
@@ -49,12 +51,10 @@ public final class Phrases {
     if (ranges.size() == 1) {
       return offsets(ranges.get(0));
     }
-    String shown =
-        ranges.stream().limit(RANGES_SHOWN).map(Phrases::bare).collect(Collectors.joining(", "));
-    int hidden = ranges.size() - RANGES_SHOWN;
-    return "offsets "
-        + shown
-        + (hidden > 0 ? " and " + count(hidden, "more range", "more ranges") : "");
+    if (ranges.size() > RANGES_SHOWN) {
+      return offsets(LossDetail.span(ranges.stream()).orElseThrow()) + " (with gaps)";
+    }
+    return "offsets " + ranges.stream().map(Phrases::bare).collect(Collectors.joining(", "));
   }
 
   private static String bare(OffsetRange range) {
@@ -95,6 +95,20 @@ public final class Phrases {
       shown.add(count(left, "more partition", "more partitions"));
     }
     return Words.and(shown);
+  }
+
+  /** As in {@code brokers 1 and 3}, or the names themselves if one is that of a directory. */
+  static String brokers(Collection<String> names) {
+    List<String> sorted =
+        names.stream()
+            .distinct()
+            .sorted(
+                Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+            .toList();
+    return sorted.size() > 1 && sorted.stream().allMatch(name -> name.matches("broker \\d+"))
+        ? "brokers "
+            + Words.and(sorted.stream().map(name -> name.substring("broker ".length())).toList())
+        : Words.and(sorted);
   }
 
   /** With a capital first letter. */

@@ -7,11 +7,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.EachMarker;
+import org.logdiff.analysis.assess.FindingCertainty;
+import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.assess.ReplicaStates;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 
@@ -108,20 +110,40 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
   /** Whether another replica may be at fault instead. */
   public boolean isOnlyProbable() {
     return replica().filter(own -> own.is(ReplicaState.WRONG)).isEmpty()
-        && (finding.detail().has(Fact.NO_CAUSE_FITS)
-            || finding.readings().stream()
-                .anyMatch(
-                    cause ->
-                        cause.replica() != null && !cause.replica().equals(finding.replica())));
+        && ReplicaStates.hasAlternative(finding);
   }
 
   /** The finding's summary as a sentence. A broker's name keeps its case. */
   public String sentence() {
-    String text = Times.readableIn(finding.summary());
+    String text = Times.readableIn(FindingCertainty.summaryOf(finding));
     String word = text.split(" ", 2)[0];
     boolean isName =
         word.equals(finding.replica())
             || (assessment != null && assessment.replica(word).isPresent());
     return Phrases.ended(isName || !word.matches("[a-z]+") ? text : Phrases.capital(text));
+  }
+
+  static boolean areProven(List<PlacedFinding> findings) {
+    return findings.stream()
+        .allMatch(each -> FindingCertainty.of(each.finding) == FindingCertainty.PROVEN);
+  }
+
+  /** Whether consumers fetch from the finding's replica although another one is the leader. */
+  FollowerReads.Answer isReadAsFollower() {
+    return replica()
+        .filter(own -> KindMeaning.of(finding) == KindMeaning.MISSED)
+        .map(own -> assessment.placement().isReadAsFollower(own.broker()))
+        .orElse(FollowerReads.Answer.NO);
+  }
+
+  /** Whether consumers are known to be sent to the finding's replica now. */
+  public boolean isServedNow() {
+    return isOnLeader() || isReadAsFollower() == FollowerReads.Answer.YES;
+  }
+
+  /** Whether the effect holds only under the most likely cause. A stuck LSO is in the files. */
+  boolean isEffectOnlyProbable() {
+    return FindingCertainty.of(finding) != FindingCertainty.PROVEN
+        && Symptom.of(finding) != Symptom.STUCK;
   }
 }

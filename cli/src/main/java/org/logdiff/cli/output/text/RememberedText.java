@@ -49,6 +49,7 @@ public record RememberedText(Page page, Detail detail, boolean showsNames) {
     StoredFindings stored = findings.stored();
     String severity = Phrases.name(stored.severity());
     return (showsNames ? findings.partition() + ": " : "")
+        + (stored.isProbable() ? "probably " : "")
         + stored.id()
         + (showsNames && stored.replica() != null ? " on " + stored.replica() : "")
         + " ("

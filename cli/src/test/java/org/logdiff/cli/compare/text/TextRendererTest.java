@@ -180,10 +180,8 @@ class TextRendererTest {
         render(Reports.of(Reports.partition("foo-0", Verdict.INCONSISTENT, finding)), false)
             .replace("\n", " ");
     assertTrue(
-        text.contains(
-            "lost-end-marker on kafka2 somewhere in offsets 8589934592, 8589934602 to 8589934603,"),
-        text);
-    assertTrue(text.contains("and 2 more ranges"), text);
+        text.contains("lost-end-marker on kafka2 somewhere in offsets 8589934592 to "), text);
+    assertTrue(text.contains("(with gaps)"), text);
   }
 
   @ParameterizedTest

@@ -1,0 +1,47 @@
+package org.logdiff.analysis.assess;
+
+import java.util.Comparator;
+import java.util.List;
+import org.logdiff.analysis.report.Finding;
+
+/** Whether the evidence proves a finding. Every format states a finding with this certainty. */
+public enum FindingCertainty {
+  /** Every possible cause blames the replica that the finding names. */
+  PROVEN,
+  /** The finding states the most likely cause, but its replica may not be at fault. */
+  PROBABLE,
+  /** The finding blames no replica, because none of several causes is the most likely. */
+  UNDECIDED;
+
+  public static FindingCertainty of(Finding finding) {
+    if (finding.replica() == null) {
+      return finding.readings().size() > 1 ? UNDECIDED : PROVEN;
+    }
+    return ReplicaStates.hasAlternative(finding) || finding.mayBeOfIncompleteCopy()
+        ? PROBABLE
+        : PROVEN;
+  }
+
+  /** The least certainty of some findings. */
+  public static FindingCertainty of(List<Finding> findings) {
+    return findings.stream()
+        .map(FindingCertainty::of)
+        .max(Comparator.naturalOrder())
+        .orElse(PROVEN);
+  }
+
+  /**
+   * A finding's summary, with "probably" if the finding is not proven. The summary itself cannot
+   * have that word, because it is written before the alternative causes are known.
+   */
+  public static String summaryOf(Finding finding) {
+    String summary = finding.summary();
+    if (of(finding) != PROBABLE || finding.mayBeOfIncompleteCopy()) {
+      return summary;
+    }
+    String claim = finding.replica() + " missed ";
+    return summary.contains(claim)
+        ? summary.replace(claim, finding.replica() + " probably missed ")
+        : summary + " (probably; the cause is not proven)";
+  }
+}
