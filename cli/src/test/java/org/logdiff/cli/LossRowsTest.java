@@ -169,7 +169,7 @@ class LossRowsTest {
   @Test
   void nothingIsSaidOfGroupsWhereNoneHasCommitted() {
     assertFalse(run("lost-group-offsets").contains("No group's committed offset shows"));
-    assertTrue(run("lost-tombstone").contains("even after a rebuild: Group billing"));
+    assertTrue(run("lost-tombstone").contains("Group billing may have stored the deleted key."));
   }
 
   @Test

@@ -54,6 +54,7 @@ class NamesInSentencesTest {
           "partition",
           "partitions",
           "group",
+          "racks",
           "transactionalId",
           "directories",
           "fingerprint",
