@@ -7,12 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.OneRunCampaign.End;
 import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.model.InterruptedTransaction;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
@@ -54,13 +57,29 @@ class OneRunTest {
     OneRunCampaign campaign = OneRunCampaign.of(RealLife::ordinary, 0, Effort.of(40, 400));
 
     assertEquals(Map.of(), campaign.failures);
-    assertTrue(campaign.repairedShare() >= 0.95, campaign::toString);
+    assertEquals(1, campaign.repairedShare(), campaign::toString);
   }
 
   @Test
   @Tag(Effort.SLOW)
   void noValueThatShouldExistIsGoneFromBothTheLogAndTheSavedValues() {
     assertEquals(Map.of(), OneRunCampaign.of(RealLife::of, 0, Effort.of(80, 3000)).failures);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aBrokerThatWasKilledInATransactionIsRepaired(InterruptedTransaction ending) {
+    long firstBroken =
+        LongStream.range(0, 20)
+            .filter(
+                seed ->
+                    !new HarmCheck(RealLife.killedIn(ending, seed).aftermath()).lacking().isEmpty())
+            .findFirst()
+            .orElseThrow();
+    OneRunCampaign campaign =
+        OneRunCampaign.of(seed -> RealLife.killedIn(ending, seed), firstBroken, Effort.of(2, 30));
+    assertEquals(Map.of(), campaign.failures);
+    assertEquals(1, campaign.repairedShare(), campaign::toString);
   }
 
   /** A replica that is only at risk is rebuilt beside the one that has the values. */

@@ -39,8 +39,15 @@ class RepairsTest {
   private static final String PROVEN_BY_A_TOMBSTONE = "k=1 | away 2 | k=- | clean 1";
 
   /** The files also fit a tombstone of k that broker 2 has missed. */
-  private static final String VALUE_LOST_TO_ABORTED_TOMBSTONE =
+  static final String VALUE_LOST_TO_ABORTED_TOMBSTONE =
       "replicas 2 | brokers 4 | k=1 | p1: begin k=- | kill 1 | p1: abort | f=2 | clean | back 1 | p1: begin f=3 commit | kill 2 | f=4 | f=5 | clean | back 2 | f=6 | clean";
+
+  private static final String ABORT_MISSED =
+      "p1: begin k=1 | away 2 | p1: abort | f=1 | clean 1 3 | back 2 | p1: begin j=1 commit";
+
+  /** The files also fit a deletion of the group that broker 2 has missed. */
+  private static final String OFFSET_LOST_IN_ELECTION =
+      "replicas 3 | brokers 4 | offset/g/0=1 | cut 2 | offset/g/0=2 | clean | unclean 2 at once | back 1 3 | meanwhile | offset/f/0=1 | cut 2 | offset/f/0=2 | offset/f/0=3 | clean | back 2 | offset/f/0=4 | clean";
 
   private static final int SEEDS = 12;
 
@@ -95,17 +102,20 @@ class RepairsTest {
     "SOURCE_LEADS, 0, LEADER_CHANGES, a new comparison finds lost-tombstone, " + TWO_WRONG,
     "MIN_ISR_HOLDS, 0, BROKER_STOPS, producers with acks=all have failed, " + ONE_WRONG,
     "BROKER_RUNS, 0, BROKER_STOPS, the broker has kept its old log, " + ONE_WRONG,
-    "DIRECTORY_DROPPED, 0, DIRECTORY_IS_DROPPED_LATE, a new comparison finds lost-tombstone, "
-        + ONE_WRONG,
+    "DIRECTORY_DROPPED, 0, DIRECTORY_IS_DROPPED_LATE, a new comparison finds lost-abort-marker, "
+        + ABORT_MISSED,
     "NOT_IN_ISR_OR_ELR, 1, OTHERS_STOP_MEANWHILE, a replica with an empty log was elected, "
         + ONE_WRONG,
     "BROKER_STOPPED, 1, NONE, the log dir of a running broker has gone offline, " + ONE_WRONG,
     "WRITERS_STOPPED, 2, KEYS_ARE_BEING_WRITTEN, a living key was deleted, " + ONE_WRONG,
     "KEYS_NOT_WRITTEN_SINCE, 2, KEYS_WRITTEN_SINCE, a living key was deleted, " + ONE_WRONG,
+    "KEYS_NOT_WRITTEN_SINCE, 0, KEYS_WRITTEN_SINCE, a living key was deleted, " + ONE_WRONG,
+    "KEYS_DECIDED, 0, OWNER_DOES_NOT_ANSWER, a living key was deleted, "
+        + VALUE_LOST_TO_ABORTED_TOMBSTONE,
     "ASKED_KEYS_DELETED, 0, NONE, a committed record is on no replica any more, "
-        + VALUE_LOST_TO_ABORTED_TOMBSTONE,
+        + OFFSET_LOST_IN_ELECTION,
     "DISPUTED_VALUES_SAVED, 0, OWNER_IS_WRONG_AND_SAVING_FAILS, a committed record is on no replica any more, "
-        + VALUE_LOST_TO_ABORTED_TOMBSTONE,
+        + OFFSET_LOST_IN_ELECTION,
     "COMPARISON_CLEAN, 0, REASSIGNED_SINCE, compaction has removed what a replica still needs, replicas 4 | "
         + PROVEN_BY_A_TOMBSTONE
   })

@@ -59,8 +59,17 @@ class DisputedKeysTest {
   }
 
   @Test
-  void noneIsDisputedWhereAReplicaIsCorrect() {
-    TestConsole test = run(Samples.named("lost-tombstone").brokers());
+  void aCorrectReplicaDecidesTheKey() throws IOException {
+    JsonNode key =
+        new ObjectMapper().readTree(run(Samples.named("lost-tombstone").brokers()).out());
+    assertEquals("{\"offset\":null,\"proven\":true}", key.get("proposal").toString());
+    assertEquals("anna@example.org", key.at("/replicas/1/value/text").textValue());
+  }
+
+  @Test
+  void noneIsDisputedWhereTheReplicasAgree() {
+    List<Path> brokers = Samples.named("lost-tombstone").brokers();
+    TestConsole test = run(List.of(brokers.get(0), brokers.get(2)));
     assertEquals("", test.out());
     assertTrue(test.err().contains("the list is empty"), test.err());
   }

@@ -54,6 +54,7 @@ public record ExtraValues(
     return partition.isInternal()
             || inDoubt.isEmpty()
             || sources.isEmpty()
+            || !partition.findings(FindingKind.UNCLEAN_ELECTION).isEmpty()
             || doubted.stream().anyMatch(ExtraValues::speaksAgainstDeletion)
         ? Optional.empty()
         : Optional.of(new ExtraValues(holders, sources, examples(replicas, inDoubt, doubted)));

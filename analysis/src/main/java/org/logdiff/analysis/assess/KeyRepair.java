@@ -4,13 +4,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.OffsetRange;
 
 /**
  * The repair of a partition in which no replica is proven correct: every disputed key is saved and
@@ -40,16 +40,15 @@ public record KeyRepair(List<AssessedReplica> sources, List<AssessedReplica> reb
     }
     Map<AssessedReplica, Need> needs = new HashMap<>();
     partition.replicas().forEach(replica -> needs.put(replica, need(partition, replica)));
-    List<AssessedReplica> able = ableToLead(partition);
-    Need least =
-        able.stream()
-            .map(needs::get)
-            .min(Comparator.naturalOrder())
-            .orElse(Need.REBUILD_FROM_OTHER);
-    if (least == Need.REBUILD_FROM_OTHER) {
+    List<AssessedReplica> current = notBehind(partition);
+    Need least = current.stream().map(needs::get).min(Comparator.naturalOrder()).orElse(null);
+    List<AssessedReplica> best =
+        current.stream()
+            .filter(each -> needs.get(each) == least && isExaminedWhole(partition, each))
+            .toList();
+    if (best.isEmpty() || least == Need.REBUILD_FROM_OTHER) {
       return Optional.empty();
     }
-    List<AssessedReplica> best = able.stream().filter(each -> needs.get(each) == least).toList();
     List<AssessedReplica> sources =
         least == Need.NOTHING ? best : List.of(leaderAmong(partition, best));
     List<AssessedReplica> rebuilt =
@@ -91,7 +90,9 @@ public record KeyRepair(List<AssessedReplica> sources, List<AssessedReplica> reb
           case LOST_RECORDS -> finding.key() != null;
           case CONTRADICTION -> finding.kind() == FindingKind.DISPUTED_VALUE;
           case BROKEN_FILES, DIVERGED_TAIL, UNSAFE_TO_START -> false;
-          case NONE -> finding.kind() != FindingKind.UNEVEN_COMPACTION;
+          case NONE ->
+              finding.kind() != FindingKind.UNEVEN_COMPACTION
+                  && finding.kind() != FindingKind.MISSING_SEGMENT;
         };
   }
 
@@ -128,40 +129,43 @@ public record KeyRepair(List<AssessedReplica> sources, List<AssessedReplica> reb
         .anyMatch(key -> key.hasValueOn(replica));
   }
 
-  /** The replicas that were examined whole, and are not behind. */
-  private static List<AssessedReplica> ableToLead(Assessment partition) {
-    Placement placement = partition.placement();
-    List<AssessedReplica> examined =
-        partition.replicas().stream()
-            .filter(each -> each.logEndOffset() != null && !partition.isStopped(each))
-            .toList();
-    // Copies of running brokers end at different offsets, but all have what was committed before.
-    long committedEnd =
-        partition.facts().replicas().stream()
-            .map(ReplicaSummary::highWatermark)
-            .filter(Objects::nonNull)
-            .max(Long::compare)
-            .orElse(Long.MAX_VALUE);
-    long farthest = examined.stream().mapToLong(AssessedReplica::logEndOffset).max().orElse(0);
-    return examined.stream()
+  /**
+   * A replica that ends before a difference shows nothing about it, and would copy the leader's
+   * side.
+   */
+  private static List<AssessedReplica> notBehind(Assessment partition) {
+    long lastDifference =
+        LongStream.concat(
+                partition.disputes().keys().stream().mapToLong(Disputes.Key::lastOffset),
+                partition.findings().stream()
+                    .filter(each -> KindMeaning.of(each).isLack())
+                    .flatMap(each -> each.candidateOffsets().stream().limit(1))
+                    .mapToLong(OffsetRange::first))
+            .max()
+            .orElse(-1);
+    return partition.replicas().stream()
         .filter(
             each ->
-                placement.leader() >= 0 || each.logEndOffset() >= Math.min(committedEnd, farthest))
-        .filter(
-            each ->
-                partition.facts().comparison().notExamined().stream()
-                    .noneMatch(
-                        note ->
-                            each.name().equals(note.replica())
-                                && note.leavesVerdictOpen()
-                                && !isAboutKeys(note)))
+                each.logEndOffset() != null
+                    && each.logEndOffset() > lastDifference
+                    && !partition.isStopped(each))
         .toList();
+  }
+
+  private static boolean isExaminedWhole(Assessment partition, AssessedReplica replica) {
+    return partition.facts().comparison().notExamined().stream()
+        .noneMatch(
+            note ->
+                replica.name().equals(note.replica())
+                    && note.leavesVerdictOpen()
+                    && !isAboutKeys(note));
   }
 
   /** Whether a note only leaves open which value of a key is right. */
   static boolean isAboutKeys(NotExamined note) {
     return note.has(NotExamined.Cause.UNKNOWN_OUTCOME)
-        || note.has(NotExamined.Cause.TRUNCATED_RECORD);
+        || note.has(NotExamined.Cause.TRUNCATED_RECORD)
+        || note.has(NotExamined.Cause.KEY_MAY_BE_DELETED);
   }
 
   /** Between replicas that all have faults, a move of the leadership would only expose others. */

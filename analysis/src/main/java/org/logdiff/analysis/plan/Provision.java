@@ -73,6 +73,7 @@ public enum Provision {
   RESTS_ON_STATEMENT(
       REBUILD_BY_REASSIGNMENT,
       ClusterAction.SAVE_VALUES,
+      ClusterAction.WRITE_KEYS,
       ClusterAction.REBUILD_ON_DISK,
       ClusterAction.WRITE_TOMBSTONES),
   RESTS_ON_OWNERS_ANSWER(REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK),

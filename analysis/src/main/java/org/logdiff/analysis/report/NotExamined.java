@@ -48,7 +48,9 @@ public record NotExamined(
     /** A replica was given, and the file system did not let logdiff read all of it. */
     UNREADABLE_REPLICA,
     /** A replica or other evidence was given and not used. The first screen says so. */
-    LEFT_OUT_INPUT
+    LEFT_OUT_INPUT,
+    /** The replica has a value that another one lacks, and may have missed its tombstone. */
+    KEY_MAY_BE_DELETED
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */

@@ -279,6 +279,7 @@ final class ValueFindings {
     return switch (why) {
       case OUTCOME_OPEN -> NotExamined.Cause.UNKNOWN_OUTCOME;
       case MAY_BE_CUT_OFF -> NotExamined.Cause.TRUNCATED_RECORD;
+      case MAY_BE_DELETED_LATER, MAY_BE_DELETED_EARLIER -> NotExamined.Cause.KEY_MAY_BE_DELETED;
       default -> NotExamined.Cause.OTHER;
     };
   }

@@ -113,7 +113,10 @@ record KeyRepairWords(Subject subject) {
                 .and(isOffer ? List.of() : List.of("--decisions decisions.csv"))
                 .and(CLUSTER))
         .risk(
-            "Consumers see these records as new events, and a tombstone also deletes the key from their stores.");
+            "Consumers see these records as new events, and a tombstone also deletes the key from their stores."
+                + (subject.has(Provision.RESTS_ON_STATEMENT)
+                    ? " If your statement is false, this can delete keys that should exist."
+                    : ""));
   }
 
   /** The command of this run where possible. Only a comparison has the options. */

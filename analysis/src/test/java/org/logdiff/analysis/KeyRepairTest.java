@@ -1,0 +1,270 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.PartitionFacts;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.config.InvalidConfigException;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ActionType;
+import org.logdiff.analysis.plan.AskedEntries;
+import org.logdiff.analysis.plan.AskedKeys;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.PartitionResult;
+import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.repair.DisputedKey;
+import org.logdiff.analysis.report.DifferingKeys;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NamedText;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.Record;
+
+/** Which keys are saved, which replicas are rebuilt, and who is asked (semantics.md, 5.9). */
+class KeyRepairTest {
+  private static final String RESTARTS =
+      " | away 2 | back 2 | away 1 | back 1 | away 3 | back 3 | f=5 | clean";
+  private static final String DELETED = deletedOn(2, "k=1", "k=-");
+
+  /** Broker 2 is stuck before "new". Only that key differs in the logs. */
+  private static final String STUCK =
+      "replicas 3 | brokers 4 | p1: begin new=1 | kill 2 | p1: abort | p1: forgotten | f=1 | wait 90000000 | expire | clean | back 2 | behind=1 | f=2 | clean"
+          + RESTARTS;
+
+  private static final long DAY_MS = 86_400_000;
+
+  private static String deletedOn(int broker, String writes, String deletes) {
+    return "replicas 3 | brokers 4 | %s | leader 2 | meanwhile | f=1 | cut %d | %s | f=3 | clean | back %2$d | f=4 | clean"
+            .formatted(writes, broker, deletes)
+        + RESTARTS;
+  }
+
+  @Test
+  void keysAloneAreWrittenWithoutARebuild() {
+    Assessment partition = assess(life(DELETED));
+    assertEquals(List.of(), partition.keyRepair().orElseThrow().rebuilt());
+    assertTrue(
+        types(partition).containsAll(List.of(ClusterAction.DECIDE_KEYS, ClusterAction.WRITE_KEYS)));
+  }
+
+  @Test
+  void aCommittedTransactionalRecordIsSavedWithItsValue() {
+    RealLife life = life(deletedOn(2, "p1: begin k=one commit", "k=-"));
+    DisputedKey key = life.savedKeys(assess(life)).get(0);
+    assertEquals(
+        Optional.of(Bytes.ofUtf8("one")), key.replicas().get(1).committed().flatMap(Record::value));
+    assertEquals(Optional.of(new DisputedKey.Proposal(-1, false)), key.proposal());
+  }
+
+  @Test
+  void anOpenRecordIsSavedButNoKeyThatOnlyLiesBehindIt() {
+    RealLife life = life(STUCK);
+    Assessment partition = assess(life);
+    List<DisputedKey> saved = life.savedKeys(partition);
+    assertEquals(List.of("new"), saved.stream().map(key -> key.key().bytes().toString()).toList());
+    assertEquals(Optional.empty(), saved.get(0).replicas().get(1).committed());
+    assertEquals(
+        Optional.of(Bytes.ofUtf8("1")),
+        saved.get(0).replicas().get(1).open().flatMap(Record::value));
+    assertTrue(types(partition).contains(ClusterAction.REBUILD_BY_REASSIGNMENT));
+  }
+
+  @Test
+  void aRunningTransactionCountsAsWrittenSince() {
+    Assessment partition = assess(life(DELETED + " | p9: begin k=2 | f=6"));
+    assertEquals(
+        partition.facts().replicas().get(0).lastStableOffset(), partition.disputes().endOffset());
+    assertEquals(Set.of(), partition.disputes().stuck());
+  }
+
+  @Test
+  void twoWrongReplicasAreRepairedByWriting() {
+    RealLife life =
+        life(
+            "replicas 2 | brokers 4 | k=1 j=1 | leader 2 | meanwhile | f=1 | cut 2 | k=- | f=2 | clean | back 2 | f=3 | cut 1 | j=- | f=4 | clean | back 1 | f=5 | clean | away 2 | back 2 | away 1 | back 1 | f=6 | clean");
+    assertEquals(List.of(), assess(life).keyRepair().orElseThrow().rebuilt());
+    assertEquals(Optional.empty(), assess(life).extraValues());
+    assertEquals(1, OneRunCampaign.of(any -> life, 3, 1).repairedShare());
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {
+        "DAMAGED_BATCH",
+        "CONFLICTING_RECORD",
+        "POSSIBLY_COMMITTED_TAIL",
+        "DIVERGED_TAIL",
+        "MISSING_SEGMENT",
+        "UNEXPLAINED_LOSS",
+        "UNEVEN_COMPACTION"
+      })
+  void keysDoNotRepairALogThatDiffersInMore(FindingKind kind) {
+    Finding other = new FindingBuilder(kind, "1", "kafka2", "").at(0).build();
+    assertNoKeyRepair(assess(life(DELETED)).facts().withFindings(List.of(other)));
+  }
+
+  @Test
+  void keysDoNotRepairALogWithUnreadableRecords() {
+    PartitionReport report = report(life(DELETED));
+    DifferingKeys keys = report.background().differingKeys();
+    assertNoKeyRepair(
+        PartitionFacts.of(
+            report.withBackground(
+                report
+                    .background()
+                    .withDifferingKeys(
+                        new DifferingKeys(keys.listed(), 0, true, keys.disputes())))));
+  }
+
+  @Test
+  void keysDoNotRepairAPartitionWithAMutedLoss() {
+    Finding muted =
+        new FindingBuilder(FindingKind.LOST_ABORT_MARKER, "1", "kafka2", "").at(0).build();
+    assertNoKeyRepair(
+        assess(life(DELETED))
+            .facts()
+            .withFindings(List.of(muted))
+            .without(Set.of(muted.fingerprint())));
+  }
+
+  private static void assertNoKeyRepair(PartitionFacts facts) {
+    assertEquals(Optional.empty(), Assessment.of(facts).keyRepair());
+    assertEquals(Optional.empty(), Assessment.of(facts).extraValues());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', false", "| leader 2 | leader 1, true"})
+  void afterAProvenLossTheKeysAreOfferedIfTheWrongReplicaHasLed(String later, boolean isOffered) {
+    RealLife life =
+        life("replicas 3 | brokers 4 | k=1 | away 2 | k=- | f=1 | clean | back 2 | f=2 " + later);
+    Assessment partition =
+        Assessment.of(PartitionFacts.of(life.compare(Knowledge.METADATA).partitions().get(0)));
+    assertTrue(types(partition).contains(ClusterAction.REBUILD_BY_REASSIGNMENT));
+    assertEquals(isOffered, types(partition).contains(ClusterAction.WRITE_KEYS));
+    assertEquals(
+        Optional.of(new DisputedKey.Proposal(-1, true)),
+        life.savedKeys(partition).get(0).proposal());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // the entry, other records, its age in days, the coordinator, a setting, the question
+    "offset/job/0, '', 8, 1, , ",
+    "offset/job/0, '', 6, 1, , group job",
+    "offset/job/0, '', 8, 2, , group job",
+    "offset/job/0, '', 8, -1, , group job",
+    "offset/job/0, group/job=+1, 8, 1, , group job",
+    "offset/job/0, '', 8, 1, offsets.retention.minutes=20000, group job",
+    "txn/job, '', 8, 1, , ",
+    "txn/job, '', 6, 1, , transactional id job"
+  })
+  void anInternalTopicIsRebuiltUnaskedOnlyForExpiredEntriesThatTheCoordinatorLacks(
+      String entry, String others, int days, int coordinator, String setting, String question)
+      throws InvalidConfigException {
+    String history =
+        (deletedOn(2, entry + "=1 " + others, entry + "=-") + " | wait " + days * DAY_MS + " | f=9")
+            .replace("f=", entry.replace("job", "service") + "=");
+    PartitionReport report =
+        life(history)
+            .compare(Knowledge.NO_METADATA, GivenConfig.of(Stream.ofNullable(setting).toList()))
+            .partitions()
+            .get(0);
+    List<Integer> nodes = List.of(1, 2, 3);
+    Placement placement =
+        coordinator < 0
+            ? Placement.UNKNOWN
+            : new Placement(
+                nodes, nodes, List.of(), coordinator, null, null, Set.copyOf(nodes), Map.of());
+    PartitionResult result =
+        Planner.resultOf(
+            PartitionFacts.of(report.withBackground(report.background().withPlacement(placement))));
+
+    assertTrue(result.assessment().keyRepair().isPresent());
+    assertEquals(
+        Stream.ofNullable(question).toList(),
+        result.plan().actions().stream()
+            .flatMap(AskedEntries::of)
+            .map(name -> name.text(NamedText.Name::value))
+            .toList());
+    assertTrue(types(result.assessment()).contains(ClusterAction.REBUILD_BY_REASSIGNMENT));
+    assertFalse(types(result.assessment()).contains(ClusterAction.WRITE_KEYS));
+  }
+
+  /** The odd partition comes last, after more partitions than the sample has keys. */
+  @ParameterizedTest
+  @MethodSource("oddPartitions")
+  void theSampleHasAKeyOfEachTopicBrokerAndCause(String odd, String history) {
+    PartitionFacts usual = assess(life(DELETED)).facts();
+    List<PartitionResult> partitions = new ArrayList<>();
+    IntStream.range(0, 5).forEach(number -> partitions.add(named("foo-" + number, usual)));
+    partitions.add(named(odd, assess(life(history)).facts()));
+    List<String> asked =
+        Planner.of(partitions).actionsAndAlternatives().stream()
+            .flatMap(action -> AskedKeys.of(action).stream())
+            .map(key -> key.partition().partition())
+            .toList();
+    assertTrue(asked.contains(odd), asked::toString);
+  }
+
+  static Stream<Arguments> oddPartitions() {
+    return Stream.of(
+        Arguments.of("bar-0", DELETED),
+        Arguments.of("foo-9", deletedOn(3, "k=1", "k=-")),
+        Arguments.of("foo-9", RepairsTest.VALUE_LOST_TO_ABORTED_TOMBSTONE));
+  }
+
+  private static PartitionResult named(String name, PartitionFacts facts) {
+    return Planner.resultOf(
+        new PartitionFacts(
+            name,
+            facts.topicId(),
+            facts.replicas(),
+            facts.placement(),
+            facts.findings(),
+            facts.knownFindings(),
+            facts.verdict(),
+            facts.comparison(),
+            facts.command(),
+            facts.copies()));
+  }
+
+  private static List<ActionType> types(Assessment partition) {
+    return Planner.resultOf(partition.facts()).plan().actions().stream().map(Action::type).toList();
+  }
+
+  private static Assessment assess(RealLife life) {
+    return Assessment.of(PartitionFacts.of(report(life)));
+  }
+
+  private static PartitionReport report(RealLife life) {
+    return life.compare(Knowledge.NO_METADATA).partitions().stream()
+        .filter(each -> !each.findings().isEmpty())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** With this seed, there is no trimmed metadata log. */
+  private static RealLife life(String history) {
+    return new RealLife(History.history(history), 3);
+  }
+}
