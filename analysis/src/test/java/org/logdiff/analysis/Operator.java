@@ -285,6 +285,7 @@ final class Operator {
           ASK_ABOUT_KEYS,
           SAVE_VALUES,
           START_IN_ORDER,
+          ELECT_COMPLETE_REPLICA,
           DECIDE,
           COMPARE_FIRST,
           COMPLETE_EVIDENCE,

@@ -137,6 +137,8 @@ public record Detail(
     INDEX_IS_BUILT_AT_START,
     /** A start without the clean shutdown file costs no other partition anything. */
     MAY_START_UNCLEAN,
+    /** The logs have not diverged yet: the next election decides whether the tail is kept. */
+    AWAITS_ELECTION,
     /** The report does not list it: it was found by simulating a start that the plan has. */
     FOUND_FOR_PLAN,
     /** Of several directories of one partition, the first that is named was in use last. */

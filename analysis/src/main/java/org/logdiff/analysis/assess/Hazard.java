@@ -96,6 +96,11 @@ public record Hazard(
         .orElse(this);
   }
 
+  /** Whether its offsets are those that the next leader lacks, which may be another broker. */
+  boolean isOfElection() {
+    return cause == Cause.ELECTS_SHORT_LOG || cause == Cause.ELECTS_DOUBTFUL_LOG;
+  }
+
   /** Whether it is about directories that are named -delete. */
   public boolean concernsPendingDeletion() {
     return cause == Cause.DELETED_TOPIC
@@ -175,6 +180,8 @@ public record Hazard(
     NO_TOPIC_ID(Result.RECORDS_LOST),
     OTHER_TOPIC_ID(Result.RECORDS_LOST),
     LEADS_WITH_SHORT_LOG(Result.RECORDS_LOST),
+    ELECTS_SHORT_LOG(Result.RECORDS_LOST),
+    ELECTS_DOUBTFUL_LOG(Result.UNACCOUNTED),
     SHORT_FUTURE_LOG(Result.RECORDS_LOST),
     MAY_LEAD_WITH_SHORT_LOG(Result.RECORDS_LOST),
     CUT_SNAPSHOT(Result.RECORDS_LOST),

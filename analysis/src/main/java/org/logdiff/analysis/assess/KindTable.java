@@ -235,6 +235,7 @@ public record KindTable(
           UNFINISHED_SWAP,
           LEFTOVER_FILES,
           LINGERING_TOMBSTONES,
+          LAST_KNOWN_LEADER_ELECTED,
           FUTURE_TIMESTAMP,
           SPLIT_TRANSACTION,
           SCHEMAS_TOPIC_NOT_COMPACTED,

@@ -3,6 +3,7 @@ package org.logdiff.analysis.assess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -218,6 +219,20 @@ public record PartitionFacts(
         Stream.concat(knownFindings.stream(), isHidden.get(true).stream()).toList(),
         VerdictRule.of(isHidden.get(false), comparison.notExamined()),
         command);
+  }
+
+  public PartitionFacts with(ElectionForecast forecast) {
+    return new PartitionFacts(
+        partition,
+        topicId,
+        replicas,
+        placement.with(Optional.of(forecast)),
+        findings,
+        knownFindings,
+        verdict,
+        comparison,
+        command,
+        copies);
   }
 
   public PartitionFacts withNeeded(List<RecordAtRisk> records) {

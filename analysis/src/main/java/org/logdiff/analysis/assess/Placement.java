@@ -1,5 +1,6 @@
 package org.logdiff.analysis.assess;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import org.logdiff.format.TopicPartition;
  * @param leftIsrMs by node id, when it last left the ISR
  * @param isUnderStrimzi whether a KafkaTopic was given for the topic, or the brokers are Strimzi's
  * @param areAllStopped whether the log dirs of all compared replicas have the clean shutdown marker
+ * @param forecast present if an election is in sight, and the logs were opened for it
  */
 public record Placement(
     List<Integer> replicas,
@@ -42,9 +44,15 @@ public record Placement(
     Map<Integer, Long> leftIsrMs,
     boolean isUnderStrimzi,
     boolean areAllStopped,
-    FollowerReads followerReads) {
+    FollowerReads followerReads,
+    @JsonIgnore Optional<ElectionForecast> forecast) {
   public static final Placement UNKNOWN =
       new Placement(List.of(), List.of(), List.of(), -1, null, null, Set.of(), Map.of());
+
+  public Placement {
+    forecast =
+        Objects.requireNonNullElse(forecast, Optional.empty()); // slim copies do not store it
+  }
 
   /** Without a sign of Strimzi, or that the brokers are stopped. */
   public Placement(
@@ -67,7 +75,8 @@ public record Placement(
         leftIsrMs,
         false,
         false,
-        FollowerReads.UNKNOWN);
+        FollowerReads.UNKNOWN,
+        Optional.empty());
   }
 
   /**
@@ -91,7 +100,8 @@ public record Placement(
         leftIsrMs,
         true,
         areAllStopped,
-        followerReads);
+        followerReads,
+        forecast);
   }
 
   public Placement withAllStopped(boolean areStopped) {
@@ -106,7 +116,24 @@ public record Placement(
         leftIsrMs,
         isUnderStrimzi,
         areStopped,
-        followerReads);
+        followerReads,
+        forecast);
+  }
+
+  public Placement with(Optional<ElectionForecast> next) {
+    return new Placement(
+        replicas,
+        isr,
+        elr,
+        leader,
+        leaderSinceMs,
+        asOfMs,
+        everInIsr,
+        leftIsrMs,
+        isUnderStrimzi,
+        areAllStopped,
+        followerReads,
+        next);
   }
 
   public Placement with(FollowerReads reads) {
@@ -121,7 +148,8 @@ public record Placement(
         leftIsrMs,
         isUnderStrimzi,
         areAllStopped,
-        reads);
+        reads,
+        forecast);
   }
 
   private static Placement latest(
@@ -213,7 +241,8 @@ public record Placement(
             leftIsrMs,
             isUnderStrimzi,
             areAllStopped,
-            followerReads);
+            followerReads,
+            forecast);
   }
 
   /** By node id, when it left if that is known. */
@@ -242,6 +271,17 @@ public record Placement(
     return leader >= 0
         ? List.of()
         : replicas.stream().filter(node -> isr.contains(node) || elr.contains(node)).toList();
+  }
+
+  /**
+   * The brokers of which one is elected, by the order of the starts, if unclean elections are
+   * disabled. Unlike {@link #awaitedLeaders}, this knows which shutdowns were unclean.
+   */
+  public List<Integer> possibleLeaders() {
+    return forecast
+        .filter(any -> isOffline())
+        .map(next -> next.state().withoutUncleanSetting().possibleLeaders(next::wasShutdownClean))
+        .orElseGet(this::awaitedLeaders);
   }
 
   /** Whether the partition is known to have no leader. */

@@ -121,6 +121,10 @@ public final class ReplicaStates {
                   ? finding.candidateOffsets().get(0).last()
                   : finding.candidateOffsets().get(0).first());
     }
+    Hazard hazard = finding.detail().hazard();
+    if (hazard != null && hazard.isOfElection()) {
+      lastMissingOffset = Math.max(lastMissingOffset, hazard.offsets().first());
+    }
     if (finding.mayBeOfIncompleteCopy()) {
       of(Objects.requireNonNullElse(finding.readings().get(0).replica(), replica))
           .add(ReplicaState.COPY_INCOMPLETE);
@@ -133,7 +137,8 @@ public final class ReplicaStates {
           case AT_RISK -> ReplicaState.AT_RISK;
           case CONTRADICTION -> ReplicaState.ONLY_COPY;
           case UNSAFE_TO_START -> ReplicaState.UNSAFE_TO_START;
-          case DIVERGED_TAIL -> ReplicaState.DIVERGED_TAIL;
+          case DIVERGED_TAIL ->
+              finding.detail().has(Detail.Fact.AWAITS_ELECTION) ? null : ReplicaState.DIVERGED_TAIL;
           case NONE -> null;
         };
     if (state != null) {

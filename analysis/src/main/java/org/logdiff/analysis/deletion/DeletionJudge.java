@@ -63,6 +63,14 @@ final class DeletionJudge {
       return Optional.of(
           new KeyAnswer(topic, KeyCause.REPLICAS_DIFFER, disputed.get(), Optional.empty(), all));
     }
+    Optional<StoredKey> held =
+        all.stream()
+            .filter(each -> each.heldBack().flatMap(HeldBack::shortIsr).isPresent())
+            .findFirst();
+    if (held.isPresent()) {
+      return Optional.of(
+          new KeyAnswer(topic, KeyCause.ABOVE_HIGH_WATERMARK, held.get(), Optional.empty(), all));
+    }
     List<StoredKey> withValue = all.stream().filter(each -> each.value().isPresent()).toList();
     if (!withValue.isEmpty()) {
       return Optional.of(ofValue(topic, withValue, all));

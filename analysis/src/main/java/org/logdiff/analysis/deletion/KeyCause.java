@@ -3,6 +3,7 @@ package org.logdiff.analysis.deletion;
 /** The rows of the table in docs/reference/key.md, the gravest first. Their ids are public. */
 public enum KeyCause {
   REPLICAS_DIFFER,
+  ABOVE_HIGH_WATERMARK,
   TOMBSTONE_IN_OTHER_PARTITION,
   TOMBSTONE_WITH_OTHER_BYTES,
   TOMBSTONE_ABORTED,

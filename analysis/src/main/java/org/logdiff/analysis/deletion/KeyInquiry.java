@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.inspect.Explained.Outcome;
@@ -240,7 +241,8 @@ public final class KeyInquiry {
                   witnesses.configurationOf(partition, null, config),
                   witnesses.latestTopic(partition),
                   reader,
-                  nowMs));
+                  nowMs,
+                  each -> ShortIsr.of(each, witnesses.metadata(), config)));
     }
     Stream.of(
             held.keySet(),

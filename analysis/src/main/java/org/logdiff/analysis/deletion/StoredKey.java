@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.inspect.Explained.Outcome;
 import org.logdiff.format.TopicPartition;
 
@@ -21,6 +22,7 @@ import org.logdiff.format.TopicPartition;
  * @param deletedValueOn the replicas that still have a value before the tombstone
  * @param isStable whether the latest record is below the last stable offset
  * @param earliestMs the lowest timestamp of its records
+ * @param heldBack present if the latest record is above the high watermark
  */
 public record StoredKey(
     TopicPartition partition,
@@ -31,9 +33,11 @@ public record StoredKey(
     Map<String, Optional<Write>> servedBy,
     List<String> deletedValueOn,
     boolean isStable,
-    long earliestMs) {
+    long earliestMs,
+    Optional<HeldBack> heldBack) {
 
-  static StoredKey of(TopicPartition partition, KeyForm key, List<ReplicaScan> scans) {
+  static StoredKey of(
+      TopicPartition partition, KeyForm key, List<ReplicaScan> scans, Optional<ShortIsr> shortIsr) {
     ReplicaScan longest =
         Collections.max(scans, Comparator.comparingLong(scan -> scan.replica.logEndOffset()));
     KeyTrace reference = longest.trace(key.bytes()).orElse(new KeyTrace(key));
@@ -69,7 +73,12 @@ public record StoredKey(
             .filter(name -> value == null && traces.get(name).value != null)
             .toList(),
         latest == null || latest.offset() < longest.lastStableOffset,
-        traces.values().stream().mapToLong(trace -> trace.earliestMs).min().orElseThrow());
+        traces.values().stream().mapToLong(trace -> trace.earliestMs).min().orElseThrow(),
+        Optional.ofNullable(latest)
+            .flatMap(
+                write ->
+                    HeldBack.of(
+                        write, scans.stream().map(scan -> scan.replica).toList(), shortIsr)));
   }
 
   private static Write ifAborted(Write write) {

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.cleaner.CleanerConfig;
 import org.logdiff.analysis.cleaner.LogStateReader;
 import org.logdiff.analysis.cleaner.obstacle.CleanerObstacles;
@@ -42,6 +44,7 @@ final class TopicSearch {
   private final Optional<TopicHistory> history;
   private final KeyForm.Reader reader;
   private final long nowMs;
+  private final Function<TopicPartition, Optional<ShortIsr>> shortIsrs;
   private final List<StoredKey> stored = new ArrayList<>();
   private final List<TopicFacts.Searched> searched = new ArrayList<>();
   private final Set<String> unread = new LinkedHashSet<>();
@@ -56,7 +59,9 @@ final class TopicSearch {
       TopicConfiguration configuration,
       Optional<TopicHistory> history,
       KeyForm.Reader reader,
-      long nowMs) {
+      long nowMs,
+      Function<TopicPartition, Optional<ShortIsr>> shortIsrs) {
+    this.shortIsrs = shortIsrs;
     this.topic = topic;
     this.configuration = configuration;
     this.history = history;
@@ -119,7 +124,8 @@ final class TopicSearch {
     List<ReplicaScan> all = List.copyOf(scans.values());
     Map<Bytes, KeyForm> keys = new LinkedHashMap<>();
     all.forEach(scan -> scan.traces.forEach((bytes, trace) -> keys.putIfAbsent(bytes, trace.key)));
-    keys.values().forEach(key -> stored.add(StoredKey.of(partition, key, all)));
+    Optional<ShortIsr> shortIsr = shortIsrs.apply(partition);
+    keys.values().forEach(key -> stored.add(StoredKey.of(partition, key, all, shortIsr)));
     searched.add(
         new TopicFacts.Searched(
             partition,

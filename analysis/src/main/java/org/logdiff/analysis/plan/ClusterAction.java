@@ -27,6 +27,8 @@ public enum ClusterAction implements ActionType {
   COPY_AGAIN(Phase.COPY_AGAIN, Effect.NONE),
   /** Strimzi's Topic Operator would revert the pause, and notice the missing replica. */
   PAUSE_RECONCILIATION(Phase.PAUSE_OPERATOR, Effect.CHANGES),
+  /** The controller would elect a replica that lacks records of another one. */
+  ELECT_COMPLETE_REPLICA(Phase.START_CLUSTER, Effect.CHANGES, START_SIMULATED),
   /** No broker runs, and the order of starting decides which records are kept. */
   START_IN_ORDER(Phase.START_CLUSTER, Effect.CHANGES, START_SIMULATED),
   MOVE_LEADERSHIP(Phase.MOVE_LEADERSHIP, Effect.CHANGES, REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR),

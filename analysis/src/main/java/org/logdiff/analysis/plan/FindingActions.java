@@ -147,7 +147,10 @@ final class FindingActions {
       for (ActionType type : hazard == null ? byKind(finding) : byHazard(finding, hazard)) {
         add(type, replica, finding);
       }
-      if (replica != null && actions.has(KEEP_STOPPED, replica) && !isRebuilt(replica)) {
+      if (replica != null
+          && actions.has(KEEP_STOPPED, replica)
+          && !isRebuilt(replica)
+          && !actions.has(ClusterAction.ELECT_COMPLETE_REPLICA, null)) {
         actions.add(START_BROKER, replica, List.of(finding));
       }
     }
@@ -256,6 +259,7 @@ final class FindingActions {
   private static boolean isOfPartition(ActionType type) {
     return type == SAVE_COPIES
         || type == COMPARE_FIRST
+        || type == ClusterAction.ELECT_COMPLETE_REPLICA
         || type == ABORT_TRANSACTION
         || type == COMMIT_TRANSACTION;
   }
@@ -344,6 +348,8 @@ final class FindingActions {
       case STALLED_CLEANER -> List.of(ofStalledCleaner(finding));
       case UNREACHABLE_LOG_END -> List.of(Note.APPEND_RECORD);
       case UNEVEN_COMPACTION -> List.of(Note.EXPORT_UNCOMPACTED_RECORDS);
+      // After a mere kill of all brokers, nothing is lost.
+      case LAST_KNOWN_LEADER_ELECTED -> List.of();
       case UNCLEAN_ELECTION -> List.of(Note.ASK_ABOUT_LOST_RECORDS);
       case MISPLACED_GROUP_OFFSETS -> List.of(Note.COMMIT_OFFSETS_AGAIN);
       case SEGMENT_LOST_ON_ALL_REPLICAS -> List.of(Note.RESTORE_SEGMENT_FROM_BACKUP);
@@ -426,7 +432,7 @@ final class FindingActions {
   }
 
   /** The rows of docs/reference/start.md. */
-  private static List<ActionType> byHazard(Finding finding, Hazard hazard) {
+  private List<ActionType> byHazard(Finding finding, Hazard hazard) {
     return switch (hazard.cause()) {
       case UNREADABLE_BATCH, REPEATED_TRANSACTIONS, OFFSETS_GO_BACK -> List.of();
       case RECOVERY_TRUNCATES -> List.of(Note.CHECK_DISK);
@@ -493,11 +499,12 @@ final class FindingActions {
       case NOT_MIGRATED -> List.of(Note.MIGRATE_FIRST);
       case PARTITIONS_NOT_GIVEN -> List.of(KEEP_STOPPED, Note.RUN_START);
       case UNEXPLAINED_STRAY -> List.of(Note.CHECK_STRAY_DIRECTORIES);
-      case MAY_LEAD_WITH_SHORT_LOG -> List.of(COPY_AGAIN, RESTORE_MISSING_FILES);
+      case MAY_LEAD_WITH_SHORT_LOG -> List.of(COPY_AGAIN, ofShortLeader());
+      case ELECTS_SHORT_LOG, ELECTS_DOUBTFUL_LOG -> List.of(KEEP_STOPPED, ofShortLeader());
       case LEADS_WITH_SHORT_LOG ->
-          finding.detail().has(Fact.MAY_START_UNCLEAN)
+          finding.detail().has(Fact.MAY_START_UNCLEAN) && ofShortLeader() == RESTORE_MISSING_FILES
               ? List.of(RESTORE_MISSING_FILES, MOVE_CLEAN_SHUTDOWN_FILE)
-              : List.of(RESTORE_MISSING_FILES);
+              : List.of(ofShortLeader());
       case FETCHES_UP_TO_HIGH_WATERMARK, FETCHES_UP_TO_RECOVERY_POINT ->
           List.of(Note.COPY_WHEN_STOPPED);
       case FATAL_PRODUCER_SNAPSHOT -> List.of(MOVE_PRODUCER_SNAPSHOT);
@@ -508,6 +515,12 @@ final class FindingActions {
       case FUTURE_TIMESTAMP -> List.of(Note.CORRECT_PRODUCER_CLOCK);
       case SEGMENT_IS_SPLIT, ODD_SEGMENT_NAME, METADATA_OF_LATER_RELEASE -> List.of(SAVE_COPIES);
     };
+  }
+
+  private ActionType ofShortLeader() {
+    return SafeElection.of(List.of(assessment)).leaders().isEmpty()
+        ? RESTORE_MISSING_FILES
+        : ClusterAction.ELECT_COMPLETE_REPLICA;
   }
 
   /** If another node's disk is mounted, each directory is the good replica of its own broker. */

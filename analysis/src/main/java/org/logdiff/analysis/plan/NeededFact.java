@@ -215,7 +215,8 @@ public enum NeededFact {
       case COMMIT_TRANSACTION ->
           List.of(
               TRANSACTION_WAS_COMMITTED, SAME_TOPIC, NO_REPLICA_HAS_MARKER, NO_TRANSACTION_RUNS);
-      case START_BROKER, START_IN_ORDER, CATCH_UP -> List.of(START_LOSES_NOTHING_ELSE);
+      case START_BROKER, START_IN_ORDER, ELECT_COMPLETE_REPLICA, CATCH_UP ->
+          List.of(START_LOSES_NOTHING_ELSE);
       case RESUME_COMPACTION -> List.of(REPLICAS_AGREE);
       default -> List.of();
     };

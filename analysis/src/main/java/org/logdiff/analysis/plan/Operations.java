@@ -40,6 +40,7 @@ final class Operations {
     return switch (type) {
       case KEEP_STOPPED ->
           action.isForQuorum() ? List.of(KEEP_STOPPED.of(Nodes.ALL)) : own(KEEP_STOPPED);
+      case ELECT_COMPLETE_REPLICA -> SafeElection.of(action.assessments()).operations();
       case START_IN_ORDER -> startInOrder();
       case MOVE_LEADERSHIP -> startFirst();
       case CATCH_UP -> own(SIMULATE_START, START, WAIT_UNTIL_IN_ISR);

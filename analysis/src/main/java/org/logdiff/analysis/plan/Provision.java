@@ -54,6 +54,7 @@ public enum Provision {
   BACK_UP_IF_ELECTION_IS_UNCLEAN(START_IN_ORDER),
   BACK_UP_BEFORE_START(START_IN_ORDER),
   ORDER_DECIDES_ON_TAIL(START_IN_ORDER),
+  TAIL_AWAITS_ELECTION(Note.KEEP_UNCOMMITTED_TAIL),
   ORDER_AVOIDS_WRONG_LEADER(START_IN_ORDER),
   ORDER_ALLOWS_WRONG_LEADER(START_IN_ORDER),
   FOLLOWS_LIKELIEST_CAUSE(MOVE_LEADERSHIP),
@@ -174,8 +175,10 @@ public enum Provision {
       }
       case BACK_UP_BEFORE_START ->
           ELECTION_CAN_BE_UNCLEAN.rule(action).and(BACK_UP_IF_ELECTION_IS_UNCLEAN.rule(action));
+      case TAIL_AWAITS_ELECTION -> finding(each -> each.detail().has(Detail.Fact.AWAITS_ELECTION));
       case ORDER_DECIDES_ON_TAIL ->
-          partition(each -> StartOrder.mayElect(each, StartOrder::hasTail));
+          partition(
+              each -> StartOrder.mayElect(each, replica -> StartOrder.hasTail(each, replica)));
       case ORDER_AVOIDS_WRONG_LEADER, ORDER_ALLOWS_WRONG_LEADER -> {
         List<Broker> order = StartOrder.advised(action.assessments());
         yield partition(

@@ -15,7 +15,6 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 
 /**
@@ -58,7 +57,7 @@ public final class StartOrder {
     List<AssessedReplica> eligible = eligible(partition);
     List<String> names =
         eligible.stream()
-            .filter(replica -> hasTail(replica) || replica.lacksSomething())
+            .filter(replica -> hasTail(partition, replica) || replica.lacksSomething())
             .map(AssessedReplica::name)
             .toList();
     return eligible.size() < 2
@@ -74,7 +73,7 @@ public final class StartOrder {
     if (!partition.placement().isKnown()) {
       return partition.placement().areAllStopped() ? partition.replicas() : List.of();
     }
-    List<Integer> nodes = partition.placement().awaitedLeaders();
+    List<Integer> nodes = partition.placement().possibleLeaders();
     return partition.replicas().stream()
         .filter(replica -> replica.broker().nodeId() != null)
         .filter(replica -> nodes.contains(replica.broker().nodeId()))
@@ -82,8 +81,12 @@ public final class StartOrder {
   }
 
   /** Whether it has records at its end that it keeps only as the leader. */
-  static boolean hasTail(AssessedReplica replica) {
-    return replica.is(ReplicaState.DIVERGED_TAIL);
+  static boolean hasTail(Assessment partition, AssessedReplica replica) {
+    return partition.allFindings().stream()
+        .anyMatch(
+            each ->
+                KindMeaning.of(each) == KindMeaning.DIVERGED_TAIL
+                    && replica.name().equals(each.replica()));
   }
 
   /**
@@ -129,7 +132,14 @@ public final class StartOrder {
     return brokers.values().stream()
         .sorted(
             fewest(eligible(depending, AssessedReplica::lacksSomething))
-                .thenComparing(fewest(eligible(depending, StartOrder::hasTail)).reversed())
+                .thenComparing(
+                    fewest(
+                            depending.stream()
+                                .flatMap(
+                                    each ->
+                                        eligible(each).stream()
+                                            .filter(replica -> hasTail(each, replica))))
+                        .reversed())
                 .thenComparing(fewest(eligible(withWrongOne, replica -> true)).reversed())
                 .thenComparing(fewest(eligible(depending, replica -> true)))
                 .thenComparing(Broker::name))

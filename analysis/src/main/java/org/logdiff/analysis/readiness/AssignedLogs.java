@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.check.start.LoadedLog;
 import org.logdiff.analysis.config.GivenConfig;
@@ -62,9 +63,9 @@ final class AssignedLogs {
 
   /** Rows a to c, for an assigned partition of which the broker has no directory in use. */
   Optional<Hazard> ofAbsent(TopicPartition partition) {
-    ShortLogs.Roles roles = elections.roles(partition).orElseThrow();
+    Election roles = elections.roles(partition).orElseThrow();
     boolean isOnly = roles.replicas().size() == 1;
-    Optional<String> leads = elections.whyItCanLead(partition, roles);
+    Optional<String> leads = elections.whyItCanLead(roles);
     boolean wasEmpty =
         own.wasClean() && own.hasRecoveryPoint(partition) && own.recoveryPoint(partition) == 0;
     if (leads.isEmpty() || wasEmpty || isEmptyInIsr(partition, roles)) {
@@ -86,7 +87,7 @@ final class AssignedLogs {
                     .orElse("")));
   }
 
-  private boolean isEmptyInIsr(TopicPartition partition, ShortLogs.Roles roles) {
+  private boolean isEmptyInIsr(TopicPartition partition, Election roles) {
     return others.stream()
         .filter(other -> other.nodeId().filter(roles.isr()::contains).isPresent())
         .flatMap(other -> other.inUse(partition).stream())
@@ -113,7 +114,7 @@ final class AssignedLogs {
         elections
             .roles(partition)
             .filter(roles -> roles.replicas().contains(node))
-            .flatMap(roles -> elections.whyItCanLead(partition, roles))
+            .flatMap(elections::whyItCanLead)
             .isPresent();
     if (!canLead || future.logEndOffset() <= future.logStartOffset()) {
       return Optional.empty();

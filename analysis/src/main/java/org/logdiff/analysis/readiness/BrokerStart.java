@@ -77,6 +77,7 @@ final class BrokerStart {
   private final StartRequest request;
   private final ClusterMetadataLog metadata;
   private final BrokerAccount account;
+  private final StartElections elections;
   private final List<NotExamined> notes;
   private final List<TopicPartition> absent = new ArrayList<>();
   private final Map<Path, AccountedLog> accounts = new LinkedHashMap<>();
@@ -93,6 +94,7 @@ final class BrokerStart {
    * What is the same for all nodes of a request.
    *
    * @param isDeciding whether the metadata is that by which the cluster will go
+   * @param starting the node ids of the brokers that are asked about, which may start in any order
    */
   record Cluster(
       List<BrokerLogDirs> nodes,
@@ -100,7 +102,8 @@ final class BrokerStart {
       ClusterMetadataLog metadata,
       boolean isDeciding,
       Quorum quorum,
-      ClusterWitnesses witnesses) {
+      ClusterWitnesses witnesses,
+      List<Integer> starting) {
     List<BrokerLogDirs> beside(BrokerLogDirs own) {
       return nodes.stream().filter(node -> node != own).toList();
     }
@@ -126,6 +129,7 @@ final class BrokerStart {
     name = own.name();
     metadata = cluster.metadata();
     account = cluster.accounts().get(own);
+    elections = new StartElections(view, own, cluster, request.config());
     for (LogDirectory listing : own.listings()) {
       logDirs.add(new LogDirStart(listing, metadata));
     }
@@ -297,6 +301,7 @@ final class BrokerStart {
       ComparedReplicas compared, Map<Path, Examination.CheckedLog> checked, StartFacts facts)
       throws IOException {
     Broker broker = new Broker(name, nodeId().orElse(null));
+    facts.addForecasts(elections.forecasts());
     ServedReplicas served = new ServedReplicas(view, broker, compared, facts, notes);
     for (LoadedLog log : servedLogs().toList()) {
       // A log that is known to have lost its end needs no second witness.
@@ -639,6 +644,7 @@ final class BrokerStart {
     }
     againstAssignment(assigned, served, isUnknown.or(shortLogs::containsKey));
     judgeMissingEnds(missingEnds, shortLogs, rule);
+    judgeElections(partitions.stream().filter(isUnknown.negate()).toList(), shortLogs);
     List<String> ofUnknownIsr =
         shortLogs.entrySet().stream()
             .filter(entry -> entry.getValue().cause().result() != Hazard.Result.RECORDS_LOST)
@@ -674,6 +680,21 @@ final class BrokerStart {
                           Detail.Fact.MAY_START_UNCLEAN,
                           mayStartUnclean && isOfEligibleLeader(hazard))));
         });
+  }
+
+  /** An election needs no finding of its own if an error about this broker's log tells of it. */
+  private void judgeElections(
+      List<TopicPartition> partitions, Map<TopicPartition, Hazard> shortLogs) throws IOException {
+    for (TopicPartition partition : partitions) {
+      boolean isShort =
+          shortLogs.containsKey(partition)
+              && shortLogs.get(partition).cause().result() == Hazard.Result.RECORDS_LOST;
+      elections
+          .of(partition, isShort)
+          .filter(any -> !isShort)
+          .ifPresent(hazard -> tell(hazard, partition.toString()));
+    }
+    elections.note().ifPresent(notes::add);
   }
 
   /** A directory without records and without a topic id is as good as none. */
@@ -730,9 +751,7 @@ final class BrokerStart {
         (partition, found) -> {
           Hazard reported = shortLogs.get(partition);
           boolean cannotLead =
-              rule.roles(partition)
-                  .filter(roles -> rule.whyItCanLead(partition, roles).isEmpty())
-                  .isPresent();
+              rule.roles(partition).filter(roles -> rule.whyItCanLead(roles).isEmpty()).isPresent();
           if (reported != null
               ? reported.cause().result() != Hazard.Result.RECORDS_LOST
               : cannotLead) {

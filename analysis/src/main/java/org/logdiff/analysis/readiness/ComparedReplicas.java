@@ -38,10 +38,28 @@ record ComparedReplicas(
 
   List<Finding> asFollower(Optional<Integer> nodeId) {
     return select(
-            (partition, finding) -> isOfFollowing(finding) && concerns(partition, finding, nodeId))
+            (partition, finding) ->
+                isOfFollowing(finding)
+                    && (concerns(partition, finding, nodeId)
+                        || mayCause(partition, finding, nodeId)))
         .stream()
         .map(StartReport.ReplicaError::finding)
         .toList();
+  }
+
+  /** Whether the node's election can make another replica truncate its tail. */
+  private static boolean mayCause(
+      PartitionReport partition, Finding finding, Optional<Integer> nodeId) {
+    return finding.detail().has(Detail.Fact.AWAITS_ELECTION)
+        && partition
+            .background()
+            .placement()
+            .forecast()
+            .flatMap(
+                next ->
+                    nodeId.flatMap(
+                        node -> next.gravestOf(next.electionsAtStartOf(node, List.of()))))
+            .isPresent();
   }
 
   /** A follower joins the ISR with another partition's log, if the leader epochs happen to fit. */

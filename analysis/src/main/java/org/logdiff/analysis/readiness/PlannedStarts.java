@@ -80,6 +80,8 @@ public final class PlannedStarts {
           LEADS_WITH_SHORT_LOG,
           MAY_LEAD_WITH_SHORT_LOG,
           MISSING_END,
+          Hazard.Cause.ELECTS_SHORT_LOG,
+          Hazard.Cause.ELECTS_DOUBTFUL_LOG,
           OLDER_THAN_METADATA,
           Hazard.Cause.FILES_DISAGREE,
           DOUBTFUL_DELETED_SEGMENTS,

@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.PartitionAccount;
 import org.logdiff.analysis.check.start.LoadedLog;
-import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.GivenConfig;
-import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.report.OffsetRange;
@@ -29,7 +28,8 @@ import org.logdiff.format.disk.EvidenceView;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
- * <tr><td>a</td><td>below anybody's high watermark, and in the ELR or alone in the ISR</td><td>error</td></tr>
+ * <tr><td>a</td><td>below anybody's high watermark, and elected if it starts first</td><td>error</td></tr>
+ * <tr><td>a'</td><td>below another replica's high watermark, and in the controller's ISR, as after a power failure of all nodes</td><td>error</td></tr>
  * <tr><td>b</td><td>not below its own high watermark or recovery point</td><td>nothing</td></tr>
  * <tr><td>c</td><td>nothing shows that another replica has the records</td><td>error</td></tr>
  * <tr><td>d</td><td>in the ISR, or an unclean election is allowed</td><td>error</td></tr>
@@ -44,9 +44,7 @@ final class ShortLogs {
   private final GivenConfig given;
   private final Map<BrokerLogDirs, BrokerAccount> accounts;
   private final int node;
-
-  /** Who holds a partition and who can be elected. */
-  record Roles(List<Integer> replicas, List<Integer> isr, List<Integer> eligibleLeaderReplicas) {}
+  private final boolean isDeciding;
 
   ShortLogs(EvidenceView view, BrokerLogDirs own, BrokerStart.Cluster cluster, GivenConfig given) {
     this.view = view;
@@ -55,6 +53,9 @@ final class ShortLogs {
     others = cluster.beside(own);
     metadata = cluster.metadata();
     accounts = cluster.accounts();
+    isDeciding =
+        cluster.isDeciding()
+            && others.stream().noneMatch(other -> FetchManifest.isIn(view, other.first()));
     node = own.nodeId().orElse(-1);
   }
 
@@ -68,22 +69,19 @@ final class ShortLogs {
   }
 
   /** A description counts only on ZooKeeper, which has no eligible leader replicas. */
-  Optional<Roles> roles(TopicPartition partition) {
-    return state(metadata, partition)
-        .map(last -> new Roles(last.replicas(), last.isr(), last.eligibleLeaderReplicas()))
+  Optional<Election> roles(TopicPartition partition) {
+    return Election.of(partition, metadata, given)
         .or(
             () ->
-                given
-                    .described(partition)
-                    .filter(described -> metadata.isOnZooKeeper(own.meta(own.first())))
-                    .map(described -> new Roles(described.replicas(), described.isr(), List.of())));
+                Election.onZooKeeper(partition, metadata, given)
+                    .filter(any -> metadata.isOnZooKeeper(own.meta(own.first()))));
   }
 
   /**
    * @param log empty if the broker has no directory in use for it
    */
   Optional<Hazard> of(TopicPartition partition, Optional<LoadedLog> log) throws IOException {
-    Optional<Roles> state = roles(partition);
+    Optional<Election> state = roles(partition);
     long end = log.map(LoadedLog::logEndOffset).orElse(0L);
     Path path =
         log.map(LoadedLog::directory).orElseGet(() -> own.first().resolve(partition.toString()));
@@ -107,7 +105,21 @@ final class ShortLogs {
               ends
                   + ", the checkpointed high watermark is "
                   + committed
-                  + ", and the metadata shows the broker as an eligible leader replica or alone in the ISR"));
+                  + ", and the metadata shows the broker as an eligible leader replica, the last known leader or alone in the ISR"));
+    }
+    if (highWatermark <= end
+        && end < committed
+        && isDeciding
+        && state.filter(last -> last.isr().contains(node)).isPresent()) { // a'
+      return Optional.of(
+          new Hazard(
+              Hazard.Cause.MAY_LEAD_WITH_SHORT_LOG,
+              path,
+              new OffsetRange(end, committed - 1),
+              ends
+                  + ", another replica's checkpointed high watermark is "
+                  + committed
+                  + ", and the controller still has this broker in the ISR"));
     }
     boolean isOfHighWatermark = end < highWatermark;
     long stored = isOfHighWatermark ? highWatermark : own.recoveryPoint(partition);
@@ -115,7 +127,7 @@ final class ShortLogs {
       return Optional.empty();
     }
     Optional<String> witness = witness(partition, stored, state);
-    Optional<String> leads = state.flatMap(last -> whyItCanLead(partition, last));
+    Optional<String> leads = state.flatMap(this::whyItCanLead);
     Hazard.Cause cause =
         witness.isEmpty() || leads.isPresent()
             ? Hazard.Cause.MAY_LEAD_WITH_SHORT_LOG
@@ -167,7 +179,7 @@ final class ShortLogs {
    * The checkpoint of high watermarks can name a partition long after it has left; that of recovery
    * points is written anew when it leaves.
    */
-  private boolean isExpectedHere(TopicPartition partition, Optional<Roles> state) {
+  private boolean isExpectedHere(TopicPartition partition, Optional<Election> state) {
     return state
         .map(last -> last.replicas().contains(node))
         .orElseGet(
@@ -177,53 +189,48 @@ final class ShortLogs {
                     && own.directories(partition).isEmpty());
   }
 
-  /**
-   * Without the clean shutdown file, the controller takes a broker out of the ELR when it
-   * registers. If that leaves nobody eligible, it elects the last known leader all the same ({@code
-   * PartitionChangeBuilder.canElectLastKnownLeader}, Kafka 4.4.0).
-   */
-  boolean isElectedFirst(Roles last) {
-    return last.isr().equals(List.of(node))
-        || (last.eligibleLeaderReplicas().contains(node)
-            && (own.wasClean() || eligible(last).isEmpty()));
+  /** Whether the broker is elected if it starts while the partition's other brokers are down. */
+  boolean isElectedFirst(Election last) {
+    return !(last.isr().size() > 1 && last.isr().contains(node))
+        && allDown(last).afterStart(node, own.wasClean()).leader() == node;
   }
 
-  /** Whether it is in the ELR, and so are only brokers that leave the ELR when they register. */
-  private boolean mayBeLastResort(Roles last) {
-    return last.isr().isEmpty()
-        && last.eligibleLeaderReplicas().contains(node)
-        && eligible(last).stream()
-            .allMatch(
-                id ->
-                    others.stream()
-                        .filter(other -> !FetchManifest.isIn(view, other.first()))
-                        .anyMatch(
-                            other -> other.nodeId().equals(Optional.of(id)) && !other.wasClean()));
+  /** The metadata cannot show that a broker has died since. */
+  private static Election allDown(Election last) {
+    return last.withoutUncleanSetting().afterStops(last.replicas());
   }
 
-  Optional<String> whyItCanLead(TopicPartition partition, Roles last) {
+  /** A broker that runs or was not given is expected to stay eligible. */
+  boolean wasShutdownClean(int id) {
+    return id == node
+        ? own.wasClean()
+        : others.stream()
+            .noneMatch(
+                other ->
+                    other.nodeId().equals(Optional.of(id))
+                        && !other.wasClean()
+                        && !FetchManifest.isIn(view, other.first()));
+  }
+
+  Optional<String> whyItCanLead(Election last) {
     if (last.isr().contains(node)
-        || isElectedFirst(last)
-        || eligible(last).isEmpty()
-        || mayBeLastResort(last)) {
+        || allDown(last).possibleLeaders(this::wasShutdownClean).contains(node)) {
       return Optional.of("the metadata shows that this broker can be elected");
     }
-    String topic = partition.topic();
-    return TopicConfiguration.of(topic, given, metadata, metadata.topic(topic), false)
-            .last(own.nodeId())
-            .value(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE)
-            .asBoolean()
+    return last.rules().allowsUnclean()
         ? Optional.of("unclean.leader.election.enable lets this broker be elected")
         : Optional.empty();
   }
 
-  private List<Integer> eligible(Roles last) {
-    return Stream.concat(last.isr().stream(), last.eligibleLeaderReplicas().stream())
+  private List<Integer> eligible(Election last) {
+    return Stream.concat(last.isr().stream(), last.elr().stream())
+        .sorted()
         .filter(other -> other != node)
         .toList();
   }
 
-  private Optional<String> witness(TopicPartition partition, long offset, Optional<Roles> state) {
+  private Optional<String> witness(
+      TopicPartition partition, long offset, Optional<Election> state) {
     for (BrokerLogDirs other : others) {
       if (other
           .inUse(partition)

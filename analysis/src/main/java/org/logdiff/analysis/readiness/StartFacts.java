@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.assess.ElectionForecast;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.config.GivenConfig;
@@ -40,6 +41,9 @@ final class StartFacts {
 
   /** For each finding that was added, the key of its partition in one of those maps. */
   private final Map<Finding, String> keys = new IdentityHashMap<>();
+
+  /** By the name of the partition. They know that the started brokers do not run. */
+  private final Map<String, ElectionForecast> forecasts = new HashMap<>();
 
   StartFacts(
       EvidenceView view, ComparedReplicas compared, GivenConfig given, List<Broker> started) {
@@ -82,6 +86,10 @@ final class StartFacts {
             .withAboutToStart(started));
   }
 
+  void addForecasts(Map<String, ElectionForecast> more) {
+    forecasts.putAll(more);
+  }
+
   /** An error of the check, which is reported under another summary than it was added with. */
   void reportAs(Finding added, Finding reported) {
     keys.put(reported, keys.get(added));
@@ -108,6 +116,11 @@ final class StartFacts {
     Map<String, PartitionFacts> all = new LinkedHashMap<>(ofOne);
     all.putAll(ofComparison);
     all.values().removeIf(facts -> facts.findings().isEmpty());
+    all.replaceAll(
+        (key, facts) ->
+            forecasts.containsKey(facts.partition())
+                ? facts.with(forecasts.get(facts.partition()))
+                : facts);
     return all;
   }
 

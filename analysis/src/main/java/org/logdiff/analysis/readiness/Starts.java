@@ -389,7 +389,11 @@ public final class Starts {
                             .isEmpty())
                 .map(node -> new ClusterWitnesses.Node(node.nodeId().get(), node.listings()))
                 .toList(),
-            threads));
+            threads),
+        all.stream()
+            .filter(node -> !beside.contains(node))
+            .flatMap(node -> node.nodeId().stream())
+            .toList());
   }
 
   /** Of all topics, since a broker may have lost every trace of one. */

@@ -191,6 +191,11 @@ public record Replica(
     return logStartOffset <= offset && offset < logEndOffset;
   }
 
+  /** A lower bound of the high watermark: neither the cleaner nor retention passes that. */
+  public long committedBelow() {
+    return Math.max(logStartOffset, Math.max(highWatermark.orElse(0), cleanedTo.orElse(0)));
+  }
+
   public long sizeBytes() {
     return segments.stream().mapToLong(Segment::sizeBytes).sum();
   }

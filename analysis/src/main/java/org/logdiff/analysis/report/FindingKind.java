@@ -82,7 +82,8 @@ public enum FindingKind {
   MISPLACED_GROUP_OFFSETS("misplaced-group-offsets", Severity.WARNING),
   SEGMENT_LOST_ON_ALL_REPLICAS("segment-lost-on-all-replicas", Severity.ERROR),
   UNREACHABLE_LOG_END("unreachable-log-end", Severity.WARNING),
-  UNEVEN_COMPACTION("uneven-compaction", Severity.WARNING);
+  UNEVEN_COMPACTION("uneven-compaction", Severity.WARNING),
+  LAST_KNOWN_LEADER_ELECTED("last-known-leader-elected", Severity.INFO);
 
   private final String id;
   private final Severity severity;

@@ -48,6 +48,8 @@ public final class ClusterMetadataLog {
   private final List<NotExamined> notes;
   private final Optional<Path> readFrom;
   private final boolean isReadToTheEnd;
+  private final boolean isElrEnabled;
+  private final Map<Integer, BrokerEvent.Kind> lastBrokerEvents = new HashMap<>();
   private final long lastRecordMs;
   private final long firstKRaftBrokerOffset;
   private final Predicate<String> hasWholeHistory;
@@ -65,6 +67,8 @@ public final class ClusterMetadataLog {
     this.kraftBrokers = replay.map(r -> Set.copyOf(r.state().kraftBrokers())).orElse(Set.of());
     this.logDirs = replay.map(r -> Map.copyOf(r.state().logDirs())).orElse(Map.of());
     this.notes = List.copyOf(notes);
+    this.isElrEnabled = replay.filter(r -> r.state().isElrEnabled()).isPresent();
+    brokerEvents.forEach(event -> lastBrokerEvents.put(event.nodeId(), event.kind()));
     this.firstKRaftBrokerOffset =
         replay.map(r -> r.state().firstKRaftBrokerOffset()).orElse(Long.MAX_VALUE);
     this.readFrom = replay.map(MetadataReplay::logDir);
@@ -373,6 +377,16 @@ public final class ClusterMetadataLog {
                                     node ->
                                         last.directoryOf(node).equals(Optional.of(directoryId))))
                     .findFirst());
+  }
+
+  /** Whether the cluster has the feature of eligible leader replicas (KIP-966). */
+  public boolean isElrEnabled() {
+    return isElrEnabled;
+  }
+
+  /** Whether the controller last took a broker for running, and so can elect it. */
+  public boolean isActive(int nodeId) {
+    return lastBrokerEvents.get(nodeId) == BrokerEvent.Kind.UNFENCED;
   }
 
   /** What the controller noted of a broker, in order. */

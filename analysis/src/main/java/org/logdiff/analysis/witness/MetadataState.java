@@ -51,6 +51,8 @@ final class MetadataState {
   /** The finalized level of {@code metadata.version}; null until a record sets it. */
   private Integer finalizedVersion;
 
+  private boolean isElrEnabled;
+
   /** Where the first broker registered in KRaft mode. A migration has copied its topics by then. */
   private long firstKRaftBrokerOffset = Long.MAX_VALUE;
 
@@ -99,6 +101,8 @@ final class MetadataState {
     } else if (body instanceof MetadataBody.FeatureLevel level) {
       if (level.name().equals("metadata.version")) {
         finalizedVersion = (int) level.featureLevel();
+      } else if (level.name().equals("eligible.leader.replicas.version")) {
+        isElrEnabled = level.featureLevel() > 0;
       }
     } else {
       broker(body, at);
@@ -141,7 +145,8 @@ final class MetadataState {
                   partition.leaderRecoveryState() == 1,
                   partition.eligibleLeaderReplicas().orElse(List.of()),
                   partition.directories(),
-                  partition.partitionEpoch()));
+                  partition.partitionEpoch(),
+                  partition.lastKnownElr().orElse(List.of())));
     }
   }
 
@@ -170,7 +175,8 @@ final class MetadataState {
                 : change.leaderRecoveryState() == 1,
             change.eligibleLeaderReplicas().orElse(before.eligibleLeaderReplicas()),
             change.directories().orElse(before.directories()),
-            before.partitionEpoch() + 1));
+            before.partitionEpoch() + 1,
+            change.lastKnownElr().orElse(before.lastKnownElr())));
   }
 
   private void clearElr(MetadataBody.ClearElr clear, RecordPoint at) {
@@ -181,7 +187,8 @@ final class MetadataState {
     for (TopicHistory.Builder topic : cleared) {
       for (List<PartitionEvent> events : topic.allEvents()) {
         PartitionEvent before = events.isEmpty() ? null : events.get(events.size() - 1);
-        if (before != null && !before.eligibleLeaderReplicas().isEmpty()) {
+        if (before != null
+            && !(before.eligibleLeaderReplicas().isEmpty() && before.lastKnownElr().isEmpty())) {
           changes++;
           events.add(
               new PartitionEvent(
@@ -303,5 +310,9 @@ final class MetadataState {
 
   Map<Integer, String> racks() {
     return racks;
+  }
+
+  boolean isElrEnabled() {
+    return isElrEnabled;
   }
 }

@@ -15,6 +15,7 @@ import org.logdiff.format.KafkaUuid;
  * @param eligibleLeaderReplicas node ids outside the ISR that may be elected cleanly (KIP-966)
  * @param directories the log dir of each replica, by id; empty before Kafka 3.7
  * @param partitionEpoch rises by one with each change; -1 if unknown
+ * @param lastKnownElr while the partition has no leader, Kafka keeps its last leader here
  */
 @Internal
 public record PartitionEvent(
@@ -27,12 +28,40 @@ public record PartitionEvent(
     boolean isUnclean,
     List<Integer> eligibleLeaderReplicas,
     List<KafkaUuid> directories,
-    int partitionEpoch) {
+    int partitionEpoch,
+    List<Integer> lastKnownElr) {
   public PartitionEvent {
     replicas = List.copyOf(replicas);
     isr = List.copyOf(isr);
     eligibleLeaderReplicas = List.copyOf(eligibleLeaderReplicas);
     directories = List.copyOf(directories);
+    lastKnownElr = List.copyOf(lastKnownElr);
+  }
+
+  /** Without a last known leader. */
+  public PartitionEvent(
+      Kind kind,
+      RecordPoint at,
+      int leader,
+      int leaderEpoch,
+      List<Integer> replicas,
+      List<Integer> isr,
+      boolean isUnclean,
+      List<Integer> eligibleLeaderReplicas,
+      List<KafkaUuid> directories,
+      int partitionEpoch) {
+    this(
+        kind,
+        at,
+        leader,
+        leaderEpoch,
+        replicas,
+        isr,
+        isUnclean,
+        eligibleLeaderReplicas,
+        directories,
+        partitionEpoch,
+        List.of());
   }
 
   /** Without a partition epoch. */

@@ -2,6 +2,7 @@ package org.logdiff.analysis.check.start;
 
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.report.OffsetRange;
 
 /** What each cause does at a start, in words. */
 public final class HazardWords {
@@ -16,13 +17,14 @@ public final class HazardWords {
     return "the broker stops serving " + hazard.seen() + " and renames their directories to -stray";
   }
 
+  static String offsets(OffsetRange range) {
+    return range.count() == 1
+        ? "offset " + range.first()
+        : "offsets " + range.first() + " to " + range.last();
+  }
+
   public static String happens(Hazard hazard) {
-    String offsets =
-        hazard.offsets() == null
-            ? "records"
-            : hazard.offsets().first() == hazard.offsets().last()
-                ? "offset " + hazard.offsets().first()
-                : "offsets " + hazard.offsets().first() + " to " + hazard.offsets().last();
+    String offsets = hazard.offsets() == null ? "records" : offsets(hazard.offsets());
     return switch (hazard.cause()) {
       case FOREIGN_NAME,
           META_PROPERTIES,
@@ -46,7 +48,8 @@ public final class HazardWords {
               + ". The node cannot join under this id, and a broker renames its partitions to -stray";
       case NOT_FORMATTED ->
           "the broker does not start: " + hazard.seen() + ", and KRaft needs meta.properties in it";
-      case LOG_DIR_NOT_LOADED, FILES_DISAGREE -> hazard.seen();
+      case LOG_DIR_NOT_LOADED, FILES_DISAGREE, ELECTS_SHORT_LOG, ELECTS_DOUBTFUL_LOG ->
+          hazard.seen();
       case SAME_DIRECTORY -> "the broker does not start: " + hazard.seen();
       case EMPTY_SEGMENT_HIDES_RECORDS ->
           hazard.seen() + ". The broker does not serve these offsets while the empty file is there";

@@ -3,10 +3,13 @@ package org.logdiff.analysis.compare.evidence;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.analysis.assess.ElectionForecast;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.config.DescribedPartition;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.config.TopicConfiguration;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.format.TopicPartition;
 
@@ -136,6 +139,16 @@ public interface ClusterWord {
   /** Its replicas, its leader and its ISR, as last known. */
   default Placement placement(TopicPartition partition) {
     return Placement.of(partition, leadership().events(), configuration().given());
+  }
+
+  /** Empty unless an election is in sight. A running cluster's leader overrules the files. */
+  default Optional<ElectionForecast> forecast(TopicPartition partition, List<Replica> replicas) {
+    GivenConfig given = configuration().given();
+    return (isOnZooKeeper()
+            ? leadership().electionOnZooKeeper(partition, given)
+            : leadership().election(partition, given))
+        .filter(state -> !state.isOutdatedBy(given.described(partition)))
+        .flatMap(state -> ElectionForecast.of(state, leadership().events(), replicas));
   }
 
   /** Of a replica in the ISR. */

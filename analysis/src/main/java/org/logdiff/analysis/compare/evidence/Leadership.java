@@ -9,8 +9,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.config.DescribedPartition;
+import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
@@ -19,6 +21,7 @@ import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.ConfigSetting;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 
 /**
@@ -136,6 +139,17 @@ public final class Leadership {
         .filter(event -> event.kind() == BrokerEvent.Kind.REGISTERED)
         .map(BrokerEvent::timestampMs)
         .toList();
+  }
+
+  /** The controller's last state; empty unless the metadata log was read to its end. */
+  Optional<Election> election(TopicPartition partition, GivenConfig given) {
+    return Election.of(partition, metadata, given)
+        .filter(any -> metadata.isReadToTheEnd() && !events.isEmpty());
+  }
+
+  /** The same by a description. */
+  Optional<Election> electionOnZooKeeper(TopicPartition partition, GivenConfig given) {
+    return Election.onZooKeeper(partition, metadata, given);
   }
 
   /** Whether no damage hides later changes. */

@@ -52,7 +52,7 @@ public final class TailJudge {
    * @throws IOException if the medium fails
    */
   public TailFate fate(int tailEpoch, int laterEpoch) throws IOException {
-    if (holders.stream().anyMatch(holder -> committedBelow(holder) > partingOffset)) {
+    if (holders.stream().anyMatch(holder -> holder.committedBelow() > partingOffset)) {
       return TailFate.BELOW_HIGH_WATERMARK;
     }
     List<PartitionEvent> unclean =
@@ -67,13 +67,6 @@ public final class TailJudge {
       case 1 -> after(unclean.get(0));
       default -> TailFate.ISR_UNKNOWN;
     };
-  }
-
-  /** A lower bound of a replica's high watermark: neither cleaner nor retention passes that. */
-  public static long committedBelow(Replica replica) {
-    return Math.max(
-        replica.logStartOffset(),
-        Math.max(replica.highWatermark().orElse(0), replica.cleanedTo().orElse(0)));
   }
 
   private TailFate withoutMetadata() throws IOException {

@@ -11,7 +11,6 @@ import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.check.account.SegmentTraces;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
-import org.logdiff.analysis.compare.evidence.TailJudge;
 import org.logdiff.analysis.compare.scan.DamagedStretches;
 import org.logdiff.analysis.compare.scan.DamagedTails;
 import org.logdiff.analysis.compare.scan.DifferenceScan;
@@ -161,7 +160,7 @@ final class DamageFindings {
                 .isPresent()
             : other.leaderEpochs().latest().orElse(-1)
                 > damaged.leaderEpochs().latest().orElse(Integer.MAX_VALUE);
-    long committed = TailJudge.committedBelow(damaged);
+    long committed = damaged.committedBelow();
     return canDoWithout ? committed : Math.max(committed, damaged.logEndOffset());
   }
 

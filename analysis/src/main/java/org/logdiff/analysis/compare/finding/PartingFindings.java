@@ -13,7 +13,6 @@ import org.logdiff.analysis.compare.evidence.Lineage;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.TailFate;
-import org.logdiff.analysis.compare.evidence.TailJudge;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.finding.Exhibits;
 import org.logdiff.analysis.replica.walk.BatchLocator;
@@ -54,6 +53,11 @@ public final class PartingFindings {
           .filter(this::isOfAnotherLeader)
           .map(this::election)
           .forEach(findings::add);
+      leadership.uncleanElectionsAfter(-1).stream()
+          .filter(election -> !isOfAnotherLeader(election))
+          .reduce((earlier, later) -> later)
+          .map(this::ofLastKnownLeader)
+          .ifPresent(findings::add);
     }
     return findings;
   }
@@ -174,16 +178,16 @@ public final class PartingFindings {
         kind == FindingKind.CONFLICTING_RECORD ? List.of(lost, harmless) : List.of(harmless, lost));
   }
 
-  /**
-   * A replica truncates only as a follower. While a partition has no leader, the controller elects
-   * the first member of the ISR or the ELR that registers after a clean shutdown ({@code
-   * PartitionChangeBuilder.electAnyLeader}, Kafka 4.4.0).
-   */
+  /** A replica truncates only as a follower. */
   private String atStart(Lineage.Parting parting, String records) {
     Replica holder = context.replicas().get(parting.one());
+    TopicPartition partition = TopicPartition.parse(context.partition()).orElseThrow();
     Placement placement =
-        context.cluster().placement(TopicPartition.parse(context.partition()).orElseThrow());
-    List<Integer> eligible = placement.awaitedLeaders();
+        context
+            .cluster()
+            .placement(partition)
+            .with(context.cluster().forecast(partition, context.replicas()));
+    List<Integer> eligible = placement.possibleLeaders();
     if (holder.nodeId().filter(eligible::contains).isPresent()) {
       return eligible.size() == 1
           ? "%s has %s, which a later leader lacks; it keeps them, because no other replica can be elected cleanly"
@@ -215,11 +219,11 @@ public final class PartingFindings {
     String statement =
         switch (parting.fate()) {
           case BELOW_HIGH_WATERMARK ->
-              TailJudge.committedBelow(holder) > parting.offset()
+              holder.committedBelow() > parting.offset()
                   ? "by its checkpoints, the high watermark of "
                       + holder.name()
                       + " had reached "
-                      + TailJudge.committedBelow(holder)
+                      + holder.committedBelow()
                   : "the high watermark had passed that offset on another replica that has these records";
           case CLEAN_ELECTIONS ->
               "all elections since were clean, and such a leader has everything that was committed";
@@ -299,7 +303,8 @@ public final class PartingFindings {
 
   /**
    * After all brokers were killed, the last leader's own return counts as unclean too ({@code
-   * PartitionChangeBuilder.canElectLastKnownLeader}, Kafka 4.4.0). That is a restart.
+   * PartitionChangeBuilder.canElectLastKnownLeader}, Kafka 4.4.0). That is usually a harmless
+   * restart.
    */
   private boolean isOfAnotherLeader(PartitionEvent election) {
     return leadership.ledBefore(election).stream()
@@ -307,18 +312,37 @@ public final class PartingFindings {
         .noneMatch(before -> before.leader() == election.leader());
   }
 
+  private Finding ofLastKnownLeader(PartitionEvent election) {
+    return election(
+        election,
+        FindingKind.LAST_KNOWN_LEADER_ELECTED,
+        " was elected as the last known leader",
+        ", which the controller marks as unclean. If a power failure had shortened its log, committed records%s are lost on all replicas");
+  }
+
   private Finding election(PartitionEvent election) {
-    String elected = leadership.nameOf(election.leader()) + " was elected uncleanly";
+    return election(
+        election,
+        FindingKind.UNCLEAN_ELECTION,
+        " was elected uncleanly",
+        "; committed records that it lacked%s are on none of these replicas");
+  }
+
+  /**
+   * @param consequence has a placeholder for the first offset of the new leader epoch
+   */
+  private Finding election(
+      PartitionEvent election, FindingKind kind, String how, String consequence) {
+    String elected = leadership.nameOf(election.leader()) + how;
     long start = context.startOfEpoch(election.leaderEpoch());
     Optional<LogLine> line = leadership.logged().flatMap(logs -> logs.lineOf(election));
     return new FindingBuilder(
-            FindingKind.UNCLEAN_ELECTION,
-            context.fingerprint(FindingKind.UNCLEAN_ELECTION, null, null, election.leaderEpoch()),
+            kind,
+            context.fingerprint(kind, null, null, election.leaderEpoch()),
             null,
             elected
-                + "; committed records that it lacked"
-                + (start == Long.MAX_VALUE ? "" : ", from offset " + start + " on,")
-                + " are on none of these replicas")
+                + consequence.formatted(
+                    start == Long.MAX_VALUE ? "" : ", from offset " + start + " on,"))
         .reasoning(
             List.of(
                 new Step(

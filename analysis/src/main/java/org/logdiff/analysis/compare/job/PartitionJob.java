@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.ElectionForecast;
 import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.check.account.CompactedLogStart;
@@ -29,6 +30,7 @@ import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.Observations;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
+import org.logdiff.analysis.compare.finding.ElectionFindings;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.compare.impact.ExpiredEntries;
 import org.logdiff.analysis.compare.impact.Impacts;
@@ -261,6 +263,12 @@ public final class PartitionJob {
       ofBrokerLogs.forEach(
           clause -> compared.setPremises(compared.premises().withBrokerLogs(clause)));
       addStarts(compared, listings);
+      Optional<ElectionForecast> forecast = cluster.forecast(partition, replicas);
+      forecast.ifPresent(
+          next ->
+              compared.addFindings(
+                  new ElectionFindings(partition.toString(), topicId, replicas, next)
+                      .beside(compared.findings())));
       Optional<NotExamined> ofTwoLogs = separate.insteadOf(compared, replicas);
       if (ofTwoLogs.isPresent()) {
         notes.add(0, ofTwoLogs.get());
@@ -298,6 +306,7 @@ public final class PartitionJob {
               .placement(partition)
               .until(witnesses.metadata().lastRecordMs())
               .with(followerReads(replicas, cluster))
+              .with(forecast)
               .withAllStopped(
                   replicas.stream()
                       .allMatch(

@@ -194,6 +194,11 @@ public final class KafkaTools {
   }
 
   /** Up to Kafka 4.1 this tool knows its properties as --admin.config only. */
+  Command electUncleanly(String file) {
+    return tool("kafka-leader-election", "--admin.config")
+        .and("--election-type unclean", "--path-to-json-file " + file);
+  }
+
   Command electPreferred(String file) {
     return tool("kafka-leader-election", "--admin.config")
         .and("--election-type preferred", "--path-to-json-file " + file);

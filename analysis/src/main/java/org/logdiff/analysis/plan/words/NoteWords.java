@@ -5,6 +5,7 @@ import static org.logdiff.analysis.plan.Provision.PRODUCE_AGAIN;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.plan.Note;
+import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 
 /** The words for what is only to be looked at or found out. */
@@ -75,9 +76,9 @@ record NoteWords(Subject subject) {
           new AdviceBuilder(
                   "If records written with acks=1 matter, copy "
                       + partitions
-                      + " before "
-                      + broker
-                      + " starts")
+                      + (subject.has(Provision.TAIL_AWAITS_ELECTION)
+                          ? " on " + broker + " before any broker starts"
+                          : " before " + broker + " starts"))
               .say(
                   "They were never committed, and the broker truncates them unless it is elected the leader.",
                   BrokerFiles.copy(subject.directories()))

@@ -38,7 +38,7 @@ record StartOrderWords(Subject subject) {
                 + "start "
                 + inWords(order))
         .say(
-            "The first broker of the ISR or the ELR that starts is elected, and the others truncate what it lacks."
+            "The first broker of the ISR or the ELR that starts is elected, and the others truncate what it lacks. A broker whose shutdown was unclean leaves the ELR instead."
                 + (isIsrKnown ? "" : " The files do not show which brokers these are."))
         .sayIf(
             subject.has(ORDER_DECIDES_ON_TAIL),

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.cleaner.obstacle.Obstacle;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.config.ReplicaConfig;
+import org.logdiff.analysis.deletion.HeldBack;
 import org.logdiff.analysis.deletion.KeyAnswer;
 import org.logdiff.analysis.deletion.KeyCause;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
@@ -57,6 +59,7 @@ public final class AnswerWords {
     answer.summary(
         switch (facts.cause()) {
           case REPLICAS_DIFFER -> differ();
+          case ABOVE_HIGH_WATERMARK -> aboveHighWatermark();
           case TOMBSTONE_IN_OTHER_PARTITION, TOMBSTONE_WITH_OTHER_BYTES -> misdirected();
           case TOMBSTONE_ABORTED -> aborted();
           case TOMBSTONE_IN_OPEN_TRANSACTION -> open();
@@ -79,6 +82,14 @@ public final class AnswerWords {
           "The key is stored as a number of %d bytes, as Kafka's %sSerializer writes it."
               .formatted(stored.length(), stored.length() == Long.BYTES ? "Long" : "Integer"));
     }
+    subject
+        .heldBack()
+        .filter(held -> held.shortIsr().isEmpty())
+        .ifPresent(
+            held ->
+                answer.detail(
+                    "Consumers get the record at offset %d only once the high watermark has passed it. The last known high watermark is %d, and not all replicas have the record."
+                        .formatted(held.write().offset(), held.highWatermark())));
     otherValues();
     ReaderWords.limits(List.of(topic), answer);
     if (InternalTopic.of(topic.name()).isPresent()
@@ -111,6 +122,27 @@ public final class AnswerWords {
             brokers.entrySet().stream()
                 .map(each -> each.getKey() + " on " + Words.and(each.getValue()))
                 .collect(Collectors.joining("; ")));
+  }
+
+  private String aboveHighWatermark() {
+    HeldBack held = subject.heldBack().orElseThrow();
+    ShortIsr isr = held.shortIsr().orElseThrow();
+    answer
+        .detail(
+            "The high watermark cannot advance until enough replicas are back, because "
+                + isr.inWords(Shown.partition(subject.partition()))
+                + ".")
+        .detail(
+            "Until then, consumers get only the key's records below that offset, if it has any. The election of another replica can discard the later records, although a producer with acks=1 got an acknowledgement.")
+        .advise(
+            "Before any broker restarts, see which records an election would discard:",
+            Command.comparison().and(partitionOption()))
+        .advise("Bring " + ShortIsr.brokers(isr.awaited()) + " back into the ISR.");
+    return "Consumers do not get the %s at %s, because the high watermark stands at %d."
+        .formatted(
+            held.write().isTombstone() ? "tombstone" : "value",
+            at(subject, held.write()),
+            held.highWatermark());
   }
 
   private String misdirected() {

@@ -197,6 +197,20 @@ public final class Causes {
             .filter(cause -> !told.contains(cause))
             .flatMap(cause -> cause.findings().stream())
             .toList();
+    // The id alone would not tell that records can be lost.
+    if (told.isEmpty()
+        && !rest.isEmpty()
+        && rest.stream()
+            .allMatch(each -> each.finding().kind() == FindingKind.LAST_KNOWN_LEADER_ELECTED)) {
+      return Optional.of(
+          "In %s, %s.%s"
+              .formatted(
+                  rest.get(0).partition(),
+                  rest.get(0).finding().summary(),
+                  rest.size() == 1
+                      ? ""
+                      : " There was such an election in " + rest.size() + " partitions."));
+    }
     return rest.isEmpty()
         ? Optional.empty()
         : Optional.of((told.isEmpty() ? "Found: " : "Also found: ") + counted(rest) + ".");

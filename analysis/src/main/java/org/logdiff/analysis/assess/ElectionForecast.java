@@ -1,0 +1,184 @@
+package org.logdiff.analysis.assess;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.PartitionEvent;
+
+/**
+ * The next election of a partition, and what each replica truncates after it
+ * (docs/reference/start.md, "The election").
+ *
+ * @param state has no leader
+ * @param logs by node id, of the replicas that were given
+ * @param isAfterCrash whether the partition still has a leader, and the forecast is for its crash
+ */
+public record ElectionForecast(Election state, SortedMap<Integer, Log> logs, boolean isAfterCrash) {
+  /**
+   * @param committedOffset a lower bound of the replica's high watermark
+   * @param ledEpochs the leader epochs in which this replica is known to have been the leader
+   */
+  public record Log(
+      long endOffset,
+      long committedOffset,
+      LeaderEpochs epochs,
+      Set<Integer> ledEpochs,
+      boolean wasShutdownClean) {
+    private int lastEpoch() {
+      return epochs.epochAt(endOffset - 1).orElse(-1);
+    }
+  }
+
+  /** What is known of records that an election discards, the gravest first. */
+  public enum Stake {
+    COMMITTED,
+    /** The new leader has lost records that it wrote itself, or it was not in sync. */
+    LIKELY_COMMITTED,
+    /** They were committed only if the new leader has lost unflushed data. */
+    POSSIBLY_COMMITTED,
+    UNCOMMITTED
+  }
+
+  /**
+   * @param elected the state after the election
+   * @param holders node ids of the replicas that truncate
+   */
+  public record Truncation(
+      Election elected, List<Integer> holders, OffsetRange offsets, Stake stake) {}
+
+  /**
+   * Empty if no election is in sight, or if the logs show that the state is out of date.
+   *
+   * @param history of the partition in the metadata log; empty on ZooKeeper
+   */
+  public static Optional<ElectionForecast> of(
+      Election known, List<PartitionEvent> history, List<Replica> replicas) {
+    SortedMap<Integer, Log> logs = new TreeMap<>();
+    for (Replica replica : replicas) {
+      boolean isNewer =
+          !history.isEmpty()
+              && replica.leaderEpochs().latest().orElse(-1)
+                  > history.get(history.size() - 1).leaderEpoch();
+      if (isNewer) {
+        return Optional.empty();
+      }
+      replica
+          .nodeId()
+          .filter(known.replicas()::contains)
+          .ifPresent(
+              node ->
+                  logs.put(
+                      node,
+                      new Log(
+                          replica.logEndOffset(),
+                          replica.committedBelow(),
+                          replica.leaderEpochs(),
+                          history.stream()
+                              .filter(event -> event.leader() == node)
+                              .map(PartitionEvent::leaderEpoch)
+                              .collect(Collectors.toSet()),
+                          replica.lastStop().isKnownClean())));
+    }
+    Election state = known.elr().isEmpty() ? known : known.afterStops(known.isr());
+    return state.hasLeader()
+        ? Optional.empty()
+        : Optional.of(new ElectionForecast(state, logs, known.hasLeader()));
+  }
+
+  /** A broker that was not given counts as stopped cleanly, so that it stays eligible. */
+  public boolean wasShutdownClean(int node) {
+    return !logs.containsKey(node) || logs.get(node).wasShutdownClean;
+  }
+
+  /** The elections that a broker's start sets off, if any of some brokers may start before it. */
+  public List<Election> electionsAtStartOf(int node, Collection<Integer> starting) {
+    return state
+        .reachable(
+            starting.stream().filter(other -> other != node).toList(), this::wasShutdownClean)
+        .stream()
+        .filter(before -> !before.hasLeader())
+        .map(before -> before.afterStart(node, wasShutdownClean(node)))
+        .filter(Election::hasLeader)
+        .toList();
+  }
+
+  /** The gravest truncation that follows one of some elections. */
+  public Optional<Truncation> gravestOf(List<Election> elections) {
+    return elections.stream()
+        .flatMap(each -> after(each).stream())
+        .min(Comparator.comparing(Truncation::stake));
+  }
+
+  /** Empty if no given replica truncates, or if the new leader was not given. */
+  public Optional<Truncation> after(Election elected) {
+    Log leader = logs.get(elected.leader());
+    List<Integer> holders =
+        logs.keySet().stream()
+            .filter(
+                node ->
+                    leader != null && keptUntil(logs.get(node), leader) < logs.get(node).endOffset)
+            .toList();
+    if (holders.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Log> held = holders.stream().map(logs::get).toList();
+    long first = held.stream().mapToLong(log -> keptUntil(log, leader)).min().orElseThrow();
+    long end = held.stream().mapToLong(Log::endOffset).max().orElseThrow();
+    return Optional.of(
+        new Truncation(
+            elected,
+            holders,
+            new OffsetRange(first, end - 1),
+            stake(elected, leader, held, first)));
+  }
+
+  private static Stake stake(Election elected, Log leader, List<Log> held, long firstOffset) {
+    if (leader.committedOffset > leader.endOffset
+        || held.stream().anyMatch(log -> log.committedOffset > keptUntil(log, leader))) {
+      return Stake.COMMITTED;
+    } // a
+    if (elected.way() == Election.Way.UNCLEAN
+        || held.stream()
+            .anyMatch(
+                log -> leader.ledEpochs.contains(log.epochs.epochAt(firstOffset).orElse(-1)))) {
+      return Stake.LIKELY_COMMITTED;
+    } // b
+    return elected.way() == Election.Way.FROM_ISR_OR_ELR && leader.wasShutdownClean
+        ? Stake.UNCOMMITTED
+        : Stake.POSSIBLY_COMMITTED; // d, c
+  }
+
+  /**
+   * Where a follower truncates ({@code AbstractFetcherThread.getOffsetTruncationState}). A tail
+   * that an earlier election has already cut off is left to the comparison.
+   */
+  private static long keptUntil(Log follower, Log leader) {
+    if (follower.lastEpoch() < 0 || leader.lastEpoch() < 0) {
+      return leader.endOffset;
+    }
+    if (leader.lastEpoch() > follower.lastEpoch()) {
+      return follower.endOffset;
+    }
+    return Math.min(
+        leader.endOffset,
+        follower
+            .epochs
+            .firstAfter(leader.lastEpoch())
+            .map(LeaderEpochs.Entry::startOffset)
+            .orElse(follower.endOffset));
+  }
+
+  /** Whether the new leader is known to have all committed records of the given replicas. */
+  public boolean keepsCommittedRecords(Election elected) {
+    return logs.containsKey(elected.leader())
+        && after(elected).filter(each -> each.stake != Stake.UNCOMMITTED).isEmpty();
+  }
+}

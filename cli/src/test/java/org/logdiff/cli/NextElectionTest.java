@@ -1,0 +1,137 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the commands say of the election that follows a start. */
+class NextElectionTest {
+  private EditedCluster cluster;
+
+  @BeforeEach
+  void copy(@TempDir Path folder) throws IOException {
+    cluster = new EditedCluster(folder);
+  }
+
+  @Test
+  void aSoundBrokerMustNotStartIfThatElectsAShortLastKnownLeader() throws IOException {
+    cluster.killed(2).running(1, 3).shortened(3, 0).offline(0, 3, 2);
+    for (JsonNode answer : List.of(start(2), start(2, "--quick"), compare())) {
+      assertEquals(List.of("start-loses-records"), answer.findValuesAsText("id"));
+      assertSays(
+          "broker 3 lacks offsets 36 to 39, so broker 1 and broker 2 would truncate committed",
+          answer);
+      assertSays("Stop broker 3, elect broker 1 in foo-0 with an unclean election", answer);
+    }
+  }
+
+  @Test
+  void thatStartIsHarmlessAfterACleanShutdownOrWhileTheShortBrokerIsStopped() throws IOException {
+    cluster.killed(3).running(1).shortened(3, 0).offline(0, 3, 2);
+    assertEquals("safe", start(3).path("answer").asText());
+    cluster.killed(2);
+    assertEquals("safe", start(2).path("answer").asText());
+    assertEquals("not-safe", start(3).path("answer").asText());
+  }
+
+  @Test
+  void aLastKnownLeaderThatWasNotGivenLeavesTheAnswerOpen() throws IOException {
+    cluster.killed(2).running(1, 3).offline(0, 3, 2);
+    assertEquals("safe", start(2).path("answer").asText());
+    assertEquals(
+        "undetermined",
+        JsonRun.of("start", cluster.broker(2), "--beside", cluster.broker(1))
+            .path("answer")
+            .asText());
+  }
+
+  /** Only broker 1, which wrote the records, is known to have had them. */
+  @ParameterizedTest
+  @CsvSource({"1,not-safe", "3,undetermined"})
+  void aStoredHighWatermarkIsOnlyALowerBound(int leader, String answer) throws IOException {
+    cluster
+        .killed(2)
+        .running(1, 3)
+        .shortened(leader, 0)
+        .withHighWatermarksAt36()
+        .offline(0, leader, 2);
+    assertEquals(answer, start(2).path("answer").asText());
+  }
+
+  @Test
+  void aBrokerThatIsBehindMustNotStartFirstIfElectionsCanBeUnclean() throws IOException {
+    cluster.shortened(3, 0).offline(0, 1, 1);
+    assertEquals("safe", start(3).path("answer").asText());
+    cluster.set("unclean.leader.election.enable", "true");
+    assertSays("Start broker 1 first, wait for the election in foo-0", start(3));
+  }
+
+  @Test
+  void partitionsThatNeedEachOthersBrokersStoppedGetARoundEach() throws IOException {
+    cluster.killed(2).running(1, 3).shortened(3, 0).shortened(2, 0).offline(0, 3, 2);
+    cluster.shortened(1, 1).shortened(2, 1).offline(1, 1, 2);
+    assertSays("Other brokers have the records of foo-1", start(2));
+  }
+
+  @Test
+  void theElectionOfTheLastKnownLeaderIsNamedAfterwards() throws IOException {
+    cluster.ledBy(1, true);
+    TestConsole test = new TestConsole();
+    assertEquals(0, Program.run(test.console, cluster.broker(1).getParent().toString()), test::out);
+    assertSays("was elected as the last known leader", test.out().replaceAll("\\s+", " "));
+  }
+
+  @Test
+  void aTailBelowTheMinimumIsrIsKeptOnlyAfterACleanShutdown() throws IOException {
+    cluster.shortened(2, 0).shortened(3, 0).withHighWatermarksAt36().offline(0, 1, 1, 3);
+    assertSays("start broker 1, then", compare());
+    cluster.killed(1);
+    for (JsonNode answer : List.of(compare(), start(1), start(3))) {
+      assertSays("only broker 1 has offsets 36-39", answer);
+      assertSays("Starting broker 1 first does not keep them", answer);
+      assertSays("copy foo-0 on broker 1 before any broker starts", answer);
+      assertFalse(answer.findValuesAsText("type").contains("start-in-order"));
+    }
+  }
+
+  @Test
+  void consumersDoNotGetRecordsAboveAHighWatermarkThatStandsStill() throws IOException {
+    cluster.shortened(2, 0).shortened(3, 0).withHighWatermarksAt36().ledBy(1, false, 3);
+    assertSays("that election can follow a restart of broker 1", compare());
+    assertSays(
+        "above-high-watermark",
+        JsonRun.of("key", "n", cluster.broker(1).getParent(), "-p", "foo-0"));
+  }
+
+  private JsonNode start(int node, String... options) throws IOException {
+    List<Object> words = new ArrayList<>(List.of("start", cluster.broker(node), "--beside"));
+    Stream.of(1, 2, 3).filter(other -> other != node).map(cluster::broker).forEach(words::add);
+    words.addAll(List.of(options));
+    return JsonRun.of(words.toArray());
+  }
+
+  private JsonNode compare() throws IOException {
+    return JsonRun.of(cluster.broker(1).getParent(), "-p", "foo-0");
+  }
+
+  private static void assertSays(String words, Object answer) {
+    assertTrue(
+        answer.toString().contains(words),
+        () ->
+            answer instanceof JsonNode json
+                ? words + ": " + json.findValues("summary") + json.findValues("title")
+                : answer.toString());
+  }
+}
