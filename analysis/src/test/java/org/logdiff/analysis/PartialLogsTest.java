@@ -22,7 +22,7 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.ModelRecord;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.words.Advice;
-import org.logdiff.analysis.plan.words.QuestionWords;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -208,7 +208,7 @@ class PartialLogsTest {
             Knowledge.BROKER_LOGS, GivenConfig.NONE.withBrokerLogs(WrittenLogs.read(logs)));
     return Comparison.resultOf(new EvidenceView(), report).plan().actionsAndAlternatives().stream()
         .filter(action -> action.type() == ClusterAction.DECIDE)
-        .flatMap(action -> QuestionWords.inShort(action).stream())
+        .flatMap(action -> PlanWords.of(action).instructions().stream())
         .map(Advice.Instruction::text)
         .collect(Collectors.joining(" "));
   }

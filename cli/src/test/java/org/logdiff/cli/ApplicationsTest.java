@@ -101,9 +101,9 @@ class ApplicationsTest {
     String screen = run(TestConsole.screen(), cluster, STATEMENTS);
     assertHas(
         screen.replaceAll("\\s+", " "),
-        "wrong replica missing records partitions effect on consumers",
+        "difference on broker 2 partitions keys topics",
         "was out of the ISR from 20",
-        "6 topics are affected, most of all b (6 missing)",
+        " b, ",
         "gets no committed offset for foo-0");
     assertFalse(screen.contains("To mute"), screen);
   }

@@ -47,15 +47,12 @@ class OneScreenTest {
     for (var partition : new ObjectMapper().readTree(json.toFile()).get("partitions")) {
       findings += partition.get("findings").size();
     }
-    // A plan that ends with a question also says how to find the answer, and gives the command.
-    // That command counts as one line, since its length depends on where the samples lie.
-    long lines = text.lines().filter(line -> !line.endsWith(" \\")).count();
-    int question = text.contains("--cannot-answer") ? 17 : 0;
+    long lines = text.lines().count();
     assertTrue(
         lines
             <= (findings == 0
                 ? 5
-                : findings == 1 ? (text.contains("  Missing on ") ? 24 : 30) + question : 60),
+                : findings == 1 ? (text.contains("  Missing on ") ? 24 : 30) : 60),
         text);
   }
 

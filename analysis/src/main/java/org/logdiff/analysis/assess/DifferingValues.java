@@ -28,13 +28,4 @@ public final class DifferingValues {
   public static int count(Assessment partition) {
     return partition.disputes().keys().size();
   }
-
-  /** The number of those keys that have a value on no replica but the {@link Assessment#wrong}. */
-  public static long countOnlyOnWrong(Assessment partition) {
-    List<AssessedReplica> wrong =
-        partition.extraValues().map(ExtraValues::holders).orElseGet(partition::wrong);
-    return partition.disputes().keys().stream()
-        .filter(key -> wrong.containsAll(holders(partition.replicas(), List.of(key))))
-        .count();
-  }
 }

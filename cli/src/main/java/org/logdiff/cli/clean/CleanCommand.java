@@ -38,6 +38,7 @@ import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.Bytes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -296,14 +297,16 @@ public final class CleanCommand extends ConsoleCommand {
     }
     KeyLine line = keys.line(console.printable());
     Map<Long, String> names = new HashMap<>();
+    Map<String, Bytes> named = new HashMap<>();
     new RecordKeys(console, report.replica().stream().map(each -> each.directory()).toList())
         .at(offsets)
         .forEach(
-            (offset, bytes) ->
-                names.put(
-                    offset,
-                    line.inShort(
-                        report.partition().orElseThrow(), new KeyEvidence(bytes), List.of())));
+            (offset, bytes) -> {
+              String partition = report.partition().orElseThrow();
+              String name = line.inShort(partition, new KeyEvidence(bytes), List.of());
+              boolean isOfOtherKey = !named.computeIfAbsent(name, any -> bytes).equals(bytes);
+              names.put(offset, isOfOtherKey ? line.of(partition, new KeyEvidence(bytes)) : name);
+            });
     return names;
   }
 

@@ -7,6 +7,7 @@ import static org.logdiff.analysis.plan.Provision.WRONG_REPLICA_HAS_LED;
 
 import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.Words;
 
@@ -25,7 +26,8 @@ record ApplicationWords(Subject subject) {
 
   private Advice groups() {
     return begun(
-            "Check the consumer groups that are stored in " + subject.partitions(),
+            "Check the consumer groups"
+                + (subject.isBrief() ? "" : " that are stored in " + subject.partitions()),
             "The coordinator loads a partition again when its leadership moves, so no broker needs a restart.")
         .say(
             "The report names the groups. To see all their names and offsets after the repair, compare the backup with --verbose --show-keys.")
@@ -116,6 +118,10 @@ record ApplicationWords(Subject subject) {
                 .distinct()
                 .sorted()
                 .toList());
+    boolean mayBeFollower =
+        subject.targets().stream()
+            .map(Target::assessment)
+            .anyMatch(each -> each.placement().isKnown() && each.mayBeReadOnWrongFollower());
     String cause =
         subject.has(WRONG_REPLICA_HAS_LED)
             ? "A wrong replica has been the leader of "
@@ -125,11 +131,17 @@ record ApplicationWords(Subject subject) {
                 + brokers
                 + " has not been the leader of "
                 + subject.partitions()
-                + " since its replica went wrong, and has not copied that replica from a wrong leader. The evidence leaves that open. ";
+                + " since its replica went wrong, and has not copied that replica from a wrong leader. The evidence leaves that open. "
+                + (mayBeFollower
+                    ? "Do not skip the step for an application with client.rack, which can read a follower. "
+                    : "");
     return new AdviceBuilder(
             subject.has(WRONG_REPLICA_HAS_LED)
                 ? title
-                : "If a wrong replica has been the leader, " + PlanWords.asClause(title))
+                : (mayBeFollower
+                        ? "If a wrong replica has been read, "
+                        : "If a wrong replica has been the leader, ")
+                    + PlanWords.asClause(title))
         .say(cause + why)
         .say(subject.checks(Precondition.COMPARISON_CLEAN));
   }

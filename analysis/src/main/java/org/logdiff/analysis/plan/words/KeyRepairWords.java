@@ -3,6 +3,7 @@ package org.logdiff.analysis.plan.words;
 import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.assess.DifferingValues;
+import org.logdiff.analysis.plan.AskedEntries;
 import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
@@ -76,7 +77,13 @@ record KeyRepairWords(Subject subject) {
   }
 
   Advice askAboutEntries() {
-    return new AdviceBuilder("Ask the owners whether these are still in use")
+    long names = AskedEntries.of(subject.action()).count();
+    return new AdviceBuilder(
+            "Ask the owners whether "
+                + (names == 1
+                    ? "a group or transactional id is"
+                    : names + " groups or transactional ids are")
+                + " still in use")
         .say(
             "The rebuild of "
                 + subject.partitions()

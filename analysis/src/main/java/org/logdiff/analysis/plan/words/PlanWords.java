@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.ClusterAction;
@@ -54,7 +55,7 @@ public final class PlanWords {
     return steps.stream().map(step -> of(step)).toList();
   }
 
-  private static Advice of(Subject subject) {
+  static Advice of(Subject subject) {
     Action action = subject.action();
     if (action.type() instanceof ClusterAction type) {
       return new ClusterWords(subject).of(type);
@@ -77,9 +78,13 @@ public final class PlanWords {
     if (step.actions().stream().allMatch(action -> action.type() == first.type())) {
       return of(new Subject(first, step.actions())).title();
     }
+    return joinedTitles(step, action -> of(action).title());
+  }
+
+  static String joinedTitles(Plan.Step step, Function<Action, String> titles) {
     List<String> clauses = new ArrayList<>();
     for (Action action : step.actions()) {
-      String title = of(action).title();
+      String title = titles.apply(action);
       clauses.add(clauses.isEmpty() ? title : asClause(title));
     }
     int last = clauses.size() - 1;

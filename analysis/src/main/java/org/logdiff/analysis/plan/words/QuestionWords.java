@@ -21,8 +21,6 @@ import org.logdiff.format.TopicPartition;
 
 /** The words for the question with which a plan ends. No command in them contains an answer. */
 public final class QuestionWords {
-  private static final String CANNOT_ANSWER =
-      "If you cannot find out, add --cannot-answer instead: that plan can lose data.";
 
   private final Subject subject;
   private final List<Premises.Question> questions;
@@ -64,22 +62,16 @@ public final class QuestionWords {
 
   private List<Advice.Instruction> inShort() {
     // The JSON leaves these folders out, since it must not depend on where the evidence lies.
-    AdviceBuilder advice = new AdviceBuilder("");
-    // Nobody can say which outages were too long without knowing the retention, so that comes
-    // first.
-    boolean asksOnlyRetention =
-        !asksElections && questions.stream().allMatch(each -> each.options().contains("--config"));
-    return (asksOnlyRetention
-            ? askRetention(advice)
-                .say(
-                    aboutLogs(inquiry.logFolders())
-                        + "--plan has further questions, in case that is not enough.")
-            : ask(advice, inquiry.logFolders()))
+    List<String> folders = inquiry.logFolders();
+    return new AdviceBuilder("")
+        .sayIf(
+            subject.has(Provision.OFFER_BROKER_LOGS) && !folders.isEmpty(),
+            "The text logs in " + Words.some(folders, 3) + " may show that: add --broker-logs.")
         .say(
             (subject.has(LEAVE_COMPACTION_PAUSED)
                     ? "Leave compaction of " + subject.topics() + " paused until then. "
                     : "")
-                + CANNOT_ANSWER)
+                + "--plan has the questions.")
         .build()
         .instructions();
   }
@@ -92,8 +84,7 @@ public final class QuestionWords {
                     + PastFact.period(inquiry)
                     + "; the repair of "
                     + subject.partitions()
-                    + " depends on it"),
-            List.of());
+                    + " depends on it"));
     questions.stream()
         .flatMap(question -> question.howToFindOut().stream())
         .distinct()
@@ -108,14 +99,11 @@ public final class QuestionWords {
         .risk("An answer that is not true can make a wrong replica look correct.");
   }
 
-  private String aboutLogs(List<String> logFolders) {
+  private String aboutLogs() {
     if (subject.has(Provision.OFFER_BROKER_LOGS)) {
       return "The brokers' server.log and state-change.log can tell, if they reach back to "
           + logsStart()
-          + ": add --broker-logs PATH. "
-          + (logFolders.isEmpty()
-              ? ""
-              : "There seem to be such logs in " + Words.some(logFolders, 3) + ". ");
+          + ": add --broker-logs PATH. ";
     }
     return inquiry.areLogsComplete()
         ? ""
@@ -136,12 +124,12 @@ public final class QuestionWords {
         command("--config delete.retention.ms=MS"));
   }
 
-  private AdviceBuilder ask(AdviceBuilder advice, List<String> logFolders) {
+  private AdviceBuilder ask(AdviceBuilder advice) {
     if (subject.has(Provision.ASK_ABOUT_RETENTION)) {
       askRetention(advice);
     }
     String evidence =
-        aboutLogs(logFolders)
+        aboutLogs()
             + (subject.has(FETCH_FROM_CONTROLLERS)
                 ? "A fetch with --bootstrap-controller can tell too. "
                 : "");

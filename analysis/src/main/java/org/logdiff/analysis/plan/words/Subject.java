@@ -31,11 +31,16 @@ import org.logdiff.format.TopicPartition;
  * What an action is about, as it stands in sentences.
  *
  * @param alike the action, and those for other brokers that share its title
+ * @param isBrief whether the title must be short, so that several partitions are only counted
  */
-record Subject(Action action, List<Action> alike) {
+record Subject(Action action, List<Action> alike, boolean isBrief) {
   private static final int NAMED = 3;
   private static final int NAMED_IF_URGENT = 6;
   private static final int NAMED_CHARACTERS = 40;
+
+  Subject(Action action, List<Action> alike) {
+    this(action, alike, false);
+  }
 
   Subject(Action action) {
     this(action, List.of(action));
@@ -72,8 +77,9 @@ record Subject(Action action, List<Action> alike) {
   }
 
   String partitions(Predicate<Target> which) {
-    return few(
-        targets().stream().filter(which).map(Target::partition).distinct().toList(), "partitions");
+    List<String> names =
+        targets().stream().filter(which).map(Target::partition).distinct().toList();
+    return isBrief && names.size() > 1 ? names.size() + " partitions" : few(names, "partitions");
   }
 
   /** Those for which the planner has made a provision. */
@@ -85,7 +91,7 @@ record Subject(Action action, List<Action> alike) {
   /** For a step that cannot wait until the reader has looked the names up. */
   String partitionsByName() {
     List<String> names = targets().stream().map(Target::partition).distinct().toList();
-    return names.size() <= NAMED_IF_URGENT ? Words.and(names) : partitions();
+    return !isBrief && names.size() <= NAMED_IF_URGENT ? Words.and(names) : partitions();
   }
 
   /** One of two words, by whether it is about one partition. */

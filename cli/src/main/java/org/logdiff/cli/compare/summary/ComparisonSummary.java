@@ -23,8 +23,8 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.FollowerLines;
+import org.logdiff.cli.output.text.IncidentAccount;
 import org.logdiff.cli.output.text.KeyLine;
-import org.logdiff.cli.output.text.LossTable;
 import org.logdiff.cli.output.text.NotExaminedLines;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.QuorumLines;
@@ -61,7 +61,8 @@ public final class ComparisonSummary {
             .toList();
     unwell = gravestFirst.stream().map(PartitionSummary::report).toList();
     causes =
-        new Causes(gravestFirst.stream().flatMap(each -> each.placedFindings().stream()).toList());
+        Causes.ofComparison(
+            gravestFirst.stream().flatMap(each -> each.placedFindings().stream()).toList());
     namesPartitions =
         (partitions.size() != 1 || StateSummary.widens(report))
             && (unwell.size() != 1
@@ -100,7 +101,7 @@ public final class ComparisonSummary {
    */
   public LossRows rows(KeyLine keys) {
     return LossRows.of(
-        table().isPresent() ? List.of() : causes.losses(),
+        causes.hasTable() ? List.of() : causes.losses(),
         namesPartitions || unwell.size() > 1,
         keys);
   }
@@ -123,28 +124,37 @@ public final class ComparisonSummary {
   private Summary screen(KeyLine keys, boolean isAboveProof) {
     if (keys == null) {
       return screen(
-          causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()), Optional.empty());
+          causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()),
+          Optional.empty(),
+          true);
     }
     // Each cause takes the room of one impact.
     int most = namesPartitions ? Math.max(1, MOST_IMPACTS - causes.paragraphCount()) : 1;
     return screen(
-        table().isPresent()
+        causes.hasTable()
             ? causes.paragraphs(namesPartitions, failingCoordinator().isEmpty())
             : causes.paragraphsBelowRows(namesPartitions, failingCoordinator().isEmpty()),
-        impacts(keys, most, isAboveProof));
+        impacts(keys, most, isAboveProof),
+        true);
   }
 
-  /** For many findings; empty if {@link #screen} is short enough. */
-  public Optional<LossTable> table() {
-    return causes.table();
+  /** The same for a terminal. Beside an account, it leaves the past and the future to --plan. */
+  public Summary screenAlone(KeyLine keys) {
+    if (causes.account().isEmpty()) {
+      return screen(keys);
+    }
+    boolean hasRoom =
+        !causes.hasTable()
+            || unwell.stream()
+                .flatMap(each -> ImpactRuns.examples(each.background().impacts()).stream())
+                .anyMatch(Impact::isLeader);
+    return screen(
+        causes.paragraphs(namesPartitions, true),
+        hasRoom ? impacts(keys, 1, false) : Optional.empty(),
+        false);
   }
 
-  /** The first screen without what {@link #table} says. */
-  public Summary screenBesideTable(KeyLine keys) {
-    return screen(causes.paragraphsBesideTable(), impacts(keys, 1, false));
-  }
-
-  private Summary screen(List<Paragraph> ofCauses, Optional<Paragraph> impacts) {
+  private Summary screen(List<Paragraph> ofCauses, Optional<Paragraph> impacts, boolean hasPast) {
     List<Paragraph> paragraphs = new ArrayList<>(ofCauses);
     FollowerLines.advice(causes.findings()).map(Paragraph::new).ifPresent(paragraphs::add);
     ReaderLines.inShort(unwell).map(Paragraph::new).ifPresent(paragraphs::add);
@@ -153,7 +163,8 @@ public final class ComparisonSummary {
             quorum(),
             brokerLogs(),
             premises(),
-            MoreEvidence.about(causes.losses()),
+            causes.account().filter(any -> hasPast).flatMap(IncidentAccount::times),
+            MoreEvidence.about(hasPast ? causes.losses() : List.of()),
             known(),
             lagging())
         .flatMap(Optional::stream)
@@ -309,6 +320,17 @@ public final class ComparisonSummary {
   }
 
   private String where(String partition, Impact impact) {
+    boolean isProven =
+        summaries.stream()
+            .anyMatch(
+                each -> each.name().equals(partition) && each.wrong().contains(impact.replica()));
+    if (!isProven) {
+      return "If "
+          + impact.replica()
+          + " is wrong"
+          + (impact.isLeader() ? "" : " and leads")
+          + (namesPartitions ? (impact.isLeader() ? " in " : " ") + partition : "");
+    }
     if (impact.isLeader()) {
       return namesPartitions
           ? "In " + partition + " on " + impact.replica()

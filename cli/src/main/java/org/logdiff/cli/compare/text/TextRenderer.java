@@ -26,7 +26,6 @@ import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.monitoring.ShownState;
 import org.logdiff.cli.output.text.AskedKeyLines;
 import org.logdiff.cli.output.text.KeyLine;
-import org.logdiff.cli.output.text.LossTable;
 import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
@@ -73,13 +72,11 @@ public final class TextRenderer {
     KeyLine keyLine = new KeyLine(printable, keys);
     SummaryText screen = new SummaryText(page, detail, new AskedKeyLines(keyLine));
     ComparisonSummary summary = new ComparisonSummary(result);
-    Optional<LossTable> table = summary.table();
-    if (table.isPresent() && (detail == Detail.SUMMARY || detail == Detail.PLAN)) {
-      screen.render(summary.screenBesideTable(keyLine), table.get(), result.plan());
-      return;
-    }
+
     Summary words =
-        detail == Detail.VERBOSE ? summary.screenAboveProof(keyLine) : summary.screen(keyLine);
+        detail == Detail.VERBOSE
+            ? summary.screenAboveProof(keyLine)
+            : detail == Detail.SUMMARY ? summary.screenAlone(keyLine) : summary.screen(keyLine);
     LossRows rows = summary.rows(keyLine);
     screen.verdict(words);
     if (detail != Detail.QUIET) {

@@ -18,6 +18,8 @@ public final class AskedKeyLines {
   /** For an output that has no keys. */
   public static final AskedKeyLines NONE = new AskedKeyLines(null);
 
+  private static final int NAMES_ON_SCREEN = 2;
+
   private final KeyLine keys;
 
   public AskedKeyLines(KeyLine keys) {
@@ -29,8 +31,16 @@ public final class AskedKeyLines {
     return of(action, Long.MAX_VALUE);
   }
 
-  /** The same with only the first names of groups and transactional ids. */
-  public Optional<String> of(Action action, long mostNames) {
+  /**
+   * The same with only the first names of groups and transactional ids, and without hashed ones.
+   */
+  Optional<String> onScreen(Action action) {
+    return keys != null && AskedEntries.of(action).anyMatch(keys::hidesNames)
+        ? Optional.empty()
+        : of(action, NAMES_ON_SCREEN);
+  }
+
+  private Optional<String> of(Action action, long mostNames) {
     if (action.type() == ClusterAction.ASK_ABOUT_ENTRIES) {
       return Optional.of(
           keys == null

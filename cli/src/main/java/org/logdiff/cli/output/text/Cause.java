@@ -6,7 +6,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** Findings that are told in one paragraph, however many partitions they are in. */
-sealed interface Cause permits MissedRecords, ValuesOnlyOnSome, FindingsOfKind {
+sealed interface Cause permits MissedRecords, FindingsOfKind {
   /** The order in which causes are told. */
   enum Urgency {
     START_DESTROYS_DATA,
@@ -23,11 +23,6 @@ sealed interface Cause permits MissedRecords, ValuesOnlyOnSome, FindingsOfKind {
   List<PlacedFinding> findings();
 
   Urgency urgency();
-
-  /** The gravest tombstones or markers among the findings that one broker has missed. */
-  default Optional<MissedRecords> missed() {
-    return Optional.empty();
-  }
 
   /**
    * Orders causes, within a run and across the clusters of a fleet. A lower number is graver. The

@@ -1,10 +1,8 @@
 package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,15 +34,22 @@ public final class Causes {
   private final List<PlacedFinding> findings;
   private final List<Cause> causes = new ArrayList<>();
 
+  private final Optional<IncidentAccount> account;
+
   public Causes(List<PlacedFinding> findings) {
+    this(findings, false);
+  }
+
+  /** The causes of a whole comparison, which may share one {@link IncidentAccount}. */
+  public static Causes ofComparison(List<PlacedFinding> findings) {
+    return new Causes(findings, true);
+  }
+
+  private Causes(List<PlacedFinding> findings, boolean mayHaveAccount) {
     this.findings = findings;
-    causes.addAll(ValuesOnlyOnSome.among(findings));
-    Set<PlacedFinding> taken = Collections.newSetFromMap(new IdentityHashMap<>());
-    causes.forEach(cause -> taken.addAll(cause.findings()));
-    List<PlacedFinding> rest = findings.stream().filter(each -> !taken.contains(each)).toList();
-    causes.addAll(MissedRecords.byBroker(rest));
+    causes.addAll(MissedRecords.byBroker(findings));
     Map<FindingKind, List<PlacedFinding>> others = new LinkedHashMap<>();
-    for (PlacedFinding placed : rest) {
+    for (PlacedFinding placed : findings) {
       if (!placed.isLoss()) {
         others.computeIfAbsent(placed.finding().kind(), any -> new ArrayList<>()).add(placed);
       }
@@ -53,6 +58,7 @@ public final class Causes {
     findings.forEach(placed -> summaries.add(placed.finding().summary()));
     others.values().forEach(alike -> causes.add(new FindingsOfKind(alike, summaries)));
     causes.sort(Comparator.comparingInt(Cause::gravity));
+    account = mayHaveAccount ? IncidentAccount.of(causes) : Optional.empty();
   }
 
   /** Whether there is more to say than infos do. */
@@ -66,8 +72,13 @@ public final class Causes {
       return "";
     }
     Cause first = causes.get(0);
+    Optional<String> present =
+        account.filter(any -> hasTable() && isInAccount(first)).flatMap(IncidentAccount::present);
+    if (present.isPresent()) {
+      return " " + present.get();
+    }
     return first.consequence().map(" "::concat).orElse("")
-        + first.missed().map(missed -> missed.otherBrokers(causes)).orElse("");
+        + (first instanceof MissedRecords missed ? missed.otherBrokers(causes) : "");
   }
 
   boolean isInOnePartition() {
@@ -107,6 +118,7 @@ public final class Causes {
    */
   public List<Paragraph> paragraphs(boolean namesPartitions, boolean isConsequenceTold) {
     List<Paragraph> paragraphs = new ArrayList<>();
+    account.ifPresent(own -> paragraphs.addAll(own.paragraphs(namesPartitions)));
     for (Cause cause : told()) {
       paragraphs.add(cause.paragraph(namesPartitions, isConsequenceTold && paragraphs.isEmpty()));
     }
@@ -115,11 +127,7 @@ public final class Causes {
 
   /** The findings about tombstones and markers that have a paragraph, the gravest first. */
   public List<PlacedFinding> losses() {
-    return told().stream()
-        .filter(
-            cause ->
-                cause instanceof MissedRecords
-                    || (cause instanceof ValuesOnlyOnSome && isInOnePartition()))
+    return Stream.concat(causes.stream().filter(this::isInAccount), told().stream())
         .flatMap(cause -> cause.findings().stream())
         .filter(PlacedFinding::isLoss)
         .toList();
@@ -128,6 +136,7 @@ public final class Causes {
   /** As {@link #paragraphs}, below rows that identify the {@link #losses}. */
   public List<Paragraph> paragraphsBelowRows(boolean namesPartitions, boolean isConsequenceTold) {
     List<Paragraph> paragraphs = new ArrayList<>();
+    account.ifPresent(own -> paragraphs.addAll(own.paragraphs(namesPartitions)));
     List<Cause> left = told();
     while (!left.isEmpty()) {
       Cause cause = left.remove(0);
@@ -148,17 +157,17 @@ public final class Causes {
     return paragraphs;
   }
 
-  /** Empty if the findings are few enough for paragraphs. */
-  public Optional<LossTable> table() {
-    return LossTable.of(causes);
+  public Optional<IncidentAccount> account() {
+    return account;
   }
 
-  /** The paragraphs of the causes that {@link #table} does not have. */
-  public List<Paragraph> paragraphsBesideTable() {
-    return told().stream()
-        .filter(cause -> !LossTable.takes(cause))
-        .map(cause -> cause.paragraph(true, false))
-        .toList();
+  /** Whether the paragraphs begin with a table of many partitions. */
+  public boolean hasTable() {
+    return account.filter(IncidentAccount::hasTable).isPresent();
+  }
+
+  private boolean isInAccount(Cause cause) {
+    return account.isPresent() && IncidentAccount.takes(cause);
   }
 
   /** The findings of one cause, and the cause in words. */
@@ -172,15 +181,19 @@ public final class Causes {
   }
 
   public int paragraphCount() {
-    return told().size();
+    return told().size() + (account.isPresent() ? 1 : 0);
   }
 
   private List<Cause> told() {
     List<Cause> told = new ArrayList<>();
     for (Cause cause : causes) {
+      if (isInAccount(cause)) {
+        continue;
+      }
       if (isGrave(cause)
           ? told.size() < MOST_GRAVE
           : cause.urgency() == Cause.Urgency.WARNING
+              && account.isEmpty()
               && told.size() < MOST_WARNINGS
               && !(isGrave(causes.get(0)) && isEffectOfError(cause))) {
         told.add(cause);
@@ -194,7 +207,7 @@ public final class Causes {
     List<Cause> told = told();
     List<PlacedFinding> rest =
         causes.stream()
-            .filter(cause -> !told.contains(cause))
+            .filter(cause -> !told.contains(cause) && !isInAccount(cause))
             .flatMap(cause -> cause.findings().stream())
             .toList();
     // The id alone would not tell that records can be lost.
@@ -213,7 +226,7 @@ public final class Causes {
     }
     return rest.isEmpty()
         ? Optional.empty()
-        : Optional.of((told.isEmpty() ? "Found: " : "Also found: ") + counted(rest) + ".");
+        : Optional.of((paragraphCount() == 0 ? "Found: " : "Also found: ") + counted(rest) + ".");
   }
 
   private static boolean isGrave(Cause cause) {
@@ -255,6 +268,13 @@ public final class Causes {
                               case DERIVED -> "certain; it follows from the files by Kafka's rules";
                               case INFERRED -> assumptions();
                             }));
+  }
+
+  /** The {@link #certainty}, unless it would only repeat the doubt that the account states. */
+  Optional<String> certaintyBesideAccount() {
+    return account.filter(own -> !own.isProven()).isPresent() && partitionsWithoutCause().isEmpty()
+        ? assumptionsOfCorrect()
+        : certainty();
   }
 
   private String assumptions() {
@@ -299,8 +319,12 @@ public final class Causes {
 
   /** The {@link #certainty}, if the files fit more than one cause or "correct" is not proven. */
   private Optional<String> doubt() {
+    return Stream.concat(openCause().stream(), assumptionsOfCorrect().stream())
+        .reduce((first, second) -> first + "; " + second);
+  }
+
+  private Optional<String> assumptionsOfCorrect() {
     return Stream.of(
-            openCause(),
             assumption(
                 Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, "a broker had no outage if its files show none"),
             assumption(

@@ -23,6 +23,11 @@ public final class Columns {
     rows.add(cells);
   }
 
+  /** The headings, and then the cells of each row. */
+  public List<List<String>> rows() {
+    return rows.stream().map(List::of).toList();
+  }
+
   public void render(Page page, int indent) throws IOException {
     int[] widths = new int[alignments.length()];
     for (String[] row : rows) {

@@ -98,9 +98,9 @@ final class MissedRecords implements Cause {
     return findings;
   }
 
-  @Override
-  public Optional<MissedRecords> missed() {
-    return Optional.of(this);
+  /** What the broker has missed and when, for the lines below a table. */
+  String inShort() {
+    return joined(what(false), outages().isPresent() ? outageInShort() : "");
   }
 
   @Override
@@ -307,6 +307,7 @@ final class MissedRecords implements Cause {
             joined(
                 alike.stream()
                     .flatMap(each -> each.leadership(isFirst).stream())
+                    .flatMap(sentences -> Stream.of(sentences.split("(?<=\\.) ")))
                     .distinct()
                     .toArray(String[]::new))));
   }

@@ -52,7 +52,7 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
 
   /** Whether the plan for its partition asks the owners about keys. */
   boolean isAskedAbout() {
-    return assessment != null && assessment.extraValues().isPresent();
+    return assessment != null && assessment.keyRepair().isPresent();
   }
 
   /** As {@link EachMarker#in}, partition by partition. */

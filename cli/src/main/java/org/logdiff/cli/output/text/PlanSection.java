@@ -11,6 +11,7 @@ import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.PartitionLists;
+import org.logdiff.analysis.plan.words.PlanOutline;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.plan.words.QuestionWords;
 import org.logdiff.analysis.report.Severity;
@@ -21,7 +22,6 @@ import org.logdiff.cli.console.Paint.Style;
 public final class PlanSection {
   private static final int INDENT = 2;
   private static final int MOST_COMMANDS = 2;
-  private static final int MOST_NAMES = 2;
 
   private final Page page;
   private final AskedKeyLines askedKeys;
@@ -59,14 +59,15 @@ public final class PlanSection {
       lists(all);
     }
     int number = 1;
-    for (Plan.Step step : steps) {
+    for (PlanOutline.Line line : isFull ? PlanOutline.inFull(steps) : PlanOutline.of(steps)) {
+      Plan.Step step = line.step();
       String lead = number++ + ". ";
       if (isFull) {
         page.blank();
       }
       Optional<String> keys =
-          askedKeys.of(step.actions().get(0), isFull ? Long.MAX_VALUE : MOST_NAMES);
-      page.item(INDENT, lead, PlanWords.title(step) + (keys.isPresent() ? ":" : "."));
+          isFull ? askedKeys.of(step.actions().get(0)) : askedKeys.onScreen(step.actions().get(0));
+      page.item(INDENT, lead, line.title() + (keys.isPresent() ? ":" : "."));
       if (keys.isPresent()) {
         page.spaced(INDENT + lead.length(), "", keys.get());
       }

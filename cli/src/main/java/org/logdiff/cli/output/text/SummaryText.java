@@ -74,6 +74,10 @@ public final class SummaryText {
       return;
     }
     Causes causes = summary.causes();
+    if (causes.account().isPresent() && detail != Detail.QUIET) {
+      belowAccount(summary, plan, tip);
+      return;
+    }
     Optional<PlacedFinding> pictured =
         causes.gravest().filter(gravest -> !gravest.isLoss() && !gravest.isAskedAbout());
     if (detail != Detail.QUIET && pictured.isPresent()) {
@@ -88,8 +92,7 @@ public final class SummaryText {
       if (!causes.isCertain() || page.heightOnTerminal() + 2 <= SCREEN_LINES) {
         howSure(causes.certainty());
       }
-      page.heading(
-          2, Style.FAINT, tip + "Proof: --verbose. See logdiff explain " + causes.ids().get(0));
+      lastLine(causes, tip);
     }
   }
 
@@ -108,22 +111,27 @@ public final class SummaryText {
   }
 
   /**
-   * A table in place of the picture and of the paragraphs on lost tombstones and markers.
-   *
-   * @param summary without those paragraphs
+   * The end of a screen with an {@link IncidentAccount}. Only --plan has the notes on the input.
    */
-  public void render(Summary summary, LossTable table, Plan plan) throws IOException {
-    verdict(summary);
-    page.blank();
-    table.render(page);
-    paragraphs(summary, false);
+  private void belowAccount(Summary summary, Plan plan, String tip) throws IOException {
+    Causes causes = summary.causes();
     new PlanSection(page, askedKeys).render(plan, detail);
     page.blank();
-    unfinished(summary, 0, false);
-    howSure(summary.causes().certainty());
-    if (page.linesOnTerminal() < CROWDED_LINES) {
-      page.heading(2, Style.FAINT, "All causes, and the proof: --verbose.");
+    failures(summary.failures());
+    new NotExaminedSection(page)
+        .renderWhatFits(
+            summary.notExamined(), detail, detail == Detail.PLAN ? Integer.MAX_VALUE : 0);
+    howSure(causes.certaintyBesideAccount());
+    if (causes.rest().isPresent()) {
+      page.paragraph(2, causes.rest().get() + " " + tip + "Proof: --verbose.");
+    } else {
+      lastLine(causes, tip);
     }
+  }
+
+  private void lastLine(Causes causes, String tip) throws IOException {
+    page.heading(
+        2, Style.FAINT, tip + "Proof: --verbose. See logdiff explain " + causes.ids().get(0));
   }
 
   /** What comes before the plan. */
@@ -155,6 +163,11 @@ public final class SummaryText {
       page.heading(2, paragraph.style(), paragraph.text());
       for (String point : paragraph.points()) {
         page.item(2, "- ", point);
+      }
+      if (paragraph.table().isPresent()) {
+        page.blank();
+        paragraph.table().get().render(page, 2);
+        page.blank();
       }
     }
   }

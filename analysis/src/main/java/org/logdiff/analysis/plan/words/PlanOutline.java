@@ -1,0 +1,119 @@
+package org.logdiff.analysis.plan.words;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Broker;
+import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ActionType;
+import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Provision;
+
+/** The steps of a plan for one screen. Those of a long plan get about one line each. */
+public final class PlanOutline {
+  /** What a step's number and its full stop leave of 80 columns. */
+  private static final int LINE_CHARACTERS = 74;
+
+  private static final int MOST_STEPS_IN_FULL = 4;
+
+  private PlanOutline() {}
+
+  /**
+   * @param title a sentence without its full stop
+   * @param step the first of the steps that the title covers
+   */
+  public record Line(String title, Plan.Step step) {}
+
+  /** A line for each step, with its whole title. */
+  public static List<Line> inFull(List<Plan.Step> steps) {
+    return steps.stream().map(step -> new Line(PlanWords.title(step), step)).toList();
+  }
+
+  public static List<Line> of(List<Plan.Step> steps) {
+    if (steps.size() <= MOST_STEPS_IN_FULL
+        && steps.stream().noneMatch(step -> is(step, ClusterAction.WRITE_KEYS))) {
+      return inFull(steps);
+    }
+    List<Line> lines = new ArrayList<>();
+    for (Plan.Step step : withJoinedRebuilds(steps)) {
+      String title = title(step);
+      int last = lines.size() - 1;
+      if (last >= 0
+          && is(step, ClusterAction.WRITE_KEYS)
+          && isPlainRebuild(lines.get(last).step())) {
+        String both = lines.get(last).title() + ", and " + PlanWords.asClause(title);
+        if (both.length() <= LINE_CHARACTERS) {
+          lines.set(last, new Line(both, lines.get(last).step()));
+          continue;
+        }
+      }
+      lines.add(new Line(title, step));
+    }
+    return lines;
+  }
+
+  private static List<Plan.Step> withJoinedRebuilds(List<Plan.Step> steps) {
+    List<Plan.Step> joined = new ArrayList<>();
+    for (Plan.Step step : steps) {
+      int last = joined.size() - 1;
+      if (last >= 0 && isPlainRebuild(step) && isPlainRebuild(joined.get(last))) {
+        joined.set(
+            last,
+            new Plan.Step(
+                Stream.concat(joined.get(last).actions().stream(), step.actions().stream())
+                    .toList(),
+                List.of()));
+      } else {
+        joined.add(step);
+      }
+    }
+    return joined;
+  }
+
+  /** Any other rebuild keeps its title, which has a condition. */
+  private static boolean isPlainRebuild(Plan.Step step) {
+    return is(step, ClusterAction.REBUILD_BY_REASSIGNMENT)
+        && step.actions().stream()
+            .allMatch(
+                action ->
+                    action.started().isEmpty()
+                        && action.leftStopped().isEmpty()
+                        && !action.preconditions().contains(Precondition.SOURCE_COMPARED)
+                        && action.targets(Provision.RESTS_ON_STATEMENT).isEmpty());
+  }
+
+  private static boolean is(Plan.Step step, ActionType type) {
+    return step.actions().stream().allMatch(action -> action.type() == type);
+  }
+
+  private static String title(Plan.Step step) {
+    Subject subject = new Subject(step.actions().get(0), step.actions(), true);
+    if (isPlainRebuild(step)) {
+      List<Broker> brokers = step.actions().stream().map(Action::broker).distinct().toList();
+      return "Rebuild "
+          + subject.partitions()
+          + " on "
+          + Subject.together(brokers)
+          + (brokers.size() > 1 ? ", one broker at a time" : "");
+    }
+
+    String whole = PlanWords.title(step);
+    if (whole.length() <= LINE_CHARACTERS) {
+      return whole;
+    }
+    return is(step, subject.action().type())
+        ? PlanWords.of(subject).title()
+        : PlanWords.joinedTitles(step, PlanOutline::clause);
+  }
+
+  private static String clause(Action action) {
+    if (action.type() == ClusterAction.PAUSE_COMPACTION) {
+      return "Pause compaction";
+    }
+    return action.type() == ClusterAction.SAVE_COPIES
+        ? "Back up the replicas"
+        : PlanWords.of(action).title();
+  }
+}
