@@ -1,0 +1,101 @@
+package org.logdiff.cli.writer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * What distinguishes the writer's records from those of producers, also after a kill. A record is
+ * written byte for byte, so it cannot carry a mark. The file {@code batch} has the records that are
+ * under way, and {@code written} has the offsets of the earlier ones.
+ */
+final class Journal {
+  private final Path directory;
+  private final Path batchFile;
+  private final Path writtenFile;
+
+  Journal(Path directory) {
+    this.directory = directory;
+    batchFile = directory.resolve("batch");
+    writtenFile = directory.resolve("written");
+  }
+
+  /** The writer of a script that was killed can still be running. */
+  Closeable lock() throws IOException {
+    Files.createDirectories(directory);
+    FileChannel channel =
+        FileChannel.open(
+            directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    if (channel.tryLock() == null) {
+      channel.close();
+      throw new IOException("another writer is still running with " + directory);
+    }
+    return channel;
+  }
+
+  Optional<Batch> unfinished() throws IOException {
+    try {
+      return Files.exists(batchFile)
+          ? Optional.of(Batch.parse(Files.readAllLines(batchFile)))
+          : Optional.empty();
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new IOException(batchFile + " is damaged", e);
+    }
+  }
+
+  void save(Batch batch) throws IOException {
+    Path fresh = directory.resolve("batch.new");
+    write(fresh, batch.text(), StandardOpenOption.TRUNCATE_EXISTING);
+    Files.move(fresh, batchFile, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** The copy of a producer's record is not noted, so that it counts as that producer's. */
+  void finish(Batch batch) throws IOException {
+    OffsetSet offsets = new OffsetSet();
+    batch.attempts().stream()
+        .filter(each -> each.isInLog() && !each.isCopy())
+        .forEach(each -> offsets.add(each.offset(), each.offset()));
+    String prefix = prefix(batch.job(), batch.partition(), batch.topicId());
+    StringBuilder lines = new StringBuilder();
+    // The line break before and the full stop behind make a line harmless that was cut short.
+    offsets.forEachRange((first, last) -> lines.append("\n" + prefix + first + " " + last + " ."));
+    write(writtenFile, lines.toString(), StandardOpenOption.APPEND);
+    Files.delete(batchFile);
+  }
+
+  OffsetSet written(String job, TopicPartition partition, String topicId) throws IOException {
+    OffsetSet offsets = new OffsetSet();
+    String prefix = prefix(job, partition, topicId);
+    if (Files.exists(writtenFile)) {
+      try (Stream<String> lines = Files.lines(writtenFile)) {
+        lines
+            .filter(line -> line.startsWith(prefix) && line.endsWith(" ."))
+            .map(line -> line.substring(prefix.length()).split(" ", -1))
+            .forEach(range -> offsets.add(Long.parseLong(range[0]), Long.parseLong(range[1])));
+      }
+    }
+    return offsets;
+  }
+
+  private static String prefix(String job, TopicPartition partition, String topicId) {
+    return job + " " + partition + " " + topicId + " ";
+  }
+
+  private static void write(Path file, String text, StandardOpenOption mode) throws IOException {
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, mode)) {
+      Channels.newOutputStream(channel).write(text.getBytes(UTF_8));
+      channel.force(true);
+    }
+  }
+}

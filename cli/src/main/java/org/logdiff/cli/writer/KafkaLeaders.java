@@ -1,0 +1,271 @@
+package org.logdiff.cli.writer;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** The leaders of a running cluster. Each client is created when it is first needed. */
+final class KafkaLeaders implements Leaders {
+  private static final Duration POLL = Duration.ofMillis(100);
+  private static final String LARGEST_RECORD_BYTES = Integer.toString(32 << 20);
+
+  private final Properties given;
+  private final Duration readTimeout;
+  private final Map<String, TopicRules> topics = new HashMap<>();
+  private final Map<IsolationLevel, KafkaConsumer<byte[], byte[]>> consumers =
+      new EnumMap<>(IsolationLevel.class);
+  private Admin admin;
+  private KafkaProducer<byte[], byte[]> producer;
+
+  KafkaLeaders(Properties given, Duration readTimeout) {
+    this.given = given;
+    this.readTimeout = readTimeout;
+  }
+
+  /** The file may be an application's, whose group, transactions and plug-ins must stay unused. */
+  private Properties settings() {
+    Properties settings = new Properties();
+    settings.put("client.id", "logdiff-writer");
+    settings.putAll(given);
+    settings
+        .keySet()
+        .removeIf(
+            name ->
+                name.toString()
+                    .matches(
+                        "(group|transactional|transaction|interceptor|partitioner|key|value)\\..*"));
+    return settings;
+  }
+
+  @Override
+  public Optional<TopicRules> describe(String topic) throws IOException {
+    try {
+      if (!topics.containsKey(topic)) {
+        topics.put(topic, ask(topic));
+      }
+      return Optional.of(topics.get(topic));
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof UnknownTopicOrPartitionException) {
+        return Optional.empty();
+      }
+      throw new IOException("topic " + topic + " cannot be described", e.getCause());
+    } catch (InterruptedException e) {
+      throw interrupted();
+    }
+  }
+
+  private TopicRules ask(String topic) throws ExecutionException, InterruptedException {
+    if (admin == null) {
+      admin = Admin.create(settings());
+    }
+    TopicDescription description =
+        admin
+            .describeTopics(
+                List.of(topic), new DescribeTopicsOptions().includeAuthorizedOperations(true))
+            .allTopicNames()
+            .get()
+            .get(topic);
+    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    Map<String, String> settings = new HashMap<>();
+    admin
+        .describeConfigs(List.of(resource))
+        .all()
+        .get()
+        .get(resource)
+        .entries()
+        .forEach(entry -> settings.put(entry.name(), entry.value()));
+    // A broker that lists the operations at all lists Describe.
+    Set<AclOperation> allowed = description.authorizedOperations();
+    return new TopicRules(
+        String.valueOf(description.topicId()),
+        allowed == null || allowed.isEmpty() || allowed.contains(AclOperation.WRITE),
+        settings);
+  }
+
+  private KafkaConsumer<byte[], byte[]> consumer(
+      TopicPartition partition, IsolationLevel isolation) {
+    KafkaConsumer<byte[], byte[]> consumer =
+        consumers.computeIfAbsent(isolation, this::newConsumer);
+    if (!consumer.assignment().contains(partition)) {
+      consumer.assign(List.of(partition));
+    }
+    return consumer;
+  }
+
+  private KafkaConsumer<byte[], byte[]> newConsumer(IsolationLevel isolation) {
+    Properties settings = settings();
+    settings.remove("client.rack"); // a follower may be the wrong replica
+    settings.put("client.id", settings.get("client.id") + "-" + isolation.id());
+    settings.put("isolation.level", isolation.name().toLowerCase(Locale.ROOT));
+    settings.put("enable.auto.commit", "false");
+    settings.put("allow.auto.create.topics", "false");
+    settings.put("auto.offset.reset", "none");
+    // The next request on a connection waits for the fetch that the consumer has sent ahead.
+    settings.put("fetch.max.wait.ms", "5");
+    return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+  }
+
+  @Override
+  public long logStartOffset(TopicPartition partition) {
+    return consumer(partition, IsolationLevel.READ_UNCOMMITTED)
+        .beginningOffsets(List.of(partition))
+        .get(partition);
+  }
+
+  @Override
+  public long endOffset(TopicPartition partition, IsolationLevel isolation) {
+    return consumer(partition, isolation).endOffsets(List.of(partition)).get(partition);
+  }
+
+  @Override
+  public boolean awaitStable(TopicPartition partition, long offset, Duration patience)
+      throws IOException {
+    long startNanos = System.nanoTime();
+    while (endOffset(partition, IsolationLevel.READ_COMMITTED) < offset) {
+      if (System.nanoTime() - startNanos >= patience.toNanos()) {
+        return false;
+      }
+      try {
+        Thread.sleep(POLL.toMillis());
+      } catch (InterruptedException e) {
+        throw interrupted();
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public void read(
+      TopicPartition partition, IsolationLevel isolation, long from, long to, Records into)
+      throws IOException {
+    if (from >= to) {
+      return;
+    }
+    KafkaConsumer<byte[], byte[]> consumer = consumer(partition, isolation);
+    consumer.seek(partition, from);
+    long position = from;
+    long movedNanos = System.nanoTime();
+    while (position < to) {
+      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+        if (record.offset() < to && record.key() != null) {
+          into.accept(
+              record.offset(),
+              new Message(
+                  Escaped.of(record.key()),
+                  record.value(),
+                  List.of(record.headers().toArray()),
+                  record.timestamp()));
+        }
+      }
+      if (consumer.position(partition) > position) {
+        position = consumer.position(partition);
+        movedNanos = System.nanoTime();
+      } else if (System.nanoTime() - movedNanos > readTimeout.toNanos()) {
+        throw new IOException(
+            "%s could not be read up to offset %s. If the cluster is slow, set READ_TIMEOUT_MS above %s"
+                .formatted(partition, to - 1, readTimeout.toMillis()));
+      }
+    }
+  }
+
+  @Override
+  public Sent send(TopicPartition partition, List<Message> messages) throws IOException {
+    if (producer == null) {
+      producer = newProducer();
+    }
+    List<Future<RecordMetadata>> answers = new ArrayList<>();
+    AtomicReference<Exception> failure = new AtomicReference<>();
+    for (int i = 0; i < messages.size() && failure.get() == null; i++) {
+      Message message = messages.get(i);
+      try {
+        answers.add(
+            producer.send(
+                new ProducerRecord<>(
+                    partition.topic(),
+                    partition.partition(),
+                    message.timestampMs(),
+                    Escaped.bytes(message.key()),
+                    message.value(),
+                    message.headers()),
+                (written, problem) -> failure.compareAndSet(null, problem)));
+      } catch (KafkaException e) {
+        failure.compareAndSet(null, e);
+      }
+    }
+    producer.flush();
+    List<Long> offsets = new ArrayList<>(Collections.nCopies(messages.size(), UNACKNOWLEDGED));
+    for (int i = 0; i < answers.size(); i++) {
+      try {
+        offsets.set(i, answers.get(i).get().offset());
+      } catch (ExecutionException e) {
+        failure.compareAndSet(null, e);
+      } catch (InterruptedException e) {
+        throw interrupted();
+      }
+    }
+    return new Sent(offsets, Optional.ofNullable(failure.get()).map(Exception::toString));
+  }
+
+  private KafkaProducer<byte[], byte[]> newProducer() {
+    Properties settings = settings();
+    settings.put("acks", "all");
+    // A duplicate of a record would be taken for a producer's.
+    if (settings.getProperty("enable.idempotence", "").strip().equalsIgnoreCase("false")) {
+      settings.put("retries", "0");
+    } else {
+      settings.put("enable.idempotence", "true");
+      settings.remove("retries");
+      settings.remove("max.in.flight.requests.per.connection");
+    }
+    // A large value may have been within max.message.bytes only because it was compressed.
+    settings.putIfAbsent("compression.type", "gzip");
+    settings.putIfAbsent("max.request.size", LARGEST_RECORD_BYTES);
+    settings.putIfAbsent("linger.ms", "50");
+    return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+  }
+
+  private static IOException interrupted() {
+    Thread.currentThread().interrupt();
+    return new InterruptedIOException("the writer was interrupted");
+  }
+
+  @Override
+  public void close() {
+    if (producer != null) {
+      producer.close();
+    }
+    consumers.values().forEach(KafkaConsumer::close);
+    if (admin != null) {
+      admin.close();
+    }
+  }
+}

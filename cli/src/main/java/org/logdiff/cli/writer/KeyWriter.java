@@ -1,0 +1,140 @@
+package org.logdiff.cli.writer;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The program that the scripts start. Its arguments are {@code HOST:PORT CLIENT.PROPERTIES JOURNAL
+ * READ_TIMEOUT_MS WAIT_SECONDS}, and then one of these:
+ *
+ * <ul>
+ *   <li>{@code write ROWS JOB} or {@code dry-run ROWS JOB}. A record that was written for the same
+ *       job may be replaced, and any other record of a key is newer than the decision.
+ *   <li>{@code resume}, which only completes an interrupted batch.
+ *   <li>{@code new-values ROWS PARTITIONS}, where the lines of the second file are {@code TOPIC
+ *       PARTITION OFFSET}.
+ *   <li>{@code may-write TOPIC...}
+ * </ul>
+ *
+ * Without arguments it only shows that this Java and this class path can run it.
+ */
+public final class KeyWriter {
+  private static final int FAILED = 1;
+
+  /** The exit status if keys wait for an open transaction, or have new values. */
+  private static final int KEYS_IN_USE = 3;
+
+  private KeyWriter() {}
+
+  public static void main(String[] arguments) throws IOException {
+    if (arguments.length == 0) {
+      System.out.println("The writer is ready, with " + KafkaProducer.class.getName() + ".");
+      return;
+    }
+    Properties client = new Properties();
+    try (InputStream in = Files.newInputStream(Path.of(arguments[1]))) {
+      client.load(in);
+    }
+    client.put("bootstrap.servers", arguments[0]);
+    int status;
+    try (Leaders leaders =
+        new KafkaLeaders(client, Duration.ofMillis(Long.parseLong(arguments[3])))) {
+      status = run(List.of(arguments), leaders, System.out);
+    }
+    System.exit(status);
+  }
+
+  /** Returns the exit status. */
+  public static int run(List<String> arguments, Leaders leaders, PrintStream out) {
+    Session session =
+        new Session(
+            leaders,
+            new Journal(Path.of(arguments.get(2))),
+            Duration.ofMillis(Long.parseLong(arguments.get(3))),
+            Duration.ofSeconds(Long.parseLong(arguments.get(4))),
+            out);
+    try {
+      return run(session, arguments.get(5), arguments.subList(6, arguments.size())) == 0
+          ? 0
+          : KEYS_IN_USE;
+    } catch (IOException | KafkaException e) {
+      session.say(
+          "The writer has stopped: %s.", e.getClass() == IOException.class ? e.getMessage() : e);
+      for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
+        session.say("  %s", cause);
+      }
+      return FAILED;
+    }
+  }
+
+  /** Returns how many keys are in use. */
+  private static long run(Session session, String task, List<String> operands) throws IOException {
+    switch (task) {
+      case "write", "resume" -> {
+        Closeable lock = session.journal().lock();
+        try (lock) {
+          resume(session);
+          return operands.isEmpty()
+              ? 0
+              : new RowWriter(session, operands.get(1), false).write(Path.of(operands.get(0)));
+        }
+      }
+      case "new-values" -> {
+        return new NewValues(session)
+            .find(Path.of(operands.get(0)), offsetsIn(Path.of(operands.get(1))));
+      }
+      case "dry-run" ->
+          new RowWriter(session, operands.get(1), true).write(Path.of(operands.get(0)));
+      case "may-write" -> {
+        for (String topic : operands) {
+          session.writable(topic);
+        }
+      }
+      default -> throw new IllegalArgumentException(task);
+    }
+    return 0;
+  }
+
+  private static void resume(Session session) throws IOException {
+    Batch batch = session.journal().unfinished().orElse(null);
+    if (batch == null) {
+      return;
+    }
+    Optional<TopicRules> topic =
+        session
+            .leaders()
+            .describe(batch.partition().topic())
+            .filter(each -> each.id().equals(batch.topicId()));
+    if (topic.isPresent()) {
+      session.say(
+          "An earlier run was interrupted while it wrote to %s. Its records are read back first.",
+          batch.partition());
+      new BatchWriter(session, batch, topic.get()).resume();
+    } else {
+      session.journal().finish(batch);
+    }
+  }
+
+  private static Map<TopicPartition, Long> offsetsIn(Path file) throws IOException {
+    Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
+    for (String line : Files.readAllLines(file)) {
+      String[] fields = line.split(" ", -1);
+      offsets.put(
+          new TopicPartition(fields[0], Integer.parseInt(fields[1])), Long.valueOf(fields[2]));
+    }
+    return offsets;
+  }
+}
