@@ -85,6 +85,11 @@
         <version>1.28.0</version>
       </dependency>
       <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-csv</artifactId>
+        <version>1.14.1</version>
+      </dependency>
+      <dependency>
         <!-- These three come with commons-compress, in older versions. -->
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>

@@ -3,7 +3,6 @@
 [ "${0##*/}" != sleep ] || exit 0
 call=${0%/bin/*}/calls/$$
 printf '%s\0' "${0##*/}" "$@" >"$call.arguments"
-[[ $0 != *producer* ]] || cat >"$call.in"
 exec 5<>"/dev/tcp/127.0.0.1/$STAND_IN_PORT"
 echo "$call" >&5
 read -r status <&5

@@ -7,6 +7,7 @@ import org.logdiff.analysis.replica.UnreadFiles;
 import org.logdiff.cli.command.Build;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.decide.ScriptStep;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.SchemaOptions;
 import org.logdiff.format.disk.EvidenceView;
@@ -32,6 +33,9 @@ public final class Program {
     EvidenceView ofProcess = console.view();
     try (EvidenceView ofRun = ofProcess.newRun()) {
       console.use(ofRun);
+      if (arguments.length > 0 && arguments[0].equals(ScriptStep.OPTION)) {
+        return finish(console, runScriptStep(console, arguments));
+      }
       return run(console, () -> CommandTree.of(console, arguments), arguments);
     } finally {
       console.use(ofProcess);
@@ -44,6 +48,18 @@ public final class Program {
       reportFailure(console, arguments);
     }
     return status;
+  }
+
+  private static ExitStatus runScriptStep(Console console, String... arguments) {
+    try {
+      return ExitStatus.ofCode(
+          CommandLine.populateCommand(new ScriptStep(console), arguments).call());
+    } catch (ParameterException problem) {
+      console.complain(problem.getMessage());
+      return ExitStatus.NOT_DONE;
+    } catch (Throwable problem) { // the last stop for errors of the JVM too
+      return Mishap.of(problem, console);
+    }
   }
 
   private static void reportFailure(Console console, String... arguments) {

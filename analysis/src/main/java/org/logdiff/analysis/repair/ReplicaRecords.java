@@ -20,8 +20,11 @@ import org.logdiff.format.privacy.Shown;
 public final class ReplicaRecords implements InspectionListener {
   private final Consumer<Item.LogRecord> records;
   private final Collection<String> gaps;
+  private final boolean wantsMarkers;
 
-  private ReplicaRecords(Consumer<Item.LogRecord> records, Collection<String> gaps) {
+  private ReplicaRecords(
+      Consumer<Item.LogRecord> records, Collection<String> gaps, boolean wantsMarkers) {
+    this.wantsMarkers = wantsMarkers;
     this.records = records;
     this.gaps = gaps;
   }
@@ -37,6 +40,19 @@ public final class ReplicaRecords implements InspectionListener {
       boolean explains,
       Consumer<Item.LogRecord> records,
       Collection<String> gaps) {
+    new ReplicaRecords(records, gaps, false).run(view, directory, selection, explains);
+  }
+
+  /** Hands on the COMMIT and ABORT markers instead. */
+  public static void readMarkers(
+      EvidenceView view,
+      Path directory,
+      Consumer<Item.LogRecord> markers,
+      Collection<String> gaps) {
+    new ReplicaRecords(markers, gaps, true).run(view, directory, Selection.ALL, false);
+  }
+
+  private void run(EvidenceView view, Path directory, Selection selection, boolean explains) {
     Inspection.run(
         view,
         new InspectionRequest(
@@ -49,7 +65,7 @@ public final class ReplicaRecords implements InspectionListener {
             false,
             explains,
             Optional.empty()),
-        new ReplicaRecords(records, gaps));
+        this);
   }
 
   public static Selection of(
@@ -75,7 +91,9 @@ public final class ReplicaRecords implements InspectionListener {
   @Override
   public void found(Item item) {
     if (item instanceof Item.LogRecord record) {
-      if (record.control().isEmpty() && record.record().key().isPresent()) {
+      if (wantsMarkers
+          ? record.control().filter(control -> control.type().isEndTransaction()).isPresent()
+          : record.control().isEmpty() && record.record().key().isPresent()) {
         records.accept(record);
       }
     } else if (item instanceof Item.Damaged

@@ -492,7 +492,13 @@ public final class CompareCommand extends ConsoleCommand {
                         .render(chosen, page),
                 script -> new RemedyScript(tool(redaction), run, stateFile).render(shown, script),
                 script ->
-                    new PlanScript(tool(redaction), run, stateFile).render(shown.plan(), script))
+                    new PlanScript(
+                            tool(redaction),
+                            run,
+                            stateFile,
+                            keys.decoder(),
+                            schemas.absoluteArguments())
+                        .render(shown.plan(), script))
             && written;
     allWritten &= pages.writeKeys(console, shown, keys.decoder());
     return monitoring.write(

@@ -14,6 +14,9 @@ import java.util.Arrays;
  * lines the editor, shell or spreadsheet gave it.
  */
 public final class InputText {
+  /** For text that is not Unicode. */
+  public static final Charset LEGACY = Charset.forName("windows-1252");
+
   private static final char BYTE_ORDER_MARK = '\uFEFF';
   private static final byte[] ZIP = {'P', 'K', 3, 4};
   private static final byte[] RTF = {'{', '\\', 'r', 't', 'f'};
@@ -33,7 +36,7 @@ public final class InputText {
    */
   public static String read(Path path, int limitBytes) throws IOException {
     byte[] bytes = InputFile.readAll(path, limitBytes);
-    if (startsWith(bytes, ZIP) || startsWith(bytes, RTF)) {
+    if (isOfficeDocument(bytes)) {
       throw new IOException("an office document; save it as plain text");
     }
     return decoded(bytes);
@@ -59,21 +62,33 @@ public final class InputText {
         .replaceAll("[\u2018\u2019\u201a]", "'");
   }
 
-  private static String text(byte[] bytes) {
+  public static boolean isOfficeDocument(byte[] start) {
+    return startsWith(start, ZIP) || startsWith(start, RTF);
+  }
+
+  /** The encoding of a text that begins with these bytes, if that text is Unicode. */
+  public static Charset unicodeOf(byte[] bytes) {
     if (bytes.length >= 2) {
       int first = bytes[0] & 0xff;
       int second = bytes[1] & 0xff;
       if (first == 0xff && second == 0xfe || first != 0 && second == 0) {
-        return new String(bytes, StandardCharsets.UTF_16LE); // as PowerShell writes with >
+        return StandardCharsets.UTF_16LE; // as PowerShell writes with >
       }
       if (first == 0xfe && second == 0xff || first == 0 && second != 0) {
-        return new String(bytes, StandardCharsets.UTF_16BE);
+        return StandardCharsets.UTF_16BE;
       }
+    }
+    return StandardCharsets.UTF_8;
+  }
+
+  private static String text(byte[] bytes) {
+    if (!unicodeOf(bytes).equals(StandardCharsets.UTF_8)) {
+      return new String(bytes, unicodeOf(bytes));
     }
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
-      return new String(bytes, Charset.forName("windows-1252"));
+      return new String(bytes, LEGACY);
     }
   }
 

@@ -119,6 +119,15 @@ public final class SchemaOptions {
     return Optional.empty();
   }
 
+  /** One word for each of these options, for a script that may run in another directory. */
+  public List<String> absoluteArguments() {
+    List<String> words = new ArrayList<>();
+    paths.forEach(path -> words.add(SCHEMAS + "=" + path.toAbsolutePath()));
+    Optional.ofNullable(keyMessage).ifPresent(type -> words.add(KEY_MESSAGE + "=" + type));
+    Optional.ofNullable(valueMessage).ifPresent(type -> words.add(VALUE_MESSAGE + "=" + type));
+    return words;
+  }
+
   /** These options as words for another command line. */
   public List<String> arguments() {
     List<String> words = new ArrayList<>();

@@ -301,18 +301,8 @@ class DeletedKeysIT {
     }
   }
 
-  /** The distribution's kafka-run-class.sh ends by passing its arguments to java in this way. */
   private Path tools() throws Exception {
-    KafkaRelease release = KafkaRelease.current();
-    Path tools = new KafkaTools(folder.resolve("tools"), release, address).directory();
-    Path runClass =
-        Files.writeString(
-            tools.resolve("kafka-run-class.sh"),
-            "#!/bin/sh\nexec '%s' -XX:TieredStopAtLevel=1 -cp '%s' \"$@\"\n"
-                .formatted(
-                    Path.of(System.getProperty("java.home"), "bin", "java"), release.jars()));
-    assertTrue(runClass.toFile().setExecutable(true));
-    return tools;
+    return new KafkaTools(folder.resolve("tools"), KafkaRelease.current(), address).directory();
   }
 
   private String runScript(Path tools, String script, String typed, int status) throws Exception {

@@ -1,10 +1,7 @@
 package org.logdiff.cli.compare.script;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,25 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.logdiff.analysis.deletion.KeyAnswer;
-import org.logdiff.analysis.deletion.KeyForm;
 import org.logdiff.analysis.deletion.StoredKey;
 import org.logdiff.analysis.deletion.TopicFacts;
 import org.logdiff.analysis.plan.NeededFact;
+import org.logdiff.cli.decide.Messages;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.text.Phrases;
-import org.logdiff.format.Bytes;
+import org.logdiff.cli.writer.Row;
 import org.logdiff.format.TopicPartition;
-import org.logdiff.format.batch.RecordHeader;
 
 /** The remedy script for the values that misdirected tombstones have left behind. */
 public final class MisdirectedScript {
-  /** Without these, Confluent's, Apicurio's and Spring's deserializers cannot read the key. */
-  private static final Pattern HEADER_OF_KEY =
-      Pattern.compile(
-          "__key_schema_id|__Key_TypeId__|apicurio\\.key\\.\\w+|apicurio\\.protobuf\\.type\\.key");
-
   private final ToolJson tool;
   private final Function<KeyAnswer.Doubt, String> reasons;
   private final Map<String, TopicFacts> topics = new LinkedHashMap<>();
@@ -60,7 +50,7 @@ public final class MisdirectedScript {
     script.comment(
         "The first run only writes the list FILE.candidates. The owner of the application changes keep to delete there, for each value that should be gone. The next run deletes only those values.");
     script.comment(
-        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later and run on a JDK, the cluster and the topics are those that were searched, all replicas are in the ISR, no listed key was written since to any partition, and the replicas are backed up. Then it reads back, and reports any write that came between. If logdiff is on the PATH, the script makes that backup itself. It can be run again. Its status is 0 only if it has left out nothing.");
+        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later, the cluster and the topics are those that were searched, all replicas are in the ISR, no listed key was written since to any partition, and the replicas are backed up. Then it reads back, and reports any write that came between. If logdiff is on the PATH, the script makes that backup itself. It can be run again. Its status is 0 only if it has left out nothing.");
     for (String omission : omissions) {
       script.comment("Left out: " + omission);
     }
@@ -92,13 +82,19 @@ public final class MisdirectedScript {
         "needed_facts", NeededFact.TO_DELETE_CANDIDATES.stream().map(NeededFact::name).toList());
     script.table("searched_partitions", searched);
     script.comment(
-        "The candidates, each with its topic, its partition, the offset of the value, and the headers that name its schema; the last column has the key again, as in a properties file.");
+        "The candidates, each with its topic, its partition, the offset of the value, and the headers that name its schema.");
     script.table("keys", rows);
     script.comment("The same keys as their misdirected tombstones have them. These are only read.");
     script.table("other_serializations", otherSerializations);
     script.omissions(omissions);
     script.end(
-        "cluster.sh", "rights.sh", "logdiff.sh", "tombstones.sh", "misdirected.sh", "remedy.sh");
+        "cluster.sh",
+        "rights.sh",
+        "logdiff.sh",
+        "writer.sh",
+        "tombstones.sh",
+        "misdirected.sh",
+        "remedy.sh");
     return counts;
   }
 
@@ -116,49 +112,23 @@ public final class MisdirectedScript {
       }
       counts.list(1);
       topics.put(topic, answer.topic());
+      int partition = left.partition().partition();
+      long offset = left.value().orElseThrow().offset();
       rows.add(
-          row(
-              topic,
-              Integer.toString(left.partition().partition()),
-              Long.toString(left.value().orElseThrow().offset()),
-              headers(left.key()),
-              left.key().bytes()));
-      String none = ScriptText.UNKNOWN;
+          new Row(
+                  topic,
+                  partition,
+                  offset,
+                  Messages.tombstone(left.key().bytes(), left.key().headers()))
+              .line());
       answer.all().stream()
           .map(each -> each.key().bytes())
           .filter(bytes -> !bytes.equals(left.key().bytes()))
-          .forEach(bytes -> otherSerializations.add(row(topic, none, none, none, bytes)));
+          .forEach(
+              bytes ->
+                  otherSerializations.add(
+                      new Row(topic, partition, offset, Messages.tombstone(bytes, List.of()))
+                          .line()));
     }
-  }
-
-  private static String row(
-      String topic, String partition, String offset, String headers, Bytes key) {
-    String printed = printed(key);
-    return String.join(
-        "\t", topic, partition, offset, headers, printed, Tombstones.asProperty(printed));
-  }
-
-  /** As {@code org.apache.kafka.common.utils.Bytes.toString} has it. */
-  static String printed(Bytes key) {
-    StringBuilder text = new StringBuilder();
-    for (byte each : key.toArray()) {
-      if (each >= ' ' && each <= '~' && each != '\\') {
-        text.append((char) each);
-      } else {
-        text.append("\\x").append(HexFormat.of().withUpperCase().toHexDigits(each));
-      }
-    }
-    return text.toString();
-  }
-
-  private static String headers(KeyForm key) {
-    List<String> kept = new ArrayList<>();
-    for (RecordHeader header : key.headers()) {
-      String name = new String(header.key().toArray(), StandardCharsets.UTF_8);
-      if (HEADER_OF_KEY.matcher(name).matches() && header.value().isPresent()) {
-        kept.add(name + ":" + Base64.getEncoder().encodeToString(header.value().get().toArray()));
-      }
-    }
-    return kept.isEmpty() ? ScriptText.UNKNOWN : String.join(",", kept);
   }
 }

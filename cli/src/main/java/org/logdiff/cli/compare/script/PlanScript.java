@@ -21,7 +21,6 @@ import org.logdiff.analysis.assess.CompactionPause;
 import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Action;
-import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Phase;
@@ -31,9 +30,10 @@ import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.RebuildBatches;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.plan.words.PlanWords;
+import org.logdiff.analysis.plan.words.Shell;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
-import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.cli.output.text.Wrapping;
 
 /**
@@ -41,10 +41,13 @@ import org.logdiff.cli.output.text.Wrapping;
  * of the resources beside this class, which says what rows it takes.
  */
 public final class PlanScript {
+  private static final String WRITE_KEYS = "write_keys";
 
   private final ToolJson tool;
   private final RunJson run;
   private final Optional<Path> stateFile;
+  private final RecordDecoder decoder;
+  private final List<String> schemaOptions;
 
   /**
    * A function with its arguments, and its rows.
@@ -65,13 +68,21 @@ public final class PlanScript {
   private record Step(String title, Call call) {}
 
   public PlanScript(ToolJson tool, RunJson run) {
-    this(tool, run, Optional.empty());
+    this(tool, run, Optional.empty(), RecordDecoder.NONE, List.of());
   }
 
   /**
    * @param stateFile of the comparison, which the script's own comparison then updates
+   * @param schemaOptions give the script's own runs of logdiff the same decoder
    */
-  public PlanScript(ToolJson tool, RunJson run, Optional<Path> stateFile) {
+  public PlanScript(
+      ToolJson tool,
+      RunJson run,
+      Optional<Path> stateFile,
+      RecordDecoder decoder,
+      List<String> schemaOptions) {
+    this.decoder = decoder;
+    this.schemaOptions = schemaOptions;
     this.stateFile = stateFile;
     this.tool = tool;
     this.run = run;
@@ -80,7 +91,8 @@ public final class PlanScript {
   /** Writes it. Even without steps, it undoes what the scripts of earlier rounds have changed. */
   public ScriptedKeys render(Plan plan, Appendable out) throws IOException {
     ScriptText script = new ScriptText(out);
-    Steps steps = new Steps(plan, script);
+    KeyRows keyRows = new KeyRows(plan, decoder);
+    Steps steps = new Steps(plan, keyRows, script);
     steps.collect();
     script.comment(
         "Carries out the plan that %s %s made at %s."
@@ -92,6 +104,10 @@ public final class PlanScript {
             "    bash FILE HOST:PORT [CLIENT.PROPERTIES]             checks, and shows what it would do",
             "    bash FILE --execute HOST:PORT [CLIENT.PROPERTIES]   does it; --throttle 50M limits a rebuild",
             "    bash FILE --restore HOST:PORT [CLIENT.PROPERTIES]   gives up, and undoes the changes",
+            "",
+            "    --decisions [TOPIC=]FILE   the owners' table, or their list of the keys that exist",
+            "    --write-keys SAVED_VALUES  only decides, writes and verifies the keys of that file",
+            "    --put-back KEY             only writes the saved value of one key again",
             ""));
     script.comment(
         "It needs Kafka's tools 3.2 or later on the PATH, and runs logdiff if that is there too. It checks its ACLs first and the cluster before each step, and stops with status 1 if something is not as the step needs it. It shows what it can neither do nor see, and asks you to confirm. After a stop or an interruption, run it again. All scripts for one cluster keep their progress and the cluster's earlier state in STATE_DIR.");
@@ -106,12 +122,13 @@ public final class PlanScript {
     script.line("PLAN_ID=" + UUID.randomUUID());
     script.line("HAS_STEPS=" + !plan.steps().isEmpty());
     script.line(
-        "SAVES_DISPUTED_VALUES="
-            + plan.actions().stream()
-                .anyMatch(action -> action.type() == ClusterAction.SAVE_DISPUTED_VALUES));
+        schemaOptions.stream()
+            .map(Shell::quoted)
+            .collect(Collectors.joining(" ", "SCHEMA_OPTIONS=(", ")")));
     script.line("PAUSED_MIN_LAG_MS=" + CompactionPause.MIN_LAG_BASE_MS);
     script.line("PAUSED_MAX_LAG_MS=" + CompactionPause.MAX_LAG_BASE_MS);
     steps.write();
+    keyRows.writeTables(script);
     script.identity(
         plan.assessments(),
         steps.partitions,
@@ -144,12 +161,15 @@ public final class PlanScript {
         "cluster.sh",
         "rights.sh",
         "logdiff.sh",
+        "writer.sh",
         "tombstones.sh",
         "state.sh",
         "settings.sh",
         "replicas.sh",
         "postponed.sh",
         "values.sh",
+        "decisions.sh",
+        "questions.sh",
         "plan.sh");
     return steps.keys;
   }
@@ -157,6 +177,7 @@ public final class PlanScript {
   /** Writes the function with the steps, and collects what they need. */
   private static final class Steps {
     private final Plan plan;
+    private final KeyRows keyRows;
     private final ScriptText script;
     private final Set<Assessment> partitions = new LinkedHashSet<>();
     private final Set<Assessment> repaired = new LinkedHashSet<>();
@@ -165,7 +186,8 @@ public final class PlanScript {
     private final ScriptedKeys keys = new ScriptedKeys();
     private final List<Step> all = new ArrayList<>();
 
-    Steps(Plan plan, ScriptText script) {
+    Steps(Plan plan, KeyRows keyRows, ScriptText script) {
+      this.keyRows = keyRows;
       this.plan = plan;
       this.script = script;
     }
@@ -194,7 +216,7 @@ public final class PlanScript {
               ofTopics("pause_compaction", paused, partition -> ""));
         }
         Optional<Action> ifRunning = reassignmentInsteadOf(action);
-        Optional<Call> runnable = onCluster(ifRunning.orElse(action), script);
+        Optional<Call> runnable = onCluster(ifRunning.orElse(action), keyRows, script);
         if (ifRunning.isPresent() && runnable.isPresent()) {
           note(ifRunning.get());
           add(
@@ -232,10 +254,33 @@ public final class PlanScript {
     void write() throws IOException {
       script.line("steps() {");
       for (int i = 0; i < all.size(); i++) {
+        if (all.get(i).call().function().equals(WRITE_KEYS)) {
+          writeStepsAfterNone(i);
+        }
         write(i + 1, all.get(i).title(), all.get(i).call());
       }
       script.line("  return 0");
       script.line("}");
+    }
+
+    /** They have numbers such as 5.1, so that the other steps keep the numbers of the plan. */
+    private void writeStepsAfterNone(int previous) throws IOException {
+      Map<Integer, List<String>> rebuilds = keyRows.rebuildsAfterNone();
+      if (rebuilds.isEmpty()) {
+        return;
+      }
+      keyRows.sampled().forEach(each -> rights.add(ClusterAction.REBUILD_BY_REASSIGNMENT, each));
+      String lead = "step_after_none " + previous + ".";
+      int number = 1;
+      script.rows(
+          lead + number + " 'Let a replica without the deleted keys lead' move_leadership",
+          keyRows.movesAfterNone());
+      for (Map.Entry<Integer, List<String>> rebuild : rebuilds.entrySet()) {
+        script.rows(
+            "%s%d 'Rebuild the replicas with the deleted keys on broker %d' rebuild_by_reassignment %3$d"
+                .formatted(lead, ++number, rebuild.getKey()),
+            rebuild.getValue());
+      }
     }
 
     private void add(String title, Call call) {
@@ -296,7 +341,7 @@ public final class PlanScript {
   }
 
   /** Empty if it is not done on the cluster, or the evidence lacks the ids that this takes. */
-  private static Optional<Call> onCluster(Action action, ScriptText script) {
+  private static Optional<Call> onCluster(Action action, KeyRows keyRows, ScriptText script) {
     if (!(action.type() instanceof ClusterAction type)
         || targetsOfTopics(action).size() < action.targets().size()) {
       return Optional.empty();
@@ -338,9 +383,17 @@ public final class PlanScript {
               call(
                       "save_disputed_values",
                       action,
-                      target -> Integer.toString(DifferingValues.count(target.assessment())))
+                      target ->
+                          Integer.toString(
+                              KeyRows.needsSavedValues(target.assessment())
+                                  ? DifferingValues.count(target.assessment())
+                                  : 0))
                   .with(text);
-          case ASK_ABOUT_KEYS -> question(action, text);
+          case DECIDE_KEYS ->
+              call("decide_keys", action, KeyRows::scope).with(keyRows.sampleText());
+          case WRITE_KEYS -> call(WRITE_KEYS, action, KeyRows::scope);
+          case ASK_ABOUT_ENTRIES ->
+              call("ask_about_entries", action).with(KeyRows.entries(action)).with(text);
           case COMPARE -> call("compare", action).with(text);
           case CATCH_UP -> broker == null ? null : call("catch_up " + broker, action);
           case START_BROKER ->
@@ -388,21 +441,6 @@ public final class PlanScript {
     return new Call(function, script.lines(PlanWords.of(action)));
   }
 
-  /** The script is private, so it has each key in full, as {@code logdiff key} takes it. */
-  private static Call question(Action question, List<String> text) {
-    List<String> keys =
-        AskedKeys.of(question).stream()
-            .map(
-                key ->
-                    key.partition().partition()
-                        + ": "
-                        + KeyArgument.of(key.example().key().bytes()))
-            .toList();
-    return new Call("ask_about_keys", keys)
-        .with(text)
-        .with(keys.stream().map(key -> "    " + key).toList());
-  }
-
   private static boolean canMove(Action action) {
     return action.targets().stream().allMatch(target -> hasId(target.leaders().candidates()));
   }
@@ -435,7 +473,7 @@ public final class PlanScript {
     return new Call("delete_keys", tombstones.rows(), tombstones);
   }
 
-  private static String partition(Assessment assessment) {
+  static String partition(Assessment assessment) {
     return assessment.topic() + " " + assessment.topicPartition().orElseThrow().partition();
   }
 
@@ -452,12 +490,12 @@ public final class PlanScript {
     return !ids(replicas).equals(ScriptText.UNKNOWN);
   }
 
-  private static String ids(List<AssessedReplica> replicas) {
+  static String ids(List<AssessedReplica> replicas) {
     return list(
         replicas.stream().map(each -> each.broker().nodeId()).filter(Objects::nonNull).toList());
   }
 
-  private static String list(List<?> items) {
+  static String list(List<?> items) {
     return items.isEmpty()
         ? ScriptText.UNKNOWN
         : items.stream().map(Object::toString).collect(Collectors.joining(","));

@@ -25,6 +25,8 @@ final class Rights {
         rows.add("Describe - throttle");
         toThrottle(partition);
       }
+      // The ACL Write is checked once keys are decided, because the answer none does without it.
+      case WRITE_KEYS -> toFetch(partition);
       case WRITE_TOMBSTONES -> toWriteTombstones(partition);
       default -> {}
     }

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +19,9 @@ import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.decide.ScriptStep;
 import org.logdiff.cli.output.text.Wrapping;
+import org.logdiff.cli.writer.WriterJar;
 
 /**
  * The parts of a bash script. Whatever comes from the evidence stands in a comment, in single
@@ -180,6 +183,9 @@ final class ScriptText {
 
   /** Nothing runs before the last line, so a script that was cut short does nothing. */
   void end(String... resources) throws IOException {
+    List<String> runtime = ScriptStep.runtime();
+    line("LOGDIFF_JAVA=" + Shell.quoted(runtime.get(0)));
+    line("LOGDIFF_CLASS_PATH=" + Shell.quoted(runtime.get(1)));
     line("");
     line("# ==== " + COMMON_PART);
     for (String name : resources) {
@@ -187,6 +193,8 @@ final class ScriptText {
       // The first line is for shellcheck, where it is given the resource alone.
       out.append(text.substring(text.indexOf('\n')));
     }
+    line("");
+    table("writer_jar", Base64.getMimeEncoder().encodeToString(WriterJar.bytes()).lines().toList());
     line("");
     line("main \"$@\"");
   }

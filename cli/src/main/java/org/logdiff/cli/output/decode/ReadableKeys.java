@@ -52,7 +52,8 @@ public final class ReadableKeys {
         .filter(text -> text.chars().noneMatch(Character::isISOControl));
   }
 
-  private static Optional<String> number(Bytes key) {
+  /** Empty unless the key has the length of a Long or an Integer. */
+  public static Optional<String> number(Bytes key) {
     return switch (key.length()) {
       case Long.BYTES -> Optional.of(Long.toString(buffer(key).getLong()));
       case Integer.BYTES -> Optional.of(Integer.toString(buffer(key).getInt()));

@@ -78,8 +78,6 @@ prepare_call() {
       config=$(option --config "$config")
       ;;
     kafka-leader-election) config=$(option --admin.config "$config") ;;
-    kafka-console-producer) config=$(option --producer.config "$config") ;;
-    kafka-console-consumer) config=$(option --consumer.config "$config") ;;
   esac
   call+=(--bootstrap-server "$BOOTSTRAP_SERVER")
   [ -z "$COMMAND_CONFIG" ] || call+=("$config" "$COMMAND_CONFIG")
@@ -110,10 +108,10 @@ stop_after() {
   stop "$1.sh failed."
 }
 
-# Before 3.2 the console producer ignores null.marker (KIP-810), and writes the marker as a value.
+# The writer runs with the kafka-clients of these tools.
 check_version() {
   local program major minor pattern=$'(^|\n)([0-9]+)\\.([0-9]+)\\.[0-9]+(-ccs|-ce)?'
-  find_tool kafka-console-producer
+  find_tool kafka-topics
   if ! "$program" --version </dev/null >"$work/out" 2>"$work/err" ||
     ! [[ $(<"$work/out") =~ $pattern ]]; then
     show_failure "$work/out" "$work/err"

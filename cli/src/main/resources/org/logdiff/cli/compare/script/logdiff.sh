@@ -72,3 +72,17 @@ check_start() {
     confirm "logdiff start does not call the start of broker $1 safe. Do you accept all that it reports?"
   fi
 }
+
+# The work on the saved values needs no cluster. If LOGDIFF names no program, the installation that
+# wrote this script does that work, provided that it is on this host.
+has_script_steps() { has_logdiff || { [ -x "$LOGDIFF_JAVA" ] && [ -e "${LOGDIFF_CLASS_PATH%%:*}" ]; }; }
+
+# script_step TASK OPTION...
+script_step() {
+  has_script_steps || stop 'the saved values can only be read with logdiff. Put it on the PATH, or name it in LOGDIFF.'
+  if has_logdiff; then
+    "$LOGDIFF" --script-step "$@" </dev/null
+  else
+    "$LOGDIFF_JAVA" -XX:+UseSerialGC -cp "$LOGDIFF_CLASS_PATH" org.logdiff.cli.Main --script-step "$@" </dev/null
+  fi
+}

@@ -1,15 +1,10 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# ---- Tombstones with any bytes, for a given partition. These functions replace those of the same
-# names above. Keys stand here as Kafka's BytesDeserializer prints them, and in place of its hash a
-# row has the headers that name the key's schema.
+# ---- Tombstones that the owner confirms. These functions replace those of the same names above.
 
 # A tombstone also deletes the key in the stores and databases that consumers fill from all
 # partitions. So a new value stops the script in any partition, and in any known serialization.
 watches_topics=true
-key_settings=(key.deserializer=org.apache.kafka.common.serialization.BytesDeserializer)
 again='Run logdiff key again'
-
-partitions_of_keys() { searched_partitions; }
 
 write_candidates() {
   say '# A tombstone for each of these values is in another partition, or has other key bytes. It may'
@@ -60,95 +55,18 @@ select_keys() {
     "$work/searched" "$work/topics")
   [ -z "$changed" ] ||
     stop "$changed has partitions that logdiff has not searched. $again, with all partitions."
-  tombstone_writer >"$work/WriteTombstones.java"
-  run_writer </dev/null || {
-    show_failure "$work/out" "$work/err"
-    stop "kafka-run-class.sh cannot run a Java source file. Set JAVA_HOME to a JDK 11 or later."
-  }
-  { cat "$work/rows" && other_serializations; } >"$work/keys"
+  { cat "$work/rows" && other_serializations; } | LC_ALL=C sort >"$work/keys"
+  # A row has the offset of its value, and the writer needs the offset at which the search ended.
+  LC_ALL=C sort "$work/rows" | LC_ALL=C awk -F '\t' -v OFS='\t' '
+    FILENAME == ARGV[1] { split($0, row, " "); end[row[1] " " row[2]] = row[3]; next }
+    { $3 = end[$1 " " $2]; print }' "$work/searched" - >"$work/confirmed"
+  mv "$work/confirmed" "$work/rows"
 }
 
-produce() {
+check_facts() {
   local fact facts
   facts=$(needed_facts) || stop 'the list of checks cannot be read, so no tombstone was written.'
   for fact in $facts; do
     grep -qx "$fact" "$work/facts" || stop "the check $fact was skipped, so no tombstone was written."
   done
-  LC_ALL=C awk -F '\t' -v topic="$1" '$1 "" == topic && $2 != "-"' "$work/keys" >"$work/lines" || return
-  if ! run_writer <"$work/lines"; then
-    show_failure "$work/out" "$work/err"
-    ! is_denied || say "This client lacks the ACL Write on topic $1." >&2
-    return 1
-  fi
-}
-
-run_writer() {
-  local program
-  find_tool kafka-run-class
-  "$program" "$work/WriteTombstones.java" "$BOOTSTRAP_SERVER" "${COMMAND_CONFIG:-/dev/null}" \
-    >"$work/out" 2>"$work/err"
-}
-
-# The console producer can neither be given a partition nor write binary keys.
-tombstone_writer() {
-  cat <<'END-OF:JAVA'
-import java.io.*;
-import java.nio.charset.StandardCharsets;
-import java.util.*;
-import java.util.concurrent.Future;
-import org.apache.kafka.clients.producer.*;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-
-public class WriteTombstones {
-  public static void main(String[] arguments) throws Exception {
-    List<ProducerRecord<byte[], byte[]>> tombstones = new ArrayList<>();
-    BufferedReader rows =
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
-    for (String row = rows.readLine(); row != null; row = rows.readLine()) {
-      tombstones.add(tombstone(row.split("\t", -1)));
-    }
-    if (tombstones.isEmpty()) {
-      return;
-    }
-    Properties settings = new Properties();
-    try (InputStream file = new FileInputStream(arguments[1])) {
-      settings.load(file);
-    }
-    settings.put("bootstrap.servers", arguments[0]);
-    settings.put("acks", "all");
-    ByteArraySerializer bytes = new ByteArraySerializer();
-    try (Producer<byte[], byte[]> producer = new KafkaProducer<>(settings, bytes, bytes)) {
-      List<Future<RecordMetadata>> sent = new ArrayList<>();
-      for (ProducerRecord<byte[], byte[]> tombstone : tombstones) {
-        sent.add(producer.send(tombstone));
-        if (sent.get(sent.size() - 1).isDone()) {
-          sent.get(sent.size() - 1).get(); // ends at a record that could not even be queued
-        }
-      }
-      for (Future<RecordMetadata> each : sent) {
-        each.get();
-      }
-    }
-  }
-
-  static ProducerRecord<byte[], byte[]> tombstone(String[] row) {
-    ByteArrayOutputStream key = new ByteArrayOutputStream();
-    for (int i = 0; i < row[4].length(); i++) {
-      if (row[4].charAt(i) == '\\') {
-        key.write(Integer.parseInt(row[4].substring(i + 2, i + 4), 16));
-        i += 3;
-      } else {
-        key.write(row[4].charAt(i));
-      }
-    }
-    ProducerRecord<byte[], byte[]> tombstone =
-        new ProducerRecord<>(row[0], Integer.valueOf(row[1]), key.toByteArray(), null);
-    for (String header : row[3].equals("-") ? new String[0] : row[3].split(",")) {
-      String[] parts = header.split(":", -1);
-      tombstone.headers().add(parts[0], Base64.getDecoder().decode(parts[1]));
-    }
-    return tombstone;
-  }
-}
-END-OF:JAVA
 }

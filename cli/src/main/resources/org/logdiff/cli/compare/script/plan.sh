@@ -139,7 +139,7 @@ check_compared() {
   elif ((status != 0)); then
     confirm "The script could not show that the replicas are consistent. Does a comparison of fresh copies find them so?$(awk '{ printf "%s%s-%s", (NR > 1 ? ", " : " It must cover "), $1, $2 } END { if (NR) printf "." }' "$work/repaired")"
   fi
-  mark_done compared
+  [ -e "$work/held-back" ] || mark_done compared
   : >"$work/compared"
 }
 
@@ -230,6 +230,7 @@ step() {
       awk '{ name = $1 ($2 ~ /^[0-9]+$/ ? "-" $2 : "") } !seen[name]++ { print "  " name }' "$work/rows"
     return
   fi
+  leave_out_returned "$1"
   set +e
   (
     set -e
@@ -240,7 +241,8 @@ step() {
   status=$?
   set -e
   if ((status == 0)) && [ "$(<"$work/left-out")" = 0 ]; then
-    is_repeated "$1" || [[ $1 == remark || $1 == for_owners ]] || mark_done "$step"
+    is_repeated "$1" || [[ $1 == remark || $1 == for_owners ]] ||
+      [[ -e $work/held-back && -s $work/rows ]] || mark_done "$step"
   elif ((status == 0)) || ! "$acts"; then
     left_out=1
   else
@@ -248,32 +250,45 @@ step() {
   fi
 }
 
-# The cluster or an operator can undo these steps, so each run does them again.
-is_repeated() { [[ $1 =~ ^(move_leadership|pause_compaction|pause_reconciliation|save_disputed_values)$ ]]; }
+# The cluster or an operator can undo these steps, and the owners can answer anew, so each run does them again.
+is_repeated() { [[ $1 =~ ^(move_leadership|pause_compaction|pause_reconciliation|save_disputed_values|decide_keys)$ ]]; }
 
 finish() {
+  remove_fresh_copies
+  [ ! -e "$work/held-back" ] || cat "$work/held-back" >&2
   [ -z "$postponement" ] || say "Left out: $postponement" >&2
   if "$is_locked"; then
     show_changes >&2
+    "$only_writes" || show_unchecked_keys
     rm -f "$state/lock"
   fi
   rm -rf "$work"
 }
 
 usage() {
-  say 'usage: bash FILE [--execute | --restore] [--throttle BYTES_PER_SECOND] [HOST:PORT [CLIENT.PROPERTIES]]' >&2
-  say 'BOOTSTRAP_SERVER and COMMAND_CONFIG stand in for the last two. --execute and --restore need a cluster.' >&2
+  say 'usage: bash FILE [--execute | --restore] [--throttle BYTES_PER_SECOND] [--decisions [TOPIC=]FILE]...' >&2
+  say '                 [--write-keys SAVED_VALUES] [--put-back KEY] [HOST:PORT [CLIENT.PROPERTIES]]' >&2
+  say 'BOOTSTRAP_SERVER and COMMAND_CONFIG stand in for the last two. --execute, --restore, --write-keys and --put-back need a cluster.' >&2
   say 'The throttle is a number, or a number with K, M or G, as in 50M.' >&2
   exit 2
 }
 
 read_arguments() {
   local given=()
-  acts=false restores=false throttle=
+  acts=false restores=false only_writes=false throttle='' given_values='' answers=() put_back=()
   while (($#)); do
     case $1 in
       --execute) acts=true ;;
       --restore) acts=true restores=true ;;
+      --decisions | --write-keys | --put-back)
+        (($# > 1)) || usage
+        case $1 in
+          --decisions) answers+=("$2") ;;
+          --write-keys) only_writes=true given_values=$2 ;;
+          *) only_writes=true put_back+=("--put-back=$2") ;;
+        esac
+        shift
+        ;;
       --throttle)
         shift
         [[ ${1:-} =~ ^([1-9][0-9]{0,11})([KMG]?)$ ]] || usage
@@ -295,7 +310,9 @@ read_arguments() {
   fi
   BOOTSTRAP_SERVER=${given[0]:-${BOOTSTRAP_SERVER:-}}
   COMMAND_CONFIG=${given[1]:-${COMMAND_CONFIG:-}}
-  if ! "$HAS_STEPS" && { [ -z "$BOOTSTRAP_SERVER" ] || [ ! -d "${STATE_DIR:-$(state_root)}" ]; }; then
+  if "$only_writes"; then
+    if [ -z "$BOOTSTRAP_SERVER" ] || "$restores" || [ -n "${put_back[1]:-}" ]; then usage; fi
+  elif ! "$HAS_STEPS" && { [ -z "$BOOTSTRAP_SERVER" ] || [ ! -d "${STATE_DIR:-$(state_root)}" ]; }; then
     say 'There is nothing to do.'
     exit 0
   fi
@@ -325,6 +342,12 @@ main() {
     open_state
     check_topics
     forget_recreated_topics
+    resume_writer
+  fi
+  if "$only_writes"; then
+    only_write_keys
+    "$acts" || say 'Nothing was changed. Add --execute to write the decided keys.'
+    exit "$left_out"
   fi
   if [ -s "$state/rebuild" ]; then
     say "An earlier run was interrupted in the rebuild of $(names "$state/rebuild"). That comes first."

@@ -10,14 +10,20 @@ main() {
   COMMAND_CONFIG=${2:-${COMMAND_CONFIG:-}}
   export BOOTSTRAP_SERVER COMMAND_CONFIG
   begin
+  journal=$0.journal
+  [[ $journal == /* ]] || journal=$PWD/$journal
+  [ -w "$(dirname "$0")" ] || journal=${TMPDIR:-/tmp}/logdiff-journal.$UID.$(cksum <"$0" | tr ' ' -)
+  [ ! -e "$journal" ] || [ -O "$journal" ] || stop "$journal belongs to another user. Run this as that user."
+  trap 'show_interrupted_write >&2; rm -rf "$work"' EXIT
   omissions
   choose_rows
   if [ -s "$work/rows" ]; then
     connect
     check_topics
     established SAME_TOPIC
+    resume_writer
     check_rights
-    awk -F '\t' '!seen[$1 " " $2]++ { print $1, $2 }' "$work/rows" >"$work/repaired"
+    partitions_in "$work/rows" >"$work/repaired"
     back_up_before_tombstones
     if has_logdiff; then describe; fi
     write_tombstones

@@ -51,21 +51,12 @@ stop_without_describe_configs() {
   stop "this client lacks the ACL DescribeConfigs on topic $(topic_names "$work/denied")."
 }
 
-# A compacted topic rejects a record without a key (LogValidator.validateKey, Kafka 3.9.1).
-try_to_write() {
-  if "$acts" && [[ $2 =~ ,cleanup\.policy=(delete,)?compact, ]]; then
-    prepare_call kafka-console-producer
-    "${call[@]}" --topic "$1" --sync --request-required-acks all <<<'logdiff checks its rights' \
-      >"$work/out" 2>"$work/err"
-  fi
-}
-
-# try_right OPERATION TOPIC SETTINGS_OF_THE_TOPIC ANY_TOPIC
+# try_right OPERATION TOPIC ANY_TOPIC
 try_right() {
   case $1,$2 in
     Describe,-) try_kafka kafka-reassign-partitions --list ;;
     Alter,-)
-      try_kafka kafka-leader-election --election-type preferred --topic "$4" --partition 2147483647
+      try_kafka kafka-leader-election --election-type preferred --topic "$3" --partition 2147483647
       ;;
     # A broker validates its own settings first, so check_throttle tries these two.
     DescribeConfigs,- | AlterConfigs,-) ;;
@@ -74,7 +65,7 @@ try_right() {
         --add-config min.compaction.lag.ms=logdiff-checks-its-rights
       ;;
     Read,*) try_kafka kafka-transactions describe-producers --topic "$2" --partition 0 ;;
-    Write,*) try_to_write "$2" "$3" ;;
+    Write,*) start_writer "$work/../writer" may-write "$2" >"$work/out" 2>"$work/err" ;;
   esac
 }
 
@@ -86,7 +77,7 @@ check_tools() {
       Describe,-) names='reassign-partitions log-dirs' ;;
       Alter,-) names='reassign-partitions leader-election' ;;
       Read,*) names=transactions ;;
-      Write,*) names='console-consumer get-offsets' ;;
+      Write,*) find_writer && names= ;;
       *) names=configs ;;
     esac
     for name in $names; do find_tool "kafka-$name"; done
@@ -95,16 +86,15 @@ check_tools() {
 
 # Tries four rights at a time, and stops with a list of all that are missing.
 check_rights() {
-  local operation topic any settings count=0
+  local operation topic any count=0
   needed_rights >"$work/needed"
   [ -s "$work/needed" ] || return 0
   check_tools
   read -r any _ <"$work/expected"
   : >"$work/missing"
   while read -r operation topic; do
-    settings=$(configs_of "$topic")
     count=$((count + 1))
-    in_background try_apart "$work/right-$count" "$operation" "$topic" "$settings" "$any"
+    in_background try_apart "$work/right-$count" "$operation" "$topic" "$any"
   done <"$work/needed" >>"$work/missing"
   join_background
   [ -s "$work/missing" ] || return 0

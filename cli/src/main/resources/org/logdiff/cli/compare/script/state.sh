@@ -9,6 +9,8 @@
 #   resources  TOPIC NAMESPACE NAME EARLIER_ANNOTATION, for each KafkaTopic that was paused
 #   throttle   topics|brokers NAME SETTING EARLIER_VALUE, for each throttle that is set
 #   values     see the steps that save the disputed values
+#   decisions.*  the owners' answers about one file of saved values
+#   writer     the writer's journal
 #   rebuild    TOPIC PARTITION TOPIC_ID BROKER SOURCES REPLICAS STEP, while a broker is taken out
 #   dropped    exists once that broker has deleted its directories
 
@@ -109,6 +111,7 @@ open_state() {
   elif [ -d "$kept" ]; then
     cp -R "$kept/." "$state"
   fi
+  journal=$state/writer
   for name in "${STATE_FILES[@]}"; do touch "$state/$name"; done
   if [ -s "$state/topics" ] && [ "$(cat "$state/cluster")" != "$cluster" ]; then
     stop "$kept holds unfinished work on another cluster. Set STATE_DIR to another directory."
@@ -131,6 +134,7 @@ has_changes() { [ -n "$(cat "$state"/{order,paused,resources} | among "$work/top
 
 # However the script ends, it says what is still changed.
 show_changes() {
+  show_interrupted_write
   if [ -s "$state/rebuild" ]; then
     say "A rebuild is not finished: $(names "$state/rebuild") can have a replica too few. Run this script again."
   fi

@@ -20,12 +20,11 @@ are_values_saved() {
   [ -f "$saved_file" ] && [ "$(cksum <"$saved_file")" = "$saved_sum" ]
 }
 
-# count_by_partition FILE: prints PARTITION COUNT for a list of --keys or of --disputed-keys. A line
-# of JSON that was cut short does not count.
+# count_by_partition FILE: prints PARTITION COUNT for a file of --disputed-keys. A line does not
+# count if it was cut short.
 count_by_partition() {
   LC_ALL=C awk -F '\t' '
     /^\{"topic":.*\]\}$/ { split(substr($0, 1, 320), field, /[",:]+/); count[field[3] "-" field[5]]++ }
-    /^[^{]/ { count[$1]++ }
     END { for (name in count) print name, count[name] }' "$1" | LC_ALL=C sort
 }
 
@@ -39,13 +38,38 @@ check_counts() {
   [ -z "$short" ] || stop "$1 has only $short, so nothing is rebuilt. $3"
 }
 
+# check_saved_file OPTION...: reads each line of the saved file, and lists its partitions.
+check_saved_file() { script_step check "--saved=$saved_file" "--work=$work" "$@"; }
+
+# Sets the array "schemas" to the options that decode keys: those of the comparison, if their files
+# are on this host, and the cluster's topic _schemas, if this client can read one.
+select_schemas() {
+  local option replica
+  schemas=()
+  for option in ${SCHEMA_OPTIONS[@]+"${SCHEMA_OPTIONS[@]}"}; do
+    if [[ $option == --schemas=* && ! -e ${option#*=} ]]; then
+      say "${option#*=} is not on this host, so its schemas decode no key."
+      schemas=()
+      break
+    fi
+    schemas+=("$option")
+  done
+  if mkdir "$work/schemas" 2>/dev/null; then
+    run_logdiff collect --partition=_schemas-0 --whole --to "$work/schemas" >/dev/null || true
+  fi
+  for replica in "$work"/schemas/broker-*/_schemas-0; do
+    [ ! -d "$replica" ] || schemas+=("--schemas-in-evidence=$replica")
+  done
+}
+
 # write_values BACKUP FILE KEYS: fails unless logdiff has written both lists in full. Fetched copies
 # can prove a cause that the plan's evidence left open, and the rebuild must not depend on that.
 write_values() {
-  local selection status=0
+  local selection schemas status=0
+  select_schemas
   select_partitions "$work/rows"
   "$LOGDIFF" compare "$1"/broker-* "${selection[@]}" --quiet --disputed-keys "$2" --also-decided \
-    --keys "$3" </dev/null >"$work/out" 2>"$work/err" || status=$?
+    --keys "$3" ${schemas[@]+"${schemas[@]}"} </dev/null >"$work/out" 2>"$work/err" || status=$?
   [[ $status == [013] ]] && [ -f "$2" ] && [ -f "$3" ] && ! tool_said 'list may be incomplete'
 }
 
@@ -71,17 +95,16 @@ has_backup() {
   done <"$work/rows"
 }
 
-# Keys may have been written since the evidence was taken, so the backup says how many differ.
+# Fails unless the file has each value in which the replicas of the backup differ.
 save_values_of_backup() {
   local backup
-  backup=$(cd "$(<"$work/backup")" && pwd)
+  backup=$(cd "$(<"$work/backup")" && pwd) || return
   saved_file=$backup$VALUES_ENDING
   if ! write_values "$backup" "$saved_file" "$backup$KEYS_ENDING"; then
     show_failure "$work/err"
-    stop "logdiff could not write all disputed values to $saved_file, so nothing is rebuilt. Run this again. With LOGDIFF=none, you can save the values by hand."
+    return 1
   fi
-  count_by_partition "$backup$KEYS_ENDING" >"$work/counts"
-  check_counts "$saved_file" "$work/counts" 'Run this again.'
+  check_saved_file "--copies=$backup" "--keys=$backup$KEYS_ENDING"
 }
 
 save_values_by_hand() {
@@ -94,9 +117,14 @@ save_values_by_hand() {
   [[ $saved_file == /* ]] || saved_file=$PWD/$saved_file
   awk '{ print $1 "-" $2, $3 }' "$work/rows" >"$work/counts"
   check_counts "$saved_file" "$work/counts" 'Write it from the copies that the plan was made from, or compare again for a new script.'
+  has_script_steps || return 0
+  check_saved_file || stop 'nothing is rebuilt without a whole file of the disputed values.'
+  awk '$4 != "-" { print $1, $4 }' "$work/saved-partitions" | among "$work/rows" - >>"$work/expected"
+  describe
 }
 
-# Rows: TOPIC PARTITION KEYS_IN_THE_EVIDENCE.
+# Rows: TOPIC PARTITION KEYS_IN_THE_EVIDENCE, which is 0 if no rebuild waits for the keys. Without
+# SAVES_DISPUTED_VALUES, the file only serves the offer to write the keys again.
 save_disputed_values() {
   look_at_pause
   if are_values_saved; then
@@ -114,51 +142,30 @@ save_disputed_values() {
     ! is_done rebuilding ||
       say 'The rebuild has begun, so the new file may lack values of the earlier one. The owners need the earlier file.'
   fi
-  if has_logdiff && { has_backup || back_up "$work/rows"; }; then
-    save_values_of_backup
+  if ! "$SAVES_DISPUTED_VALUES"; then
+    if ! has_logdiff || ! has_backup || ! save_values_of_backup; then
+      say 'The keys are not saved. The rebuild does not need them, so the script goes on.'
+      return
+    fi
+  elif has_logdiff && { has_backup || back_up "$work/rows"; }; then
+    save_values_of_backup ||
+      stop "logdiff could not write all disputed values to $saved_file, so nothing is rebuilt. Run this again. With LOGDIFF=none, you can save the values by hand."
   else
     save_values_by_hand
   fi
   say "$PLAN_ID $(cksum <"$saved_file") $saved_file" >>"$state/values"
-  say "Keys with their values in $saved_file: $(awk 'END { print NR }' "$saved_file"). Give a copy of this whole file to the owners, whatever their answer is."
-}
-
-# A key that was written after the evidence was taken says nothing about the cause.
-leave_out_written_keys() {
-  local keys=${saved_file%"$VALUES_ENDING"}$KEYS_ENDING
-  [ -f "$keys" ] || return 0
-  LC_ALL=C awk 'FILENAME == ARGV[1] { asked[$0]; next } { sub(/\t/, ": "); delete asked[$0] }
-    END { for (key in asked) print "    " key }' "$work/rows" "$keys" | LC_ALL=C sort >"$work/written"
-  [ -s "$work/written" ] || return 0
-  [ "$(wc -l <"$work/written")" -lt "$(wc -l <"$work/rows")" ] ||
-    stop 'the replicas no longer differ in any of these keys, so the answer would say nothing about the other keys. Compare again with --plan-script, and run that script.'
-  say 'Leave these keys out of the answer. They were written after the comparison, and the replicas now agree on them:'
-  cat "$work/written"
-}
-
-# Rows: "PARTITION: KEY".
-ask_about_keys() {
-  local answer=
-  remark
-  if ! "$acts"; then
-    say 'It would ask whether any of these keys should exist today, and rebuild only if none should.'
-    return
-  fi
-  read_values_note
-  leave_out_written_keys
-  say 'Should any of the keys exist today? Type none if all were deleted, or some if at least one should exist:'
-  read -r answer <&3 || true
-  case $answer in
-    none) ;;
-    some) stop "nothing is rebuilt. Have the owners write a value or a tombstone for each key in $saved_file, while all replicas are in the ISR. Then compare again with --plan-script, and run that script, even if the comparison finds nothing." ;;
-    *) stop 'nothing is rebuilt without the answer none. Run this again when the owners have looked the keys up.' ;;
-  esac
+  say "Keys with their values in $saved_file: $(count_lines "$saved_file"). Keep this file."
 }
 
 # Days can pass before the answer, so each rebuild looks at the file again.
 check_values_saved() {
-  "$SAVES_DISPUTED_VALUES" && "$acts" || return 0
+  "$SAVES_DISPUTED_VALUES" || return 0
+  check_values_unchanged
+  mark_done rebuilding
+}
+
+check_values_unchanged() {
+  "$acts" || return 0
   are_values_saved ||
     stop "$saved_file is gone or has changed, so the rebuild does not begin. Run this again, which saves the disputed values again."
-  mark_done rebuilding
 }

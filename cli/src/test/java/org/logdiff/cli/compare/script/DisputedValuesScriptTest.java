@@ -1,5 +1,6 @@
 package org.logdiff.cli.compare.script;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,12 +13,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +34,8 @@ import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.compare.script.ModelCluster.Answer;
 import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.cli.decide.ScriptStep;
+import org.logdiff.cli.writer.Escaped;
 import org.logdiff.samples.Effort;
 
 /**
@@ -70,6 +75,11 @@ class DisputedValuesScriptTest {
     VALUES.forEach((key, value) -> log.skipOffset());
     log.append("later", "kept");
     cluster.logdiff = this::runLogdiff;
+    cluster.leaders.afterAppend =
+        (name, message) ->
+            log.append(
+                new String(Escaped.bytes(message.key()), UTF_8),
+                message.value() == null ? null : new String(message.value(), UTF_8));
     tools = new StandIns(directory, cluster);
     backups = Files.createDirectory(directory.resolve("the backups"));
     tools.environment.put("BACKUP_DIR", backups.toString());
@@ -84,7 +94,8 @@ class DisputedValuesScriptTest {
   @Test
   void afterNoneItRebuildsAndHasAskedNothingElse() throws Exception {
     String before = cluster.state();
-    Run run = execute("none\n").ends(0, "is carried out").never(CONFIRMATION).never("Leave these");
+    Run run = execute("none\n").ends(0, "is carried out").never(CONFIRMATION);
+    assertEquals(List.of(), cluster.leaders.sent);
     assertEquals(1, Pattern.compile("(?m)Type .*:$").matcher(run.said()).results().count());
     assertTrue(run.said().contains("    foo-0: größe \\ 'x' $(y)\n"), run.said());
     assertTrue(cluster.changes.contains(REBUILD));
@@ -94,7 +105,7 @@ class DisputedValuesScriptTest {
     int changes = cluster.changes.size();
     execute("").ends(0, "is carried out").never(QUESTION);
     assertEquals(changes, cluster.changes.size());
-    assertEquals(1, calls("logdiff collect"));
+    assertEquals(1, calls("logdiff collect --whole"));
   }
 
   @Test
@@ -102,10 +113,15 @@ class DisputedValuesScriptTest {
     for (String typed : List.of("", "yes\nnone\n")) {
       execute(typed).ends(1, QUESTION, "without the answer", "Compaction is still paused");
     }
-    execute("some\n").ends(1, "a value or a tombstone for each key in " + savedFile());
+    assertEquals(1, foo.leader);
+    execute("some\n").ends(1, "has hidden live keys", "until each key is decided");
+    assertEquals(2, foo.leader);
+    execute("").ends(1, "stays with the replicas that have the live keys");
+    assertEquals(2, foo.leader);
+    assertEquals(List.of(), cluster.leaders.sent);
     assertFalse(cluster.changes.contains(REBUILD));
     assertEquals(VALUES, saved());
-    assertEquals(1, calls("logdiff collect"));
+    assertEquals(1, calls("logdiff collect --whole"));
   }
 
   @Test
@@ -150,7 +166,7 @@ class DisputedValuesScriptTest {
     tools.run("script", "").ends(0, "    foo-0: third");
     tools
         .run("script", "none\n", SERVER)
-        .ends(0, "    foo-0: third", "It would write the keys", "It would ask whether");
+        .ends(0, "    foo-0: third", "It would write the keys", "ask for the decisions");
     assertEquals(List.of(), cluster.changes);
     assertEquals(0, calls("logdiff"));
     execute("").ends(1, QUESTION);
@@ -159,7 +175,7 @@ class DisputedValuesScriptTest {
   @Test
   void theValuesAreSavedEvenIfTheBackupProvesTheCause() throws Exception {
     optionsOfSaving.addAll(List.of("--away", "2", "--no-unclean-election"));
-    execute("none\n").ends(0, "is carried out");
+    execute("").ends(0, "The files prove that for 3 keys", "is carried out");
     assertEquals(VALUES, saved());
   }
 
@@ -176,14 +192,14 @@ class DisputedValuesScriptTest {
   @Test
   void aKeyThatWasWrittenMeanwhileIsLeftOutOfTheQuestion() throws Exception {
     log.append("third", "new");
-    execute("none\n").ends(0, "now agree on them:\n    foo-0: third\nShould", "is carried out");
+    execute("none\n").ends(0, "    foo-0: second", "is carried out").never("foo-0: third");
     assertEquals(Map.of("größe \\ 'x' $(y)", "a", "second", "b"), saved());
   }
 
   @Test
-  void itDoesNotAskIfAllNamedKeysWereWrittenMeanwhile() throws Exception {
+  void itDoesNotAskIfAllKeysWereWrittenMeanwhile() throws Exception {
     VALUES.forEach(log::append);
-    execute("none\n").ends(1, "no longer differ", "Compare again").never(QUESTION);
+    execute("none\n").ends(0, "There is no key to write").never(QUESTION);
     assertFalse(cluster.changes.contains(REBUILD));
   }
 
@@ -196,7 +212,7 @@ class DisputedValuesScriptTest {
           editSaved(text -> text.replaceFirst(cut, ""));
           return answer;
         });
-    execute("none\n").ends(1, "of the 3 keys of foo-0, so nothing is rebuilt").never(QUESTION);
+    execute("none\n").ends(1, "could not write all", "so nothing is rebuilt").never(QUESTION);
     assertFalse(cluster.changes.contains(REBUILD));
   }
 
@@ -311,6 +327,100 @@ class DisputedValuesScriptTest {
         cluster.changes.subList(1, 7).toString());
   }
 
+  @Test
+  void aTableEndsWithTheRightDataAndNeedsNoRebuild() throws Exception {
+    String before = cluster.state();
+    execute("").ends(1, "3 keys are undecided");
+    Path table = files(".*\\.csv").get(0);
+    String blank = Files.readString(table);
+    Files.writeString(table, blank.replaceFirst(",,(.*second)", ",keep,$1"));
+    execute(table + "\n").ends(1, "the leader lacks 1 of the values", "2 keys are undecided");
+    assertEquals(Map.of("second", "b"), cluster.leaders.store("foo"));
+
+    Files.writeString(table, Files.readString(table).replace(",,delete", ",accept,delete"));
+    tools
+        .run("script", "", "--decisions", table.toString(), SERVER)
+        .ends(0, "It would write 2 deletions");
+    assertEquals(1, cluster.leaders.sent.size());
+    execute(table + "\n")
+        .ends(0, "2 deletions written", "serves what was decided for 3 keys", "is carried out");
+    assertFalse(cluster.changes.contains(REBUILD));
+    assertEquals(before, cluster.state());
+    assertEquals(0, logdiff(List.of("--bootstrap-server", SERVER)).status());
+    assertEquals(List.of(), files("copies.*"));
+  }
+
+  @Test
+  void compactionStaysPausedIfAReplicaLacksTheWrittenKeys() throws Exception {
+    cluster.leaders.afterAppend = (name, message) -> log.append("another", "key");
+    Files.writeString(tools.file("list"), "later\nthird\neverywhere\n");
+    execute("foo=" + tools.file("list") + "\n")
+        .ends(1, "It keeps 1 key, and deletes 2", "has failed for 3 of 3 keys", "still paused");
+  }
+
+  @Test
+  void afterNoneOneStepPutsAValueBack() throws Exception {
+    IntStream.range(0, 4).forEach(each -> log.append("more-" + each, "value " + each, 2));
+    IntStream.range(0, 4).forEach(each -> log.skipOffset());
+    log.append("last", "kept");
+    writeScript();
+    cluster.denied.add("Write foo");
+    String said = execute("none\n").ends(0, "nobody checked 3 of the 7 keys").said();
+    assertTrue(said.endsWith("bash script --execute --put-back KEY " + SERVER + "\n"), said);
+    cluster.denied.clear();
+    tools
+        .run("script", "", "--execute", "--put-back", "more-1", SERVER)
+        .ends(0, "serves what was decided for 1 key.");
+    assertEquals(Map.of("more-1", "value 1"), cluster.leaders.store("foo"));
+    assertEquals(1, cluster.leaders.sent.size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void afterAProvenLossTheKeysAreOnlyOffered(boolean isAccepted) throws Exception {
+    logdiff(
+        List.of(
+            "--bootstrap-server",
+            SERVER,
+            "--away",
+            "2",
+            "--no-unclean-election",
+            "--plan-script",
+            tools.file("script").toString()));
+    Run run = execute(isAccepted ? "yes\n" : "").ends(0, "as new events", "is carried out");
+    assertTrue(cluster.changes.contains(REBUILD));
+    if (!isAccepted) {
+      run.ends(0, "--write-keys");
+      assertEquals(List.of(), cluster.leaders.sent);
+      run = tools.run("script", "", "--execute", "--write-keys", savedFile().toString(), SERVER);
+    }
+    run.ends(0, "3 deletions written", "serves what was decided for 3 keys");
+  }
+
+  /** In topic bar each replica has a value that another lacks, so no sample decides it. */
+  @Test
+  void afterNoneTheOtherPartitionsWaitForTheirTable() throws Exception {
+    ProtocolMock.Topic bar = brokers.createTopic("bar", 1);
+    cluster.topic("bar").id = bar.id().toString();
+    ProtocolMock.Partition other = bar.partitions().get(0);
+    other.append("first", "kept");
+    other.append("here", "a", 2);
+    other.append("there", "b", 1, 3);
+    IntStream.range(0, 2).forEach(each -> other.skipOffset());
+    other.append("last", "kept");
+    cluster.leaders.skipTo("bar", other.endOffset());
+    cluster.leaders.afterAppend = (name, message) -> other.append(message.key(), null);
+    writeScript();
+    String before = cluster.state();
+    execute("none\n").ends(1, "Left out: the repair of bar-0", "the logs grow: bar.");
+    assertEquals(1, Collections.frequency(cluster.changes, REBUILD));
+    Files.writeString(tools.file("list"), "first\nlast\nEND\n");
+    execute(tools.file("list") + "\n").ends(0, "2 deletions written to bar-0", "is carried out");
+    assertEquals(1, Collections.frequency(cluster.changes, REBUILD));
+    assertEquals(2, cluster.leaders.sent.size());
+    assertEquals(before, cluster.state());
+  }
+
   private void writeScript() throws IOException {
     writeScript("--bootstrap-server=" + SERVER);
   }
@@ -318,7 +428,8 @@ class DisputedValuesScriptTest {
   private void writeScript(String evidence) throws IOException {
     Path script = tools.file("script");
     logdiff(List.of(evidence, "--plan-script", script.toString()));
-    Files.writeString(script, Files.readString(script).replace(topic.id().toString(), "id-of-foo"));
+    foo.id = topic.id().toString();
+    cluster.leaders.skipTo("foo", log.endOffset());
   }
 
   private Path saveByHand() {
@@ -332,7 +443,9 @@ class DisputedValuesScriptTest {
     if (arguments.contains("--disputed-keys")) {
       return logdiff(Stream.concat(arguments.stream(), optionsOfSaving.stream()).toList());
     }
-    return arguments.get(0).equals("collect") ? logdiff(arguments) : Answer.of("");
+    return List.of("collect", ScriptStep.OPTION).contains(arguments.get(0))
+        ? logdiff(arguments)
+        : Answer.of("");
   }
 
   private Answer logdiff(List<String> arguments) {

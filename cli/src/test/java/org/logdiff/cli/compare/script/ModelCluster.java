@@ -4,19 +4,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,16 +23,13 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.MessageFormatter;
-import org.apache.kafka.tools.LineMessageReader;
-import org.apache.kafka.tools.consumer.ConsoleConsumerOptions;
+import org.logdiff.cli.writer.KeyWriter;
+import org.logdiff.cli.writer.ModelLeaders;
 
 /**
- * Brokers 1, 2 and 3 as Kafka's tools show them, with one partition for each topic. Records are
- * printed and read by the tools' own classes. The other answers have the form of Kafka 4.4.0's,
- * which the drills check.
+ * Brokers 1, 2 and 3 as Kafka's tools show them, with one partition for each topic. The writer is
+ * the real one, on logs in memory. The answers have the form of Kafka 4.4.0's, which the drills
+ * check.
  */
 final class ModelCluster {
   static final String ID = "O3IgtqWmTB2ivtQPBCpRkw";
@@ -68,24 +61,25 @@ final class ModelCluster {
 
   final Map<String, Answer> refusals = new HashMap<>();
   final Map<String, Answer> refusedOnce = new HashMap<>();
-  Map<?, ?> producerSettings = Map.of();
+  final ModelLeaders leaders = new ModelLeaders();
   String version = "4.4.0";
   String annotation = "";
 
   /** The KafkaTopic's annotation strimzi.io/managed and the reason of its condition. */
   String resourceStatus = "|";
 
-  /** A topic's only partition. A record that is null stands for a transaction marker. */
+  /** A topic's only partition. */
   static final class Topic {
     final Map<String, String> settings =
         new TreeMap<>(Map.of("cleanup.policy", "compact", "min.insync.replicas", "2"));
-    final List<ProducerRecord<byte[], byte[]>> log = new ArrayList<>();
+
     List<Integer> replicas = List.of(2, 1, 3);
     Set<Integer> isr = new TreeSet<>(replicas);
     int leader = 2;
+    String id;
 
-    void write(byte[] key, String value) {
-      log.add(new ProducerRecord<>("any", key, value.getBytes(ISO_8859_1)));
+    Topic(String name) {
+      id = "id-of-" + name;
     }
   }
 
@@ -101,7 +95,7 @@ final class ModelCluster {
   }
 
   Topic topic(String name) {
-    return topics.computeIfAbsent(name, any -> new Topic());
+    return topics.computeIfAbsent(name, Topic::new);
   }
 
   void edit(String call, String pattern, String other) {
@@ -113,8 +107,7 @@ final class ModelCluster {
     return describe(".*") + brokerSettings + annotation;
   }
 
-  synchronized Answer answer(List<String> words, byte[] in)
-      throws IOException, ReflectiveOperationException {
+  synchronized Answer answer(List<String> words) throws IOException {
     String call = String.join(" ", words);
     calls.add(call);
     Map<String, Answer> all = new HashMap<>(refusals);
@@ -126,7 +119,7 @@ final class ModelCluster {
       }
     }
     int before = changes.size();
-    Answer answer = words.contains("--version") ? Answer.of(version + "\n") : run(words, in);
+    Answer answer = words.contains("--version") ? Answer.of(version + "\n") : run(words);
     for (Map.Entry<String, UnaryOperator<Answer>> edit : edits.entrySet()) {
       if (Pattern.compile(edit.getKey()).matcher(call).find()) {
         answer = edit.getValue().apply(answer);
@@ -138,10 +131,9 @@ final class ModelCluster {
     return answer;
   }
 
-  private Answer run(List<String> words, byte[] in)
-      throws IOException, ReflectiveOperationException {
+  private Answer run(List<String> words) throws IOException {
     String topic = after(words, "--topic");
-    String[] arguments = words.subList(1, words.size()).toArray(String[]::new);
+
     return switch (words.get(0)) {
       case "kafka-cluster.sh" -> Answer.of("Cluster ID: " + ID + "\n");
       case "kafka-topics.sh" ->
@@ -152,11 +144,9 @@ final class ModelCluster {
       case "kafka-reassign-partitions.sh" -> reassign(words);
       case "kafka-leader-election.sh" -> elect(words);
       case "kafka-log-dirs.sh" -> logDirs(Integer.parseInt(after(words, "--broker-list")));
-      case "kafka-get-offsets.sh" -> Answer.of(topic + ":0:" + topics.get(topic).log.size() + "\n");
+
       case "kafka-transactions.sh" -> denied.contains("Read " + topic) ? DENIED : Answer.of("");
-      case "kafka-console-consumer.sh" -> consume(topic, new ConsoleConsumerOptions(arguments));
-      case "kafka-console-producer.sh" ->
-          denied.contains("Write " + topic) ? DENIED : produce(arguments, in);
+      case "kafka-run-class.sh" -> write(words.subList(2, words.size()));
       case "kubectl" -> kubectl(words);
       case "logdiff" -> logdiff(words);
       default -> throw new IllegalArgumentException(words.get(0));
@@ -177,8 +167,9 @@ final class ModelCluster {
         (name, topic) -> {
           if (name.matches(pattern) && !denied.contains("Describe " + name)) {
             out.append(
-                "Topic: %s\tTopicId: id-of-%1$s\tPartitionCount: 1\tReplicationFactor: %d\tConfigs: %s\n"
-                    .formatted(name, topic.replicas.size(), list(topic.settings.entrySet())));
+                "Topic: %s\tTopicId: %s\tPartitionCount: 1\tReplicationFactor: %d\tConfigs: %s\n"
+                    .formatted(
+                        name, topic.id, topic.replicas.size(), list(topic.settings.entrySet())));
             out.append(
                 "\tTopic: %s\tPartition: 0\tLeader: %d\tReplicas: %s\tIsr: %s\tElr: \tLastKnownElr: \n"
                     .formatted(name, topic.leader, list(topic.replicas), list(topic.isr)));
@@ -276,58 +267,18 @@ final class ModelCluster {
                     .collect(Collectors.joining(","))));
   }
 
-  private Answer consume(String name, ConsoleConsumerOptions options)
-      throws ReflectiveOperationException {
-    MessageFormatter formatter = (MessageFormatter) option(options, "formatter");
-    int most = (int) option(options, "maxMessages");
-    List<ProducerRecord<byte[], byte[]>> log = topics.get(name).log;
+  private Answer write(List<String> arguments) {
+    if (arguments.isEmpty()) {
+      return Answer.of("The writer is ready.\n");
+    }
+    leaders.mayWrite = topic -> !denied.contains("Write " + topic);
+    int before = leaders.sent.size();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    int printed = 0;
-    for (int offset = (int) Math.max(0, (long) option(options, "offsetArg"));
-        offset < log.size() && printed != most;
-        offset++) {
-      ProducerRecord<byte[], byte[]> record = log.get(offset);
-      if (record != null) {
-        printed++;
-        formatter.writeTo(
-            new ConsumerRecord<>(name, 0, offset, record.key(), record.value()),
-            new PrintStream(out, true, ISO_8859_1));
-      }
+    int status = KeyWriter.run(arguments, leaders, new PrintStream(out, true, ISO_8859_1));
+    if (leaders.sent.size() > before) {
+      change("produce");
     }
-    return new Answer(
-        0, out.toString(ISO_8859_1), "org.apache.kafka.common.errors.TimeoutException\n");
-  }
-
-  private static Object option(Object options, String name) throws ReflectiveOperationException {
-    Method getter = options.getClass().getDeclaredMethod(name);
-    getter.setAccessible(true);
-    return getter.invoke(options);
-  }
-
-  private Answer produce(String[] arguments, byte[] in) throws ReflectiveOperationException {
-    // The class of the options is not public.
-    Constructor<?> parser =
-        Class.forName("org.apache.kafka.tools.ConsoleProducer$ConsoleProducerOptions")
-            .getDeclaredConstructor(String[].class);
-    parser.setAccessible(true);
-    Object options = parser.newInstance((Object) arguments);
-    producerSettings = (Map<?, ?>) option(options, "producerProps");
-    Map<String, Object> properties = new HashMap<>();
-    ((Map<?, ?>) option(options, "readerProps"))
-        .forEach((name, value) -> properties.put((String) name, value));
-    try (LineMessageReader reader = new LineMessageReader()) {
-      reader.configure(properties);
-      Iterator<ProducerRecord<byte[], byte[]>> records =
-          reader.readRecords(new ByteArrayInputStream(in));
-      while (records.hasNext()) {
-        ProducerRecord<byte[], byte[]> record = records.next();
-        if (record.key() == null) {
-          return Answer.failed("InvalidRecordException: Compacted topic cannot accept it");
-        }
-        topics.get(record.topic()).log.add(record);
-      }
-    }
-    return change("produce");
+    return new Answer(status, out.toString(ISO_8859_1), "");
   }
 
   /** The topic foo has the KafkaTopic "resource", and another cluster has a topic of that name. */

@@ -41,6 +41,7 @@ import org.logdiff.analysis.report.Reading;
 import org.logdiff.cli.Reports;
 import org.logdiff.cli.compare.script.ModelCluster.Answer;
 import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.samples.Effort;
 
 /** The plan's script against a model cluster: broker 2 has lost a tombstone, and is the leader. */
@@ -108,7 +109,8 @@ class PlanScriptTest {
 
   private void writeWith(Path stateFile) throws Exception {
     StringWriter script = new StringWriter();
-    new PlanScript(Compared.TOOL, Compared.RUN, Optional.of(stateFile))
+    new PlanScript(
+            Compared.TOOL, Compared.RUN, Optional.of(stateFile), RecordDecoder.NONE, List.of())
         .render(Comparison.resultOf(Reports.of(lostTombstone("foo"))).plan(), script);
     Files.writeString(tools.file("script"), script.toString());
   }

@@ -1,14 +1,12 @@
 package org.logdiff.cli.compare.script;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
@@ -16,6 +14,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
+import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,25 +31,28 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.Reports;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.compare.script.ModelCluster.Answer;
+import org.logdiff.cli.writer.Escaped;
+import org.logdiff.cli.writer.Message;
 import org.logdiff.format.Bytes;
 import org.logdiff.samples.Effort;
 
-/** The script that writes tombstones, against a model cluster with Kafka's own formatter. */
+/** The script that writes tombstones, against a model cluster. */
 @Tag(Effort.SLOW)
 class RemedyScriptTest {
-  private static final String CONSUMER = "kafka-console-consumer";
+
   private static final long COMPARED = 3;
 
   @TempDir Path directory;
   private final ModelCluster cluster = new ModelCluster();
-  private final ModelCluster.Topic foo = cluster.topic("foo");
+
   private final TestConsole screen = new TestConsole();
   private StandIns tools;
 
   @BeforeEach
   void writeFiveRecords() throws Exception {
+    cluster.topic("foo");
     for (int i = 0; i < 5; i++) {
-      foo.write(Bytes.ofUtf8("load-" + i).toArray(), "value");
+      cluster.leaders.produce("foo", Bytes.ofUtf8("load-" + i).toArray(), "value");
     }
     tools = new StandIns(directory, cluster);
     tools.environment.put("LOGDIFF", "none");
@@ -63,10 +65,12 @@ class RemedyScriptTest {
     prepare(keys("user-17"));
     String properties = Files.writeString(tools.file("my client.properties"), "").toString();
     tools.run("script", "", StandIns.SERVER, properties).ends(0, "1 deletion written to foo-0");
-    assertEquals(keys("user-17"), deleted());
-    assertEquals("0", cluster.producerSettings.get("linger.ms"));
+    assertEquals(List.of("user-17"), deleted());
+
     assertTrue(
-        cluster.calls.stream().skip(1).allMatch(call -> call.contains("config " + properties)));
+        cluster.calls.stream()
+            .skip(1)
+            .allMatch(call -> call.contains(" " + properties) || call.endsWith("KeyWriter")));
   }
 
   @Test
@@ -96,12 +100,11 @@ class RemedyScriptTest {
 
   @Test
   void theScreenSaysHowManyKeysAreLeftOut() throws Exception {
-    prepare(keys("user-17"));
-    assertEquals("", screen.err());
     prepare(keys("user-17", "\1", "\2"));
+    assertEquals("", screen.err());
+    prepare("__consumer_offsets", 0, keys("a", "b"));
     assertEquals(
-        "logdiff: --remedy-script: the script leaves out 2 of 3 keys, because Kafka's console"
-            + " producer cannot write keys that are not text. See its comments.\n",
+        "logdiff: --remedy-script: the script leaves out 2 of 2 keys, because only Kafka itself may write to that topic. See its comments.\n",
         screen.err());
   }
 
@@ -120,24 +123,18 @@ class RemedyScriptTest {
   }
 
   @Test
-  void eachKeyIsDeletedOrListedAsLeftOut() throws Exception {
+  void eachKeyIsDeleted() throws Exception {
     List<Bytes> keys = keysOfAllBytes();
     prepare(keys);
-    run().ends(1, "that the console producer cannot write", "and read back").never("recognise");
-    Set<Bytes> deleted = Set.copyOf(deleted());
-    assertTrue(deleted.containsAll(keys("a\\", "\u00ff", " ", "", "\ud83d\ude00")));
-    Set<String> lines = Set.copyOf(Files.readAllLines(tools.file("script")));
-    for (Bytes key : keys) {
-      String comment = "#   foo-0 " + Base64.getEncoder().encodeToString(key.toArray());
-      assertNotEquals(deleted.contains(key), lines.contains(comment), key.toString());
-    }
+    run().ends(0, keys.size() + " deletions written to foo-0 and read back");
+    assertEquals(Set.copyOf(escaped(keys)), Set.copyOf(deleted()));
   }
 
   @Test
   void aNewValueOfAnyKeyIsSeen() throws Exception {
     List<Bytes> keys = keysOfAllBytes();
     prepare(keys);
-    keys.forEach(key -> foo.write(key.toArray(), "new"));
+    keys.forEach(key -> cluster.leaders.produce("foo", key.toArray(), "new"));
     String said = run().ends(1, "No tombstone was written").said();
     assertEquals(List.of(), deleted());
     assertEquals(
@@ -148,19 +145,11 @@ class RemedyScriptTest {
   }
 
   @Test
-  void aKeyThatIsPrintedDifferentlyIsLeftOut() throws Exception {
-    prepare(keys("back\\", "plain"));
-    foo.write(Bytes.ofUtf8("back\\").toArray(), "good");
-    cluster.edit(CONSUMER, "\\\\", "\\\\x5C");
-    run().ends(1, "Left out: the key \"back\\\" of foo-0", "1 deletion written");
-    assertEquals(keys("plain"), deleted());
-  }
-
-  @Test
   void anotherKeyCannotPassForRecords() throws Exception {
     prepare(keys("user-17"));
-    foo.write(Bytes.ofUtf8("x\nPartition:0\tOffset:99\t\0\nOffset:99").toArray(), "Offset:99");
-    foo.write(Bytes.ofUtf8("user-17").toArray(), "new");
+    cluster.leaders.produce(
+        "foo", Bytes.ofUtf8("x\nPartition:0\tOffset:99\t\0\nOffset:99").toArray(), "Offset:99");
+    cluster.leaders.produce("foo", Bytes.ofUtf8("user-17").toArray(), "new");
     run().ends(1, "user-17 was written at offset 6");
   }
 
@@ -175,12 +164,7 @@ class RemedyScriptTest {
         "kafka-topics # TopicId: \\S+ # TopicId: other # the id of topic foo is other",
         "kafka-topics # Topic: foo # Topic: f-o # has no topic foo",
         "kafka-topics # Isr: \\S+ # Isr: 1,3 # broker 2 is not in the ISR",
-        "kafka-topics # Elr: # Adding Replicas: # is being reassigned",
-        "kafka-get-offsets # :\\d+\\n # :1 # ends at offset 1",
-        "kafka-get-offsets # foo:0 # foo:1 # does not tell where foo-0 ends",
-        "print.key # Partition:.* # '' # could not be read up to",
-        "max-messages # Partition:.* # '' # did not recognise it",
-        "print.key # load-4 # user-17 # user-17 was written at offset 4"
+        "kafka-topics # Elr: # Adding Replicas: # is being reassigned"
       })
   void nothingIsWrittenUnlessAllIsAsItWas(String call, String pattern, String other, String reason)
       throws Exception {
@@ -199,46 +183,35 @@ class RemedyScriptTest {
     assertEquals(List.of(), deleted());
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void unreadOffsetsAreMarkersOnlyIfThereAreProducersForThem(int producers) throws Exception {
-    prepare(keys("user-17"));
-    foo.log.add(null);
-    foo.log.add(null);
-    cluster.edit(
-        "kafka-transactions", "^", "7 0 -1 5 1 None\n" + "8 3 2 0 1 None\n".repeat(producers));
-    run().ends(2 - producers, producers == 1 ? "could not be read" : "read back");
-  }
-
-  /** The awk that looks for new values reads to the end, but cannot write what it has found. */
   @Test
-  void nothingIsWrittenAfterACheckHasFailedInTheBackground() throws Exception {
+  void nothingIsWrittenAfterTheCheckHasFailed() throws Exception {
     prepare(keys("user-17"));
-    foo.write(Bytes.ofUtf8("user-17").toArray(), "new");
-    tools.environment.put(
-        "BASH_ENV",
-        Files.writeString(
-                tools.file("full-disk"),
-                "awk() { [[ $* == */foo-0.pipe ]] || { command awk \"$@\"; return; };"
-                    + " command awk \"$@\" >/dev/null; return 2; }")
-            .toString());
-    run().ends(1, "a check in the background has failed");
+    cluster.refusals.put("new-values", new Answer(137, "", "Killed\n"));
+    run().ends(1, "Killed", "the writer has failed");
     assertEquals(List.of(), deleted());
   }
 
   @Test
-  void aWriteThatCameBetweenIsReportedAndSaved() throws Exception {
+  void aWriteThatCameBetweenEndsUpAsTheLastRecord() throws Exception {
     prepare(keys("user-17"));
-    cluster.edits.put(
-        "print.key",
-        answer -> {
-          if (foo.log.size() == 5) {
-            foo.write(Bytes.ofUtf8("user-17").toArray(), "new");
-          }
-          return answer;
+    cluster.leaders.beforeSend.add(
+        () -> cluster.leaders.produce("foo", Bytes.ofUtf8("user-17").toArray(), "new"));
+    run().ends(0, "a producer wrote user-17 at offset 5, between the check and the write");
+    assertEquals("new", cluster.leaders.store("foo").get("user-17"));
+  }
+
+  @Test
+  void theNextRunFinishesAnInterruptedWriteBeforeItRefuses() throws Exception {
+    prepare(keys("user-17"));
+    cluster.leaders.beforeSend.add(
+        () -> cluster.leaders.produce("foo", Bytes.ofUtf8("user-17").toArray(), "new"));
+    cluster.leaders.beforeSend.add(
+        () -> {
+          throw new KafkaException("the connection is lost");
         });
-    run().ends(1, "deleted that value");
-    assertEquals("foo-0\t5\tuser-17\tnew\n", Files.readString(tools.file("script.overwritten")));
+    run().ends(1, "A write is not finished");
+    run().ends(1, "is written again", "were written since").never("is not finished");
+    assertEquals("new", cluster.leaders.store("foo").get("user-17"));
   }
 
   @Test
@@ -257,18 +230,12 @@ class RemedyScriptTest {
     assertTrue(cluster.calls.get(2).endsWith("--topic f[.]o"));
   }
 
-  /** Elsewhere a tombstone would delete nothing, or a good value. */
   @Test
-  void keysOfAnotherPartitionerAreLeftOut() throws Exception {
+  void keysOfAnotherPartitionerGoToTheirOwnPartition() throws Exception {
     List<Bytes> keys = IntStream.range(0, 20).mapToObj(i -> Bytes.ofUtf8("key-" + i)).toList();
     prepare(keys);
     cluster.edit("kafka-topics", "PartitionCount: 1", "PartitionCount: 3");
-    List<Bytes> own =
-        keys.stream()
-            .filter(key -> BuiltInPartitioner.partitionForKey(key.toArray(), 3) == 0)
-            .toList();
-    run().ends(1, "Left out: " + (20 - own.size()) + " keys of foo-0");
-    assertEquals(own, deleted());
+    run().ends(0, "20 deletions written to foo-0");
   }
 
   @Test
@@ -301,10 +268,14 @@ class RemedyScriptTest {
     return tools.run("script", "", StandIns.SERVER);
   }
 
-  private List<Bytes> deleted() {
-    return foo.log.stream()
-        .filter(record -> record != null && record.value() == null)
-        .map(record -> Bytes.copyOf(record.key()))
+  private static List<String> escaped(List<Bytes> keys) {
+    return keys.stream().map(key -> Escaped.of(key.toArray())).toList();
+  }
+
+  private List<String> deleted() {
+    return cluster.leaders.sent.stream()
+        .filter(each -> each.value() == null)
+        .map(Message::key)
         .toList();
   }
 

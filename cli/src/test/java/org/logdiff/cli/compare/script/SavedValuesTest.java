@@ -105,7 +105,7 @@ class SavedValuesTest {
       execute("").ends(0, "is carried out").never(BY_HAND);
     }
     assertTrue(cluster.changes.contains(REBUILD));
-    assertEquals(1, calls("collect"));
+    assertEquals(1, calls("collect --whole"));
     assertEquals(
         List.of(record("only-here", AWKWARD), record("changed", "new")), produced(savedFile()));
   }

@@ -60,7 +60,7 @@ final class StandIns {
     // starts could still hold it open when it is run, which is refused ("Text file busy").
     String install =
         "mkdir bin calls; cp stand-in bin/sleep; chmod +x bin/sleep; for t in cluster configs"
-            + " console-consumer console-producer get-offsets leader-election log-dirs"
+            + " run-class leader-election log-dirs"
             + " reassign-partitions topics transactions; do ln -s sleep bin/kafka-$t.sh; done;"
             + " ln -s sleep bin/logdiff; ln -s sleep bin/kubectl";
     assertEquals(
@@ -134,7 +134,7 @@ final class StandIns {
         String call =
             new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
         socket.getOutputStream().write((answer(call) + "\n").getBytes(UTF_8));
-      } catch (IOException | ReflectiveOperationException | RuntimeException e) {
+      } catch (IOException | RuntimeException e) {
         if (!server.isClosed()) {
           serving.completeExceptionally(e);
         }
@@ -143,11 +143,10 @@ final class StandIns {
     serving.complete(null);
   }
 
-  private int answer(String call) throws IOException, ReflectiveOperationException {
+  private int answer(String call) throws IOException {
     List<String> words = List.of(Files.readString(Path.of(call + ".arguments")).split("\0"));
-    Path in = Path.of(call + ".in");
-    ModelCluster.Answer answer =
-        cluster.answer(words, Files.exists(in) ? Files.readAllBytes(in) : new byte[0]);
+
+    ModelCluster.Answer answer = cluster.answer(words);
     Files.writeString(Path.of(call + ".out"), answer.out(), ISO_8859_1);
     Files.writeString(Path.of(call + ".err"), answer.err());
     return answer.status();

@@ -108,7 +108,7 @@ public final class KafkaTools {
           """
           exec '%s' -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %s ${KAFKA_OPTS:-} \\
             '-Dlog4j2.configurationFile=%s' -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \\
-            -cp '%s' %s "$@"
+            -cp '%s'"${CLASSPATH:+:$CLASSPATH}" %s "$@"
           """
               .formatted(
                   Path.of(System.getProperty("java.home"), "bin", "java"),
@@ -140,23 +140,6 @@ public final class KafkaTools {
     if (!script.toFile().setExecutable(true)) {
       throw new IOException(script + " cannot be made executable");
     }
-  }
-
-  /**
-   * A directory to put before these tools on the PATH, with a console producer that first runs a
-   * command, if it is given keys to write.
-   */
-  public Path withProducerAfter(String command) throws IOException {
-    Path before = directory.resolve("producer-after");
-    writeScript(
-        before.resolve("kafka-console-producer.sh"),
-        """
-        PATH=${PATH#*:}
-        [[ $* != *parse.key* ]] || { %s; } </dev/null
-        exec kafka-console-producer.sh "$@"
-        """
-            .formatted(command));
-    return before;
   }
 
   /** The directory to put on the PATH. */

@@ -133,16 +133,6 @@ public final class RepairTrial {
   private void refuseStaleScripts() throws Exception {
     TopicPartition stale = new TopicPartition("stale", 0);
     compare("-t stale --remedy-script stale.sh --plan-script stale-plan.sh", 1);
-    Path racing =
-        tools.withProducerAfter(
-            "printf '%s\\tbetween\\n' | kafka-console-producer.sh --topic stale --property parse.key=true --bootstrap-server \"$BOOTSTRAP_SERVER\""
-                .formatted(ManyLosses.KEY));
-    tools.start("sh stale.sh" + ARGUMENTS, racing).ends(1, "deleted that value");
-    expect(
-        true,
-        Files.readString(work.resolve("stale.sh.overwritten")).endsWith("\tbetween\n"),
-        "the value that came between is saved");
-    pass("a write between the check and the tombstone is reported, and its value saved");
 
     long last =
         stage

@@ -8,11 +8,11 @@ import static org.logdiff.brokers.trial.RepairTrial.expect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -199,30 +199,23 @@ public final class SecuredRepairTrial {
         Pattern.compile("(?md)^  keys-rewritten-0: (.*) was written at offset \\d+$")
             .matcher(Files.readString(work.resolve("rewritten.txt"), ISO_8859_1))
             .results()
-            .map(match -> match.group(1))
+            .map(
+                match ->
+                    Pattern.compile("\\\\x(..)")
+                        .matcher(match.group(1))
+                        .replaceAll(
+                            hex ->
+                                Matcher.quoteReplacement(
+                                    Character.toString(Integer.parseInt(hex.group(1), 16)))))
             .collect(Collectors.toSet());
-    Set<String> writable = notListedAsLeftOut("rewritten.sh", REWRITTEN);
+    Set<String> writable = new HashSet<>(keys.all());
     expect(true, writable.contains("back\\"), "whether back\\ is among the keys to write");
     expect(writable, seen, "the keys whose new value is reported");
     expect(Set.of(), keys.deletedIn(REWRITTEN), "the tombstones over new values");
 
-    tools.start("sh deleted.sh" + run).ends(1, writable.size() + " deletions written");
-    expect(notListedAsLeftOut("deleted.sh", DELETED), keys.deletedIn(DELETED), "the tombstones");
-    pass(
-        "of %d keys of all byte values, %d are deleted unless they have a new value, and the others are listed as left out"
-            .formatted(keys.all().size(), writable.size()));
-  }
-
-  private Set<String> notListedAsLeftOut(String script, TopicPartition partition) throws Exception {
-    Set<String> rest = new HashSet<>(keys.all());
-    String lead = "#   " + partition + " ";
-    for (String line : Files.readAllLines(work.resolve(script))) {
-      if (line.startsWith(lead)) {
-        rest.remove(
-            new String(Base64.getDecoder().decode(line.substring(lead.length())), ISO_8859_1));
-      }
-    }
-    return rest;
+    tools.start("sh deleted.sh" + run).ends(0, writable.size() + " deletions written");
+    expect(writable, keys.deletedIn(DELETED), "the tombstones");
+    pass(writable.size() + " keys of all byte values are deleted, unless they have a new value");
   }
 
   /** No replica is known to be correct, and nobody answers the question about keys. */

@@ -1,0 +1,133 @@
+package org.logdiff.cli.decide;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.key.KeyIndex;
+import org.logdiff.analysis.replica.key.PagePool;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.cli.output.key.KeyArgument;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.Bytes;
+
+/**
+ * Checks that a rebuild can lose no value that the saved file lacks. It reads the backup again, and
+ * does not use the comparison's choice of records. If the replicas serve different values of a key
+ * in the list of {@code --keys}, each of these values must be in the file.
+ */
+final class BackupCheck implements AutoCloseable {
+  private final SavedFile saved;
+  private final Copies backup;
+  private final KeyIndex keys;
+  private final Map<String, IntStream.Builder> keysByPartition = new LinkedHashMap<>();
+  private final Digests savedValues = new Digests();
+
+  private BackupCheck(SavedFile saved, Copies backup, int mostKeys) {
+    this.saved = saved;
+    this.backup = backup;
+    keys = new KeyIndex(PagePool.unlimited(), mostKeys);
+  }
+
+  /**
+   * @param keyList has the lines {@code PARTITION KEY} of {@code --keys}
+   */
+  static void check(SavedFile saved, Copies backup, Path keyList) throws IOException {
+    int size;
+    try (Stream<String> lines = Files.lines(keyList)) {
+      size = Math.toIntExact(lines.count());
+    }
+    try (BackupCheck check = new BackupCheck(saved, backup, size)) {
+      check.readKeys(keyList);
+      saved.forEach(check::noteValues);
+      for (Map.Entry<String, IntStream.Builder> each : check.keysByPartition.entrySet()) {
+        check.checkPartition(each.getKey(), each.getValue().build().toArray());
+      }
+    }
+  }
+
+  private void readKeys(Path keyList) throws IOException {
+    try (Stream<String> lines = Files.lines(keyList)) {
+      lines.forEach(
+          line -> {
+            KeyHash hash = SavedIndex.hash(line);
+            if (keys.add(hash)) {
+              keysByPartition
+                  .computeIfAbsent(line.split("\t", 2)[0], any -> IntStream.builder())
+                  .add(keys.numberOf(hash));
+            }
+          });
+    }
+  }
+
+  private int numberOf(String partition, Bytes key) {
+    return keys.numberOf(SavedIndex.hash(partition + "\t" + KeyArgument.of(key)));
+  }
+
+  private void noteValues(SavedKey key) {
+    int number = numberOf(key.partitionName(), key.key());
+    key.values().forEach(each -> savedValues.add(number + " " + Copies.digest(each.value())));
+  }
+
+  /**
+   * The copies of running brokers end at different offsets. So a key is left out if it has a record
+   * that another copy has not reached, or one whose marker is not in this copy.
+   */
+  private void checkPartition(String partition, int[] numbers) throws IOException {
+    List<long[]> digestsByReplica = new ArrayList<>();
+    BitSet unsettled = new BitSet();
+    OffsetRange common = backup.commonRange(partition).orElse(null);
+    if (common == null) {
+      return;
+    }
+    for (int broker : backup.brokersOf(partition)) {
+      long[] digests = new long[numbers.length];
+      digestsByReplica.add(digests);
+      backup.read(
+          partition,
+          broker,
+          (record, isCommitted) -> {
+            int key = Arrays.binarySearch(numbers, numberOf(partition, record.key().orElseThrow()));
+            if (key >= 0 && (!isCommitted || record.offset() > common.last())) {
+              unsettled.set(key);
+            } else if (key >= 0 && record.offset() >= common.first()) {
+              digests[key] = Copies.digest(record.value());
+            }
+          });
+    }
+    long lacking =
+        IntStream.range(0, numbers.length)
+            .filter(key -> !unsettled.get(key))
+            .filter(
+                key ->
+                    isLacking(
+                        numbers[key],
+                        digestsByReplica.stream().mapToLong(each -> each[key]).toArray()))
+            .count();
+    if (lacking > 0) {
+      throw new BadInput(
+          "%s lacks a value that the backup has, for %s of %s."
+              .formatted(saved.path(), Phrases.count(lacking, "key", "keys"), partition));
+    }
+  }
+
+  private boolean isLacking(int number, long[] digests) {
+    return LongStream.of(digests).anyMatch(each -> each != digests[0])
+        && LongStream.of(digests)
+            .anyMatch(each -> each != 0 && savedValues.indexOf(number + " " + each) < 0);
+  }
+
+  @Override
+  public void close() {
+    keys.close();
+  }
+}

@@ -1,0 +1,126 @@
+package org.logdiff.cli.decide;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.logdiff.cli.file.OutputFile;
+
+/** A column of a list, and the spelling in which it has all undisputed keys of a topic. */
+record ListColumn(ListLayout layout, int index, Spelling spelling) {
+  private record Match(ListColumn column, List<KnownKey> missing, long found) {}
+
+  /** Whether a line of a file can hold this key so that it is read back unchanged. */
+  static boolean canHold(TextFile file, String key) {
+    return !key.isEmpty()
+        && key.equals(key.strip())
+        && key.chars()
+            .noneMatch(each -> Character.isISOControl(each) || (each > '~' && !file.isUnicode()));
+  }
+
+  /**
+   * Finds the columns that have the undisputed keys. Nothing else shows that a key is absent
+   * because it does not exist.
+   *
+   * @param missingFile gets the keys that the best column lacks, if no column has all
+   */
+  static List<ListColumn> find(
+      List<ListLayout> layouts, String topic, List<KnownKey> undisputed, Path missingFile)
+      throws IOException {
+    List<Match> matches = new ArrayList<>();
+    BadInput malformed = null;
+    for (ListLayout layout : layouts) {
+      try {
+        for (Spelling spelling : Spelling.values()) {
+          matches.addAll(match(layout, spelling, undisputed));
+        }
+      } catch (BadInput e) {
+        malformed = e; // the file may have another layout
+      }
+    }
+    Path file = layouts.get(0).file().path();
+    long most = matches.stream().mapToLong(Match::found).max().orElse(0);
+    if (most == 0) {
+      throw malformed != null
+          ? malformed
+          : new BadInput(
+              "%s has none of the keys that %s certainly has, so it is empty, of another topic or in another spelling. The list needs one key on each line, as in: %s"
+                  .formatted(file, topic, undisputed.get(0).shown()));
+    }
+    matches.removeIf(each -> each.found() < most);
+    List<ListColumn> whole =
+        matches.stream().filter(each -> each.missing().isEmpty()).map(Match::column).toList();
+    if (whole.isEmpty()) {
+      throw incomplete(matches.get(0), topic, missingFile);
+    }
+    return whole;
+  }
+
+  private static BadInput incomplete(Match best, String topic, Path missingFile)
+      throws IOException {
+    List<String> missing =
+        best.missing().stream().map(key -> best.column().spelling().of(key).orElseThrow()).toList();
+    OutputFile.at(missingFile.toString())
+        .write(out -> out.append(String.join("\n", missing)).append('\n'), true);
+    return new BadInput(
+        "%s lacks %s of %s keys that every replica of %s has, so it is cut short, older than the comparison or changed by a spreadsheet. Export it again. If the list is whole, add the keys in %s to it, which changes none of them. One of them is: %s"
+            .formatted(
+                best.column().layout().file().path(),
+                missing.size(),
+                missing.size() + best.found(),
+                topic,
+                missingFile,
+                missing.get(0)));
+  }
+
+  private static List<Match> match(ListLayout layout, Spelling spelling, List<KnownKey> undisputed)
+      throws IOException {
+    Digests spelled = new Digests();
+    List<KnownKey> wanted =
+        undisputed.stream()
+            .filter(
+                key -> spelling.of(key).filter(text -> canHold(layout.file(), text)).isPresent())
+            .toList();
+    if (wanted.isEmpty()) {
+      return List.of();
+    }
+    wanted.forEach(key -> spelled.add(spelling.of(key).orElseThrow()));
+    Map<Integer, BitSet> foundByColumn = new TreeMap<>();
+    layout.read(
+        (cells, line) -> {
+          for (int column = 0; column < cells.size(); column++) {
+            int found = spelled.indexOf(spelling.ofEntry(cells.get(column).strip()));
+            if (found >= 0) {
+              foundByColumn.computeIfAbsent(column, any -> new BitSet()).set(found);
+            }
+          }
+        });
+    List<Match> matches = new ArrayList<>();
+    foundByColumn.forEach(
+        (column, found) -> {
+          List<KnownKey> missing =
+              wanted.stream()
+                  .filter(key -> !found.get(spelled.indexOf(spelling.of(key).orElseThrow())))
+                  .toList();
+          matches.add(
+              new Match(
+                  new ListColumn(layout, column, spelling),
+                  missing,
+                  (long) wanted.size() - missing.size()));
+        });
+    return matches;
+  }
+
+  void forEachEntry(Consumer<String> into) throws IOException {
+    layout.read(
+        (cells, line) -> {
+          if (index < cells.size() && !cells.get(index).isBlank()) {
+            into.accept(spelling.ofEntry(cells.get(index).strip()));
+          }
+        });
+  }
+}

@@ -1,0 +1,120 @@
+package org.logdiff.cli.decide;
+
+import java.io.IOException;
+import java.text.Normalizer;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * What one column of a list says about the disputed keys. An absence counts only if it is certain.
+ */
+final class ListEntries {
+  /** What a list says about a key. */
+  enum Answer {
+    LISTED,
+    ABSENT,
+    /** The list may have the key in a changed form, or could not have it at all. */
+    UNCLEAR,
+    BEHIND_THE_END
+  }
+
+  /** What a spreadsheet, a collation or quoting changes in a key. */
+  private static final Pattern FRAGILE =
+      Pattern.compile("\\.0+$|(?<!\\d)0+|[^\\p{L}\\p{N}](?!\\d)|(?<!\\d)[^\\p{L}\\p{N}]|,");
+
+  private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
+  private static final Pattern ENDS = Pattern.compile("^[0'\"]+|[='\",]+$");
+
+  /**
+   * What a spreadsheet makes of a long number, and of a key that looks like a date or a formula.
+   */
+  private static final Pattern CONVERTED =
+      Pattern.compile(
+          "-?\\d([.,]\\d+)?E[+-]\\d+|\\d{15}0+|\\d\\d?-[A-Z][a-z]{2}|[A-Z][a-z]{2}-\\d\\d|\\d\\d?[/.]\\d\\d?[/.]\\d{2,4}|#[A-Z/0]+[?!]");
+
+  private static final Pattern CONVERTIBLE =
+      Pattern.compile(
+          "(?i)\\d{12,}|\\d+([-/.e]\\d+)+|[-=+@].*|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[- ]?\\d+");
+
+  private final ListColumn column;
+  private final Digests exact = new Digests();
+  private final Digests rough = new Digests();
+  private final BitSet listed = new BitSet();
+  private final BitSet roughlyListed = new BitSet();
+  private final Set<String> shapes = new HashSet<>();
+  private final ListOrder order;
+  private boolean isEncodingChecked;
+  private boolean hasConvertedEntries;
+
+  ListEntries(ListColumn column, List<KnownKey> undisputed) throws IOException {
+    this.column = column;
+    order = new ListOrder(column.layout().file());
+    for (KnownKey key : undisputed) {
+      column.spelling().of(key).ifPresent(exact::add);
+      shapes.add(column.spelling().shapeOf(key));
+      isEncodingChecked |= column.spelling().of(key).filter(NOT_ASCII.asPredicate()).isPresent();
+    }
+  }
+
+  /** All disputed keys are added before {@link #read}. */
+  void add(KnownKey disputed) {
+    column
+        .spelling()
+        .of(disputed)
+        .ifPresent(
+            text -> {
+              exact.add(text);
+              rough.add(roughly(text));
+            });
+  }
+
+  void read() throws IOException {
+    column.forEachEntry(
+        entry -> {
+          int index = exact.indexOf(entry);
+          if (index >= 0) {
+            listed.set(index);
+            order.add(entry);
+            return;
+          }
+          hasConvertedEntries |= CONVERTED.matcher(entry).matches();
+          index = rough.indexOf(roughly(entry));
+          if (index >= 0) {
+            roughlyListed.set(index);
+          }
+        });
+  }
+
+  private String roughly(String text) {
+    if (column.spelling().isOfBytes()) {
+      return ENDS.matcher(text).replaceAll("");
+    }
+    String composed = Normalizer.normalize(text, Normalizer.Form.NFKC);
+    String certain = isEncodingChecked ? composed : NOT_ASCII.matcher(composed).replaceAll("");
+    return FRAGILE.matcher(certain.toLowerCase(Locale.ROOT)).replaceAll("");
+  }
+
+  Answer about(KnownKey disputed) {
+    String text = column.spelling().of(disputed).orElse("");
+    if (!ListColumn.canHold(column.layout().file(), text)
+        || !shapes.contains(column.spelling().shapeOf(disputed))) {
+      return Answer.UNCLEAR;
+    }
+    if (listed.get(exact.indexOf(text))) {
+      return Answer.LISTED;
+    }
+    boolean mayBeSplit =
+        column.spelling() != Spelling.JSON
+            && column.layout().delimiter().filter(each -> text.indexOf(each) >= 0).isPresent();
+    if (mayBeSplit
+        || roughlyListed.get(rough.indexOf(roughly(text)))
+        || (hasConvertedEntries && CONVERTIBLE.matcher(text).matches())) {
+      return Answer.UNCLEAR;
+    }
+    return order.mayBeCutBefore(text) ? Answer.BEHIND_THE_END : Answer.ABSENT;
+  }
+}

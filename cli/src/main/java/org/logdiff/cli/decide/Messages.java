@@ -1,0 +1,49 @@
+package org.logdiff.cli.decide;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.logdiff.cli.writer.Escaped;
+import org.logdiff.cli.writer.Message;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordHeader;
+
+/** Makes the writer's records from those of the evidence. */
+public final class Messages {
+  /** Without these, Confluent's, Apicurio's and Spring's deserializers cannot read the key. */
+  private static final Pattern HEADER_OF_KEY =
+      Pattern.compile(
+          "__key_schema_id|__Key_TypeId__|apicurio\\.key\\.\\w+|apicurio\\.protobuf\\.type\\.key");
+
+  private Messages() {}
+
+  /** Of the headers of the key's value, the tombstone gets those that name the key's schema. */
+  public static Message tombstone(Bytes key, List<RecordHeader> headers) {
+    return of(
+        key,
+        null,
+        headers.stream()
+            .filter(
+                each -> HEADER_OF_KEY.matcher(new String(each.key().toArray(), UTF_8)).matches())
+            .toList(),
+        Message.NOW);
+  }
+
+  static Message value(Bytes key, Bytes value, List<RecordHeader> headers, long timestampMs) {
+    return of(key, value.toArray(), headers, timestampMs);
+  }
+
+  private static Message of(Bytes key, byte[] value, List<RecordHeader> headers, long timestampMs) {
+    return new Message(
+        Escaped.of(key.toArray()),
+        value,
+        headers.stream()
+            .map(
+                each ->
+                    Message.header(
+                        each.key().toArray(), each.value().map(Bytes::toArray).orElse(null)))
+            .toList(),
+        timestampMs);
+  }
+}

@@ -1,0 +1,153 @@
+package org.logdiff.cli.decide;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.logdiff.cli.decide.SavedKey.Version;
+import org.logdiff.cli.writer.Escaped;
+import org.logdiff.cli.writer.Message;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.RecordHeader;
+
+/** Reads the file of {@code --disputed-keys}, of this release or an earlier one, line by line. */
+final class SavedFile {
+  private static final ObjectMapper JSON =
+      new ObjectMapper(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
+                  .build())
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+  /** Takes the keys, one at a time. */
+  interface Listener {
+    void accept(SavedKey key) throws IOException;
+  }
+
+  private final TextFile file;
+  private final int size;
+
+  SavedFile(Path path) throws IOException {
+    file = TextFile.of(path);
+    if (!file.isUnicode()) {
+      throw new BadInput(path + " is not in UTF-8 any more. Give the file as logdiff wrote it.");
+    }
+    try (BufferedReader lines = file.open()) {
+      size = Math.toIntExact(lines.lines().filter(line -> !line.isBlank()).count());
+    }
+  }
+
+  Path path() {
+    return file.path();
+  }
+
+  int size() {
+    return size;
+  }
+
+  void forEach(Listener listener) throws IOException {
+    try (BufferedReader lines = file.open()) {
+      int number = 0;
+      long lineNumber = 0;
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        lineNumber++;
+        if (!line.isBlank()) {
+          listener.accept(parse(line, lineNumber, number++));
+        }
+      }
+    }
+  }
+
+  private SavedKey parse(String line, long lineNumber, int number) throws BadInput {
+    try {
+      SavedKey key = key(JSON.readTree(line), number);
+      // Earlier releases had no end offset, and also saved keys on which the logs agree.
+      if (key.endOffset() != Long.MAX_VALUE
+          && key.versions().stream().allMatch(each -> each.value().isEmpty())) {
+        throw new BadInput(
+            path(), lineNumber, "no replica has a value of this key, so the value was not saved.");
+      }
+      return key;
+    } catch (JsonProcessingException | IllegalArgumentException e) {
+      throw new BadInput(
+          path(),
+          lineNumber,
+          "this is not a whole line of --disputed-keys. Give the file as logdiff wrote it.");
+    }
+  }
+
+  private static SavedKey key(JsonNode line, int number) {
+    List<Version> versions = new ArrayList<>();
+    for (JsonNode replica : line.required("replicas")) {
+      versions.add(version(replica, replica, false));
+      replica.path("open").forEach(open -> versions.add(version(replica, open, true)));
+    }
+    String topic = line.required("topic").asText();
+    if (!TopicPartition.isLegalTopic(topic) || !line.path("partition").isInt()) {
+      throw new IllegalArgumentException("no partition");
+    }
+    Bytes key = bytes(line.required("key"));
+    JsonNode proposal = line.path("proposal");
+    return new SavedKey(
+        number,
+        topic,
+        line.get("partition").asInt(),
+        line.path("topicId").textValue(),
+        key,
+        readable(line.path("decodedKey"), line.get("key")),
+        line.path("endOffset").asLong(Long.MAX_VALUE),
+        versions,
+        proposal.isObject()
+            ? OptionalLong.of(proposal.required("offset").asLong(SavedKey.NONE))
+            : OptionalLong.empty(),
+        proposal.path("proven").asBoolean());
+  }
+
+  private static Version version(JsonNode replica, JsonNode record, boolean isOpen) {
+    List<RecordHeader> headers = new ArrayList<>();
+    for (JsonNode header : record.path("headers")) {
+      headers.add(new RecordHeader(bytes(header.required("key")), valueOf(header)));
+    }
+    Optional<Bytes> value = valueOf(record);
+    return new Version(
+        replica.required("replica").asText(),
+        replica.path("nodeId").asInt(SavedKey.NONE),
+        isOpen,
+        record.required("offset").asLong(SavedKey.NONE),
+        record.path("timestampMs").asLong(Message.NOW),
+        value,
+        value.isEmpty() ? "" : readable(record.path("decodedValue"), record.get("value")),
+        record.has("headers") ? Optional.of(headers) : Optional.empty());
+  }
+
+  private static Optional<Bytes> valueOf(JsonNode owner) {
+    return Optional.of(owner.required("value"))
+        .filter(value -> !value.isNull())
+        .map(SavedFile::bytes);
+  }
+
+  private static Bytes bytes(JsonNode node) {
+    return node.path("text").isTextual()
+        ? Bytes.ofUtf8(node.get("text").textValue())
+        : Bytes.copyOf(Base64.getDecoder().decode(node.required("base64").asText()));
+  }
+
+  private static String readable(JsonNode decoded, JsonNode stored) {
+    if (decoded.isTextual()) {
+      return decoded.textValue();
+    }
+    return stored.has("text") ? stored.get("text").asText() : Escaped.of(bytes(stored).toArray());
+  }
+}

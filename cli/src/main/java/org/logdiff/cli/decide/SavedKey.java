@@ -1,0 +1,116 @@
+package org.logdiff.cli.decide;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.repair.DisputedKey;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordHeader;
+
+/**
+ * A line of the file of {@code --disputed-keys}.
+ *
+ * @param number of the key in its file, from 0
+ * @param topicId null if the file does not have it
+ * @param readable the key as a person recognises it
+ * @param endOffset {@link Long#MAX_VALUE} if the file does not have it
+ * @param versions at least one for each replica
+ * @param proposedOffset of the proposed value, or {@link #NONE} for a deletion
+ */
+record SavedKey(
+    int number,
+    String topic,
+    int partition,
+    String topicId,
+    Bytes key,
+    String readable,
+    long endOffset,
+    List<Version> versions,
+    OptionalLong proposedOffset,
+    boolean isProven) {
+  static final int NONE = -1;
+
+  /**
+   * What one replica has of the key.
+   *
+   * @param nodeId {@link #NONE} if the file does not have it
+   * @param offset {@link #NONE} if the replica has no record of the key
+   * @param headers empty in the files of releases that saved no headers
+   */
+  record Version(
+      String replica,
+      int nodeId,
+      boolean isOpen,
+      long offset,
+      long timestampMs,
+      Optional<Bytes> value,
+      String readable,
+      Optional<List<RecordHeader>> headers) {
+    boolean hasSameContent(Version other) {
+      return value.equals(other.value) && (value.isEmpty() || headers.equals(other.headers));
+    }
+  }
+
+  String id() {
+    return DisputedKey.idOf(topic, partition, key);
+  }
+
+  String partitionName() {
+    return topic + "-" + partition;
+  }
+
+  /** The values that the key can be given, each once, and the newest first. */
+  List<Version> values() {
+    List<Version> values = new ArrayList<>();
+    for (Version each :
+        versions.stream().sorted(Comparator.comparingLong(Version::offset).reversed()).toList()) {
+      if (each.value().isPresent() && values.stream().noneMatch(each::hasSameContent)) {
+        values.add(each);
+      }
+    }
+    return values;
+  }
+
+  /** The decision that gives the key what a replica has. */
+  Decision decisionFor(Version version) {
+    List<Version> values = values();
+    return IntStream.range(0, values.size())
+        .filter(i -> values.get(i).hasSameContent(version))
+        .mapToObj(Decision::new)
+        .findFirst()
+        .orElse(Decision.DELETE);
+  }
+
+  /** Empty unless there are such versions, and all have the same content. */
+  Optional<Decision> agreedBy(Predicate<Version> counts) {
+    List<Decision> all =
+        versions.stream().filter(counts).map(this::decisionFor).distinct().toList();
+    return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+  }
+
+  Optional<Decision> proposal() {
+    if (proposedOffset.isEmpty()) {
+      return Optional.empty();
+    }
+    long offset = proposedOffset.getAsLong();
+    return offset == NONE
+        ? Optional.of(Decision.DELETE)
+        : agreedBy(each -> each.offset() == offset);
+  }
+
+  /**
+   * From this offset on, a committed record of the key is newer than all that the file shows. That
+   * includes a transaction that was open on all replicas when the file was written.
+   */
+  long sinceOffset() {
+    return Math.min(endOffset, versions.stream().mapToLong(Version::offset).max().orElse(NONE) + 1);
+  }
+
+  List<RecordHeader> newestHeaders() {
+    return values().stream().findFirst().flatMap(Version::headers).orElse(List.of());
+  }
+}

@@ -1,0 +1,112 @@
+package org.logdiff.cli.decide;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.logdiff.cli.output.decode.ReadableKeys;
+
+/** How a list may spell the keys of a topic. */
+enum Spelling {
+  /** As in the table. */
+  READABLE,
+  /** JSON with any order of fields and any white space, and without Connect's schema. */
+  JSON,
+  /** The only field of a structured key, as a database has it. */
+  ONLY_FIELD,
+  /** A Long or an Integer, also if its bytes happen to be text. */
+  NUMBER,
+  /** Also with the prefix of a database, or with the hyphens of a UUID. */
+  HEX,
+  BASE64;
+
+  private static final ObjectMapper MAPPER =
+      new ObjectMapper()
+          .enable(
+              DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+              DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .configure(JsonNodeFeature.WRITE_PROPERTIES_SORTED, true);
+  private static final Pattern BESIDE_DIGITS = Pattern.compile("^[0\\\\]x|-");
+
+  /** Empty if the key cannot be spelled in this way. */
+  Optional<String> of(KnownKey key) {
+    return switch (this) {
+      case READABLE -> key.readable();
+      case JSON -> key.readable().flatMap(Spelling::canonical);
+      case ONLY_FIELD -> key.readable().flatMap(Spelling::payload).flatMap(Spelling::onlyField);
+      case NUMBER -> ReadableKeys.number(key.bytes());
+      case HEX -> Optional.of(HexFormat.of().formatHex(key.bytes().toArray()));
+      case BASE64 -> Optional.of(Base64.getEncoder().encodeToString(key.bytes().toArray()));
+    };
+  }
+
+  /** A list's entry, in the form that {@link #of} gives. */
+  String ofEntry(String entry) {
+    return switch (this) {
+      case JSON -> canonical(entry).orElse(entry);
+      case HEX -> BESIDE_DIGITS.matcher(entry.toLowerCase(Locale.ROOT)).replaceAll("");
+      default -> entry;
+    };
+  }
+
+  private static Optional<JsonNode> payload(String text) {
+    if (text.isEmpty() || "{[\"".indexOf(text.charAt(0)) < 0) {
+      return Optional.empty();
+    }
+    try {
+      JsonNode tree = MAPPER.readTree(text);
+      return Optional.of(
+          tree.size() == 2 && tree.has("schema") && tree.has("payload")
+              ? tree.get("payload")
+              : tree);
+    } catch (JsonProcessingException | NumberFormatException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<String> canonical(String text) {
+    Optional<JsonNode> tree = payload(text);
+    try {
+      return tree.isEmpty() ? Optional.empty() : Optional.of(MAPPER.writeValueAsString(tree.get()));
+    } catch (JsonProcessingException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<String> onlyField(JsonNode node) {
+    if (node.isContainerNode()) {
+      return node.size() == 1 ? onlyField(node.iterator().next()) : Optional.empty();
+    }
+    return node.isTextual() || node.isIntegralNumber()
+        ? Optional.of(node.asText())
+        : Optional.empty();
+  }
+
+  boolean isOfBytes() {
+    return this == NUMBER || this == HEX || this == BASE64;
+  }
+
+  /**
+   * The kind of a key, with the names of its fields. A list of one kind says nothing about another.
+   */
+  String shapeOf(KnownKey key) {
+    if (isOfBytes()) {
+      return "";
+    }
+    String readable = key.readable().orElse("");
+    return payload(readable)
+        .map(tree -> tree.properties().stream().map(Map.Entry::getKey).sorted().toList().toString())
+        .orElseGet(
+            () ->
+                ReadableKeys.text(key.bytes()).isPresent()
+                    ? "text"
+                    : readable.contains("@") ? "windowed" : "binary");
+  }
+}

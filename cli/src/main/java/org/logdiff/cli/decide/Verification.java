@@ -1,0 +1,150 @@
+package org.logdiff.cli.decide;
+
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.logdiff.cli.output.text.Phrases;
+
+/** Checks in fresh copies that every replica serves what was decided, or a newer record. */
+final class Verification {
+  private static final int MOST_NAMED = 10;
+
+  /** What a replica serves of a key. */
+  private enum Served {
+    DECIDED,
+    NEWER,
+    OTHER,
+    STUCK
+  }
+
+  private final Decisions decisions;
+  private final Copies copies;
+  private final Consumer<String> out;
+  private final Map<String, IntStream.Builder> keysByPartition = new LinkedHashMap<>();
+  private final long[] wantedDigests;
+  private final long[] sinceOffsets;
+  private final long[] openOffsets;
+  private final Served[] served;
+  private final BitSet newer = new BitSet();
+  private final BitSet wrong = new BitSet();
+  private final Map<Integer, String> examples = new HashMap<>();
+  private long count;
+
+  Verification(Decisions decisions, Copies copies, Consumer<String> out) {
+    this.decisions = decisions;
+    this.copies = copies;
+    this.out = out;
+    served = new Served[decisions.saved().size()];
+    wantedDigests = new long[served.length];
+    sinceOffsets = new long[served.length];
+    openOffsets = new long[served.length];
+  }
+
+  /**
+   * @param expiredOffsets up to which the writer has skipped the values of each partition
+   */
+  void check(Predicate<SavedKey> isWanted, Map<String, Long> expiredOffsets) throws IOException {
+    decisions.forEach(
+        key ->
+            decisions
+                .of(key)
+                .filter(any -> isWanted.test(key))
+                .filter(
+                    each ->
+                        each.equals(Decision.DELETE)
+                            || key.sinceOffset()
+                                > expiredOffsets.getOrDefault(key.partitionName(), -1L))
+                .ifPresent(each -> expect(key, each)));
+    try (SavedIndex index = SavedIndex.byBytes(decisions.saved())) {
+      for (Map.Entry<String, IntStream.Builder> partition : keysByPartition.entrySet()) {
+        int[] keys = partition.getValue().build().toArray();
+        for (int broker : copies.brokersOf(partition.getKey())) {
+          checkReplica(partition.getKey(), broker, keys, index);
+        }
+      }
+    }
+    report();
+  }
+
+  private void expect(SavedKey key, Decision decision) {
+    keysByPartition
+        .computeIfAbsent(key.partitionName(), any -> IntStream.builder())
+        .add(key.number());
+    wantedDigests[key.number()] =
+        Copies.digest(decision.kept(key).flatMap(SavedKey.Version::value));
+    sinceOffsets[key.number()] = key.sinceOffset();
+    openOffsets[key.number()] =
+        key.versions().stream()
+            .filter(SavedKey.Version::isOpen)
+            .mapToLong(SavedKey.Version::offset)
+            .max()
+            .orElse(SavedKey.NONE);
+    count++;
+  }
+
+  private void checkReplica(String partition, int broker, int[] keys, SavedIndex index)
+      throws IOException {
+    for (int key : keys) {
+      served[key] = wantedDigests[key] == 0 ? Served.DECIDED : Served.OTHER;
+    }
+    copies.read(
+        partition,
+        broker,
+        (record, isCommitted) -> {
+          int key = index.numberOf(partition, record.key().orElseThrow());
+          if (key < 0 || served[key] == Served.STUCK) {
+            return;
+          }
+          if (!isCommitted) {
+            served[key] = record.offset() <= openOffsets[key] ? Served.STUCK : served[key];
+          } else if (Copies.digest(record.value()) == wantedDigests[key]) {
+            served[key] = Served.DECIDED;
+          } else {
+            served[key] = record.offset() >= sinceOffsets[key] ? Served.NEWER : Served.OTHER;
+          }
+        });
+    for (int key : keys) {
+      if (served[key] == Served.NEWER) {
+        newer.set(key);
+      } else if (served[key] != Served.DECIDED) {
+        wrong.set(key);
+        if (examples.size() < MOST_NAMED) {
+          examples.put(
+              key,
+              "broker "
+                  + broker
+                  + (served[key] == Served.STUCK
+                      ? " needs a rebuild, because a transaction is still open there with "
+                      : " does not serve what was decided for "));
+        }
+      }
+    }
+  }
+
+  private void report() throws IOException {
+    if (!wrong.isEmpty()) {
+      decisions.forEach(
+          key -> {
+            if (examples.containsKey(key.number())) {
+              out.accept(
+                  "  " + key.partitionName() + ": " + examples.get(key.number()) + key.readable());
+            }
+          });
+      throw new BadInput(
+          "The verification has failed for %s of %s."
+              .formatted(wrong.cardinality(), Phrases.count(count, "key", "keys")));
+    }
+    out.accept(
+        "Every replica serves what was decided for "
+            + Phrases.count(count - newer.cardinality(), "key", "keys")
+            + (newer.isEmpty()
+                ? ""
+                : ", and a newer record for " + Phrases.count(newer.cardinality(), "key", "keys"))
+            + ".");
+  }
+}

@@ -1,0 +1,143 @@
+package org.logdiff.cli.writer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+
+/** One log for each topic, in memory. {@code KeyWriterIT} has the same races on a real broker. */
+public final class ModelLeaders implements Leaders {
+  /** What has become of a record's transaction. */
+  enum Fate {
+    COMMITTED,
+    OPEN,
+    ABORTED
+  }
+
+  /** The message is null for an offset without a record. */
+  private record Entry(Message message, Fate fate) {}
+
+  /** Each runs once, before one of the writer's sends. */
+  public final Deque<Runnable> beforeSend = new ArrayDeque<>();
+
+  public final List<Message> sent = new ArrayList<>();
+  public Predicate<String> mayWrite = topic -> true;
+  public BiConsumer<String, Message> afterAppend = (topic, message) -> {};
+  final Map<String, String> settings = new HashMap<>();
+  Runnable whileWaiting = () -> {};
+  boolean losesAcknowledgements;
+  long logStartOffset;
+  String topicId = "first";
+  private final Map<String, List<Entry>> logs = new HashMap<>();
+
+  private List<Entry> log(String topic) {
+    return logs.computeIfAbsent(topic, any -> new ArrayList<>());
+  }
+
+  public void skipTo(String topic, long offset) {
+    while (log(topic).size() < offset) {
+      log(topic).add(new Entry(null, Fate.COMMITTED));
+    }
+  }
+
+  public void produce(String topic, byte[] key, String value) {
+    produce(topic, key, value, Fate.COMMITTED);
+  }
+
+  void produce(String topic, byte[] key, String value, Fate fate) {
+    log(topic)
+        .add(
+            new Entry(
+                new Message(
+                    Escaped.of(key), value == null ? null : value.getBytes(UTF_8), List.of(), 1),
+                fate));
+  }
+
+  void endTransactions(Fate fate) {
+    logs.values()
+        .forEach(
+            log ->
+                log.replaceAll(
+                    each -> each.fate() == Fate.OPEN ? new Entry(each.message(), fate) : each));
+  }
+
+  /** What a consumer's store has, by escaped keys. */
+  public Map<String, String> store(String topic) {
+    Map<String, String> store = new TreeMap<>();
+    read(
+        new TopicPartition(topic, 0),
+        IsolationLevel.READ_COMMITTED,
+        0,
+        log(topic).size(),
+        (offset, message) ->
+            store.compute(
+                message.key(),
+                (key, was) -> message.value() == null ? null : new String(message.value(), UTF_8)));
+    return store;
+  }
+
+  @Override
+  public Optional<TopicRules> describe(String topic) {
+    return Optional.of(new TopicRules(topicId, mayWrite.test(topic), settings));
+  }
+
+  @Override
+  public long logStartOffset(TopicPartition partition) {
+    return logStartOffset;
+  }
+
+  @Override
+  public long endOffset(TopicPartition partition, IsolationLevel isolation) {
+    return log(partition.topic()).stream()
+        .takeWhile(each -> isolation == IsolationLevel.READ_UNCOMMITTED || each.fate() != Fate.OPEN)
+        .count();
+  }
+
+  @Override
+  public boolean awaitStable(TopicPartition partition, long offset, Duration patience) {
+    whileWaiting.run();
+    return endOffset(partition, IsolationLevel.READ_COMMITTED) >= offset;
+  }
+
+  @Override
+  public void read(
+      TopicPartition partition, IsolationLevel isolation, long from, long to, Records into) {
+    for (long offset = from; offset < to; offset++) {
+      Entry entry = log(partition.topic()).get((int) offset);
+      if (entry.message() != null
+          && (isolation == IsolationLevel.READ_UNCOMMITTED || entry.fate() == Fate.COMMITTED)) {
+        into.accept(offset, entry.message());
+      }
+    }
+  }
+
+  @Override
+  public Sent send(TopicPartition partition, List<Message> messages) {
+    Optional.ofNullable(beforeSend.poll()).ifPresent(Runnable::run);
+    List<Entry> log = log(partition.topic());
+    List<Long> offsets = new ArrayList<>();
+    for (Message message : messages) {
+      offsets.add(losesAcknowledgements ? UNACKNOWLEDGED : log.size());
+      log.add(
+          new Entry(
+              settings.containsValue("LogAppendTime") ? message.at(2) : message, Fate.COMMITTED));
+      sent.add(message);
+      afterAppend.accept(partition.topic(), message);
+    }
+    return new Sent(offsets, Optional.of("timed out").filter(any -> losesAcknowledgements));
+  }
+
+  @Override
+  public void close() {}
+}
