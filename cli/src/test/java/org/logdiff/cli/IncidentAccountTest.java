@@ -72,7 +72,7 @@ class IncidentAccountTest {
             .with("lost-abort-marker-tv2-killed", "refunds", 1, 3);
     assertSays(
         screenThatAddsUp(cluster, 10, 30, "-k"),
-        "stuck now in 2, probably affected in 2 more and perhaps affected in 6 more, if they read followers");
+        "stuck now in 2, probably affected in 2 more and perhaps affected in 6 more (on followers");
   }
 
   @Test

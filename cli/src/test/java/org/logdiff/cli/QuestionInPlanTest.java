@@ -266,7 +266,9 @@ class QuestionInPlanTest {
   @Test
   void anUncleanElectionInOneTopicLeavesTheOthersToBeDecidedWithTopic() throws IOException {
     copy("diverged-tail");
-    assertFalse(run("compare").contains("--topic"));
+    assertFalse(run("compare", "--plan").contains("select them with --topic"));
+    assertFalse(run("compare").contains("Was there an unclean"));
+    assertTrue(run("compare", "--plan").contains("Was there an unclean"));
     for (Path broker :
         Samples.named("unclean-election").copyTo(folder.resolve("other")).brokers()) {
       Path logDir = Path.of(brokers.get(0)).resolveSibling(broker.getFileName());
@@ -281,7 +283,7 @@ class QuestionInPlanTest {
       // A checkpoint that is much newer than the tail would decide foo-0.
       Files.setLastModifiedTime(checkpoint, FileTime.fromMillis(0));
     }
-    String refused = run("compare", "--no-unclean-election");
+    String refused = run("compare", "--no-unclean-election", "--plan");
 
     assertTrue(
         refused.contains(

@@ -50,6 +50,8 @@ public record Placement(
       new Placement(List.of(), List.of(), List.of(), -1, null, null, Set.of(), Map.of());
 
   public Placement {
+    // The slim copies of logdiff 0.5.0 and earlier lack this component.
+    followerReads = Objects.requireNonNullElse(followerReads, FollowerReads.UNKNOWN);
     forecast =
         Objects.requireNonNullElse(forecast, Optional.empty()); // slim copies do not store it
   }

@@ -7,6 +7,7 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
@@ -15,6 +16,9 @@ import org.logdiff.analysis.plan.Provision;
 public final class PlanOutline {
   /** What a step's number and its full stop leave of 80 columns. */
   private static final int LINE_CHARACTERS = 74;
+
+  /** The first mention of a broker, such as the new leader, also names its directory. */
+  private static final int DIRECTORY_CHARACTERS = 10;
 
   private static final int MOST_STEPS_IN_FULL = 4;
 
@@ -100,7 +104,8 @@ public final class PlanOutline {
     }
 
     String whole = PlanWords.title(step);
-    if (whole.length() <= LINE_CHARACTERS) {
+    if (whole.length() + (step.phase() == Phase.MOVE_LEADERSHIP ? DIRECTORY_CHARACTERS : 0)
+        <= LINE_CHARACTERS) {
       return whole;
     }
     return is(step, subject.action().type())

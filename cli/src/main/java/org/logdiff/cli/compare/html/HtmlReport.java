@@ -14,6 +14,7 @@ import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.CoverageLines;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.compare.summary.Tallies;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.html.HtmlWriter;
@@ -91,7 +92,7 @@ public final class HtmlReport {
     patterns(html);
     ComparisonSummary comparison = new ComparisonSummary(result);
     KeyLine keyLine = new KeyLine(new Printable(true), keys);
-    Summary summary = comparison.screenAboveProof(keyLine);
+    Summary summary = comparison.screen(keyLine, Detail.VERBOSE);
     banner(html, report, summary);
     html.begin("main");
     List<PartitionSummary> unwell = comparison.gravestFirst();

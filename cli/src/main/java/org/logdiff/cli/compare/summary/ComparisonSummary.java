@@ -20,6 +20,7 @@ import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.FollowerLines;
@@ -107,51 +108,41 @@ public final class ComparisonSummary {
   }
 
   /**
-   * The first screen.
+   * The first screen, with what the files show of the past.
    *
    * @param keys for names that were read from keys; null for a screen that stands without {@link
    *     #rows}, and has no such names
    */
   public Summary screen(KeyLine keys) {
-    return screen(keys, false);
+    return keys == null
+        ? screen(
+            causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()),
+            Optional.empty(),
+            true)
+        : screen(keys, Detail.PLAN);
   }
 
-  /** The same at the top of a report that goes on with every partition. */
-  public Summary screenAboveProof(KeyLine keys) {
-    return screen(keys, true);
-  }
-
-  private Summary screen(KeyLine keys, boolean isAboveProof) {
-    if (keys == null) {
-      return screen(
-          causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()),
-          Optional.empty(),
-          true);
-    }
-    // Each cause takes the room of one impact.
-    int most = namesPartitions ? Math.max(1, MOST_IMPACTS - causes.paragraphCount()) : 1;
+  /** The same below the {@link #rows}. A summary leaves the past to {@code --plan}. */
+  public Summary screen(KeyLine keys, Detail detail) {
+    boolean isConsequenceTold = failingCoordinator().isEmpty();
     return screen(
         causes.hasTable()
-            ? causes.paragraphs(namesPartitions, failingCoordinator().isEmpty())
-            : causes.paragraphsBelowRows(namesPartitions, failingCoordinator().isEmpty()),
-        impacts(keys, most, isAboveProof),
-        true);
+            ? causes.paragraphs(namesPartitions, isConsequenceTold)
+            : causes.paragraphsBelowRows(namesPartitions, isConsequenceTold),
+        impacts(keys, mostImpacts(detail), detail == Detail.VERBOSE),
+        detail != Detail.SUMMARY);
   }
 
-  /** The same for a terminal. Beside an account, it leaves the past and the future to --plan. */
-  public Summary screenAlone(KeyLine keys) {
-    if (causes.account().isEmpty()) {
-      return screen(keys);
+  /** Each cause takes the room of one impact. A table leaves room only if one has come true. */
+  private int mostImpacts(Detail detail) {
+    if (detail == Detail.SUMMARY && causes.hasTable()) {
+      return unwell.stream()
+              .flatMap(each -> ImpactRuns.examples(each.background().impacts()).stream())
+              .anyMatch(impact -> impact.leadership() == Impact.Leadership.HAS_LED)
+          ? 1
+          : 0;
     }
-    boolean hasRoom =
-        !causes.hasTable()
-            || unwell.stream()
-                .flatMap(each -> ImpactRuns.examples(each.background().impacts()).stream())
-                .anyMatch(Impact::isLeader);
-    return screen(
-        causes.paragraphs(namesPartitions, true),
-        hasRoom ? impacts(keys, 1, false) : Optional.empty(),
-        false);
+    return namesPartitions ? Math.max(1, MOST_IMPACTS - causes.paragraphCount()) : 1;
   }
 
   private Summary screen(List<Paragraph> ofCauses, Optional<Paragraph> impacts, boolean hasPast) {
@@ -164,7 +155,8 @@ public final class ComparisonSummary {
             brokerLogs(),
             premises(),
             causes.account().filter(any -> hasPast).flatMap(IncidentAccount::times),
-            MoreEvidence.about(hasPast ? causes.losses() : List.of()),
+            MoreEvidence.about(
+                hasPast || causes.account().isEmpty() ? causes.losses() : List.of(), hasPast),
             known(),
             lagging())
         .flatMap(Optional::stream)

@@ -18,8 +18,8 @@ final class MoreEvidence {
   private MoreEvidence() {}
 
   /** Sentences; empty if no further file is known to help. */
-  static Optional<String> about(List<PlacedFinding> losses) {
-    return Stream.of(coordinatorLog(losses), history(losses))
+  static Optional<String> about(List<PlacedFinding> losses, boolean hasPast) {
+    return Stream.of(coordinatorLog(losses), history(losses).filter(any -> hasPast))
         .flatMap(Optional::stream)
         .reduce((one, other) -> one + " " + other);
   }

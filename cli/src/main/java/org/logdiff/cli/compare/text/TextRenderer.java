@@ -73,10 +73,7 @@ public final class TextRenderer {
     SummaryText screen = new SummaryText(page, detail, new AskedKeyLines(keyLine));
     ComparisonSummary summary = new ComparisonSummary(result);
 
-    Summary words =
-        detail == Detail.VERBOSE
-            ? summary.screenAboveProof(keyLine)
-            : detail == Detail.SUMMARY ? summary.screenAlone(keyLine) : summary.screen(keyLine);
+    Summary words = summary.screen(keyLine, detail);
     LossRows rows = summary.rows(keyLine);
     screen.verdict(words);
     if (detail != Detail.QUIET) {

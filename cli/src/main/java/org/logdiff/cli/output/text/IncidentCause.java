@@ -69,7 +69,7 @@ record IncidentCause(List<PartitionDifference> partitions) {
             : partitions.size() == 1
                 ? "For other keys, either"
                 : "In " + Phrases.partitions(names) + ", either")
-        + " the keys were deleted and a replica missed that, or a replica lost their values "
+        + " a replica missed a deletion, or the other replicas lost values "
         + rivals(findings)
         + ".";
   }

@@ -154,7 +154,7 @@ record PartitionDifference(
     }
     return findings.stream()
             .allMatch(each -> each.isReadAsFollower() == FollowerReads.Answer.UNKNOWN)
-        ? ", if they read followers (client.rack)"
+        ? " (on followers, with client.rack)"
         : "";
   }
 

@@ -311,9 +311,9 @@ class TextRendererTest {
             .contains("Key: \"\\x00\\xffa\\x22\" (4 bytes)"));
     assertTrue(key(Bytes.ofUtf8("")).contains("Key: \"\" (0 bytes)"));
     String longKey = key(Bytes.ofUtf8("x".repeat(1000)));
-    assertTrue(longKey.contains("... (1000 bytes)"), longKey);
+    assertTrue(longKey.contains("x...x") && longKey.contains("(1000 bytes, sha256:"), longKey);
     String shown = longKey.substring(longKey.indexOf("Key: "), longKey.indexOf("Producer id"));
-    assertEquals(256, shown.chars().filter(c -> c == 'x').count(), longKey);
+    assertEquals(256, shown.chars().filter(c -> c == 'x' || c == '"').count(), longKey);
   }
 
   private static String key(Bytes key) throws IOException {
