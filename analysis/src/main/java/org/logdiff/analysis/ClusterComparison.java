@@ -45,6 +45,7 @@ import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.replica.walk.WorkThreads;
+import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.witness.GroupLogs;
@@ -107,7 +108,16 @@ public final class ClusterComparison {
    * @param replicas how many were not compared with any other
    * @param notes of those that are missing by accident, or whose files contradict each other
    */
-  public record Uncompared(TopicPartition partition, int replicas, List<NotExamined> notes) {}
+  public record Uncompared(
+      TopicPartition partition,
+      int replicas,
+      List<NotExamined> notes,
+      List<Integer> missingNodeIds) {
+    /** Without knowing which brokers are missing. */
+    public Uncompared(TopicPartition partition, int replicas, List<NotExamined> notes) {
+      this(partition, replicas, notes, List.of());
+    }
+  }
 
   /** Finds the partitions. Bad input is in the failures, never an exception. */
   public ClusterComparison(ComparisonRequest request) {
@@ -248,7 +258,7 @@ public final class ClusterComparison {
     Uncompared missing = uncompared(partition, List.of(source.logDir().nodeId()));
     List<NotExamined> notes = new ArrayList<>(missing.notes());
     witnesses.stopped().violationsIn(partition).forEach(each -> notes.add(each.note()));
-    return new Uncompared(partition, missing.replicas(), notes);
+    return new Uncompared(partition, missing.replicas(), notes, missing.missingNodeIds());
   }
 
   private Uncompared uncompared(TopicPartition partition, List<Optional<Integer>> held) {
@@ -265,7 +275,8 @@ public final class ClusterComparison {
                     new NotExamined(
                         null, Shown.partition(partition) + ": " + note.what(), note.why(), true))
             .stream()
-            .toList());
+            .toList(),
+        missing.listed().stream().map(Coverage.MissingReplica::nodeId).toList());
   }
 
   private Placement placement(TopicPartition partition) {

@@ -160,7 +160,9 @@ public final class Comparison {
             .toList(),
         report.failures(),
         report.notExamined(),
-        report.otherReplicasNotCompared());
+        report.otherReplicasNotCompared(),
+        List.of(),
+        report.otherMissingNodeIds());
   }
 
   /** As above, with something to follow for each partition. */
@@ -228,7 +230,13 @@ public final class Comparison {
         reports,
         failures,
         notes,
-        uncompared.stream().mapToLong(ClusterComparison.Uncompared::replicas).sum());
+        uncompared.stream().mapToLong(ClusterComparison.Uncompared::replicas).sum(),
+        List.of(),
+        uncompared.stream()
+            .flatMap(each -> each.missingNodeIds().stream())
+            .distinct()
+            .sorted()
+            .toList());
   }
 
   private static long sizeBytes(EvidenceView view, Path replica) {

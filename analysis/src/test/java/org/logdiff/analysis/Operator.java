@@ -261,7 +261,7 @@ final class Operator {
     require(
         target,
         Precondition.REPLICAS_AS_LISTED,
-        () -> Set.copyOf(target.leaders().assigned()).equals(Set.copyOf(cluster.replicas())));
+        () -> Set.copyOf(listed(target)).equals(Set.copyOf(cluster.replicas())));
     require(target, Precondition.ALL_REPLICAS_IN_ISR, this::bringAllBack);
     switch (type) {
       case KEEP_STOPPED -> keptStopped.add(node(target));
@@ -351,8 +351,13 @@ final class Operator {
     }
   }
 
+  /** An empty list is filled from the topic's description. */
+  private List<Integer> listed(Target target) {
+    return target.leaders().assigned().isEmpty() ? cluster.replicas() : target.leaders().assigned();
+  }
+
   private void assignAsListed(Target target) {
-    List<Integer> listed = target.leaders().assigned();
+    List<Integer> listed = listed(target);
     for (int node : cluster.replicas()) {
       listed.stream()
           .filter(other -> !listed.contains(node) && !cluster.replicas().contains(other))

@@ -39,6 +39,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 final class RealLivesCampaign {
   private static final int LIVES_PER_STEP = 5000;
   private static final int SEEDS_SHOWN = 6;
+  private static final int LIVES_PER_SUBSET_CHECK_IN_TESTS = 8;
 
   private final LongFunction<RealLife> lives;
 
@@ -78,7 +79,7 @@ final class RealLivesCampaign {
             ? EnumSet.allOf(Knowledge.class)
             : EnumSet.copyOf(options.stream().map(RealLivesCampaign::knowledge).toList());
     Map<Knowledge, Tally> tallies =
-        judge(lives, Long.parseLong(arguments[0]), Integer.parseInt(arguments[1]), knowledges);
+        judge(lives, Long.parseLong(arguments[0]), Integer.parseInt(arguments[1]), knowledges, 1);
     tallies.forEach(
         (knowledge, tally) -> {
           System.out.println("\n" + knowledge + ": " + tally);
@@ -116,6 +117,15 @@ final class RealLivesCampaign {
 
   static Map<Knowledge, Tally> judge(
       LongFunction<RealLife> lives, long firstSeed, int count, Set<Knowledge> knowledges) {
+    return judge(lives, firstSeed, count, knowledges, LIVES_PER_SUBSET_CHECK_IN_TESTS);
+  }
+
+  private static Map<Knowledge, Tally> judge(
+      LongFunction<RealLife> lives,
+      long firstSeed,
+      int count,
+      Set<Knowledge> knowledges,
+      int livesPerSubsetCheck) {
     Map<Knowledge, Tally> tallies = new EnumMap<>(Knowledge.class);
     knowledges.forEach(knowledge -> tallies.put(knowledge, new Tally()));
     for (int done = 1; done <= count; done++) {
@@ -123,6 +133,9 @@ final class RealLivesCampaign {
       try {
         RealLife life = lives.apply(seed);
         tallies.forEach((knowledge, tally) -> tally.add(seed, life, knowledge));
+        if (done % livesPerSubsetCheck == 0) {
+          tallies.forEach((knowledge, tally) -> tally.addSubsets(seed, life, knowledge));
+        }
       } catch (RuntimeException e) {
         tallies.values().forEach(tally -> tally.addThrown(seed, e));
       }
@@ -168,6 +181,7 @@ final class RealLivesCampaign {
                 history -> {
                   Tally tally = new Tally();
                   tally.add(seed, whole.with(history), knowledge);
+                  tally.addSubsets(seed, whole.with(history), knowledge);
                   return isOfKind.test(kind, tally);
                 });
         System.out.println("         seed " + seed + ": " + shortest.text());

@@ -3,6 +3,7 @@ package org.logdiff.analysis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -21,6 +22,7 @@ final class Tally {
   private long outages;
   private int lives;
   private int broken;
+  private int subsets;
 
   void add(long seed, RealLife life, Knowledge knowledge) {
     HarmCheck truth = new HarmCheck(life.aftermath());
@@ -47,6 +49,15 @@ final class Tally {
     report.partitions().stream()
         .flatMap(partition -> DeadEnd.of(truth, partition).stream())
         .forEach(kind -> add(deadEnds, kind, seed));
+  }
+
+  /** Judges the plan for every subset of the log dirs, if the knowledge consists of those alone. */
+  void addSubsets(long seed, RealLife life, Knowledge knowledge) {
+    if (knowledge == Knowledge.METADATA || knowledge == Knowledge.NO_METADATA) {
+      List<Set<String>> flaws = SubsetCheck.flaws(life, knowledge);
+      subsets += flaws.size();
+      flaws.stream().flatMap(Set::stream).distinct().forEach(kind -> add(failures, kind, seed));
+    }
   }
 
   /** By the model or by logdiff: a campaign of hours goes on after it. */
@@ -78,7 +89,7 @@ final class Tally {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "%d lives, %d failed; %d broken, of these %d dead ends (%.1f %%); %d claims, %d outages and %d differing keys, %d inexact",
+        "%d lives, %d failed; %d broken, of these %d dead ends (%.1f %%); %d claims, %d outages and %d differing keys, %d inexact; %d subsets",
         lives,
         failedSeeds().size(),
         broken,
@@ -87,6 +98,7 @@ final class Tally {
         claims,
         outages,
         keys,
-        inexact.values().stream().mapToInt(List::size).sum());
+        inexact.values().stream().mapToInt(List::size).sum(),
+        subsets);
   }
 }

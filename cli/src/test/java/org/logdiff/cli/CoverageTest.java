@@ -87,9 +87,10 @@ class CoverageTest {
             "--json",
             folder.resolve("r.json"));
     assertEquals(0, run.status());
-    assertEquals(
-        "foo-0: consistent; 2 of 3 replicas compared, missing broker 2 (out of the ISR).",
-        run.out().strip().lines().findFirst().orElseThrow().replaceFirst("(?<=\\.) .*", ""));
+    assertRun(
+        0,
+        "foo-0: consistent on the compared replicas. Broker 2 was not compared, and has been out of the ISR.",
+        run);
     assertTrue(
         Files.readString(folder.resolve("m.prom"))
             .matches("(?s).*\nlogdiff_replicas_not_compared\\{[^}]*} 1\n.*"));
@@ -111,11 +112,15 @@ class CoverageTest {
     Path three = copy("kafka3", "zk", "__.*|.*snapshot");
     assertRun(
         0,
-        "compared. Compared without: producer snapshots (broker 3), __cluster_metadata. There may be more replicas",
+        "compared. Compared without: producer snapshots (broker 3), __cluster_metadata.",
         run(one, three));
+    assertRun(0, "consistent. There may be more replicas.", run(one, three));
     assertRun(3, "their number is unknown", run(one, three, "--require-all-replicas"));
     Path description = Files.writeString(folder.resolve("topics.txt"), DESCRIPTION);
-    assertRun(0, "missing broker 2 (out of the ISR)", run(one, three, "--config", description));
+    assertRun(
+        0,
+        "Broker 2 was not compared, and has been out of the ISR",
+        run(one, three, "--config", description));
     Files.delete(one.resolve(".kafka_cleanshutdown"));
     assertRun(
         3,

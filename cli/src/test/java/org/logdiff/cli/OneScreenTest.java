@@ -111,7 +111,7 @@ class OneScreenTest {
             "foo-0",
             "--require-all-replicas",
             option));
-    assertTrue(test.out().contains("2 of 3 replicas compared"), test::out);
+    assertTrue(test.out().contains("was not compared"), test::out);
     assertTrue(test.out().contains("a fault may hide there"), test::out);
     assertTrue(test.out().contains("all are required"), test::out);
   }

@@ -116,6 +116,11 @@ public final class Assessment {
     return facts.placement();
   }
 
+  public UnseenReplicas unseen() {
+    return new UnseenReplicas(
+        topic(), facts.replicas().size(), placement(), facts.comparison().coverage());
+  }
+
   /** Those that were examined. */
   public List<AssessedReplica> replicas() {
     return replicas;

@@ -25,7 +25,7 @@ final class KeySteps {
 
   /**
    * A plan that saves keys at all saves those of every partition, so that the file has the whole
-   * incident.
+   * incident. Keys that an unseen replica may decide are left out, so that nobody writes them.
    */
   static List<Action> savingAll(List<Action> actions) {
     Set<String> saved =
@@ -33,6 +33,7 @@ final class KeySteps {
             .filter(action -> action.type() == ClusterAction.SAVE_DISPUTED_VALUES)
             .map(action -> action.targets().get(0).partition())
             .collect(Collectors.toSet());
+    Set<String> waiting = UnseenReplicaSteps.waitingIn(actions);
     Stream<Action> further =
         actions.stream()
             .filter(action -> !saved.isEmpty() && action.type() == ClusterAction.SAVE_COPIES)
@@ -40,6 +41,7 @@ final class KeySteps {
             .filter(
                 target ->
                     !saved.contains(target.partition())
+                        && !waiting.contains(target.partition())
                         && !target.assessment().disputes().keys().isEmpty()
                         && KeyRepair.differsOnlyInKeys(target.assessment()))
             .map(

@@ -2,7 +2,6 @@ package org.logdiff.analysis.plan;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
@@ -116,23 +115,22 @@ public record Leaders(Assessment assessment) {
         isRebuilt
             ? candidates().stream().noneMatch(each -> placement.isLeader(each.broker()))
             : lacking.stream().anyMatch(each -> placement.isLeader(each.broker()));
+    // Kafka hands the leadership back to the preferred leader, also in the middle of a rebuild.
+    boolean mayCopyUnseen =
+        isRebuilt
+            && assessment.unseen().includePreferredLeader()
+            && placement.isr().contains(assigned().get(0));
     return leadsWrongly
+        || mayCopyUnseen
         || able.stream().anyMatch(replica -> placement.isPreferredLeader(replica.broker()));
   }
 
   /**
-   * Node ids as the cluster has them; if nothing tells, those of the replicas that were compared.
-   * Empty if they are unknown too.
+   * Node ids as the cluster has them; empty if that is unknown. A reassignment to just the compared
+   * brokers would delete every other replica.
    */
   public List<Integer> assigned() {
-    if (assessment.placement().isKnown()) {
-      return assessment.placement().replicas();
-    }
-    List<Integer> compared =
-        assessment.replicas().stream().map(replica -> replica.broker().nodeId()).toList();
-    return !assessment.isCompared() || compared.stream().anyMatch(Objects::isNull)
-        ? List.of()
-        : compared.stream().distinct().sorted().toList();
+    return assessment.placement().replicas();
   }
 
   /** The assigned node ids during the repair: the first is to lead, the wrong ones come last. */

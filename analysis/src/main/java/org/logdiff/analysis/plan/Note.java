@@ -6,6 +6,7 @@ import org.logdiff.analysis.report.Effect;
 /** Something to look at or to find out. It changes nothing, and has no command of Kafka's. */
 public enum Note implements ActionType {
   MAKE_FILES_READABLE(Phase.QUESTION),
+  GIVE_OTHER_REPLICAS(Phase.ASK_FOR_REPLICAS),
   RUN_START(Phase.DECIDE),
   FIND_METADATA(Phase.DECIDE),
   FIND_WRONG_FILE(Phase.DECIDE),

@@ -9,6 +9,8 @@ public enum Phase {
   MOVE_LEADERSHIP,
   DECIDE,
   PRESERVE,
+  /** The request for replicas that were not given. Later steps repair only other partitions. */
+  ASK_FOR_REPLICAS,
   EXPORT,
   REPAIR_FILES,
   CATCH_UP,
@@ -26,6 +28,11 @@ public enum Phase {
   REMARKS,
   /** The question on which the rest of the repair depends. */
   QUESTION;
+
+  /** Whether the repair of its partitions is left to the plan of another run. */
+  public boolean needsAnotherRun() {
+    return this == ASK_FOR_REPLICAS || this == QUESTION;
+  }
 
   /** Whether its actions make one step. */
   boolean isOneStep() {

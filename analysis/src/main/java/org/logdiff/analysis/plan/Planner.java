@@ -37,7 +37,9 @@ public final class Planner {
   /** Assesses a partition, and decides what it needs. */
   public static PartitionResult resultOf(PartitionFacts facts) {
     Assessment assessment = Assessment.of(facts);
-    List<Action> actions = List.copyOf(new PartitionPlanner(assessment).actions());
+    List<Action> actions =
+        List.copyOf(
+            UnseenReplicaSteps.addedTo(new PartitionPlanner(assessment).actions(), assessment));
     return new PartitionResult(assessment, actions, of(actions, List.of(assessment)));
   }
 

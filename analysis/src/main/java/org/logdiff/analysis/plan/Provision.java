@@ -70,6 +70,16 @@ public enum Provision {
   MOVE_AFTER_REPAIR(MOVE_LEADERSHIP),
   BROKER_STILL_STOPPED(ClusterAction.REBUILD_ON_DISK),
   LIST_REPLICAS_BY_HAND(MOVE_LEADERSHIP, REBUILD_BY_REASSIGNMENT),
+  /** Compaction resumes on a replica that was not compared too, so the last comparison needs it. */
+  ADD_UNSEEN_REPLICAS(COMPARE),
+  /**
+   * The assignment is unknown, but so many replicas were compared that no step of its own asks for
+   * more.
+   */
+  LOOK_FOR_MORE_REPLICAS(SAVE_COPIES),
+  /** A broker that was not compared starts too, and can be elected. */
+  START_MAY_ELECT_UNSEEN(MOVE_LEADERSHIP),
+  PREFERRED_LEADER_IS_UNSEEN(RESTORE_PREFERRED_LEADERS),
   CORRECT_REPLICA_ORDER(RESTORE_PREFERRED_LEADERS),
   RESTS_ON_STATEMENT(
       REBUILD_BY_REASSIGNMENT,
@@ -231,6 +241,27 @@ public enum Provision {
                   each.isCompared()
                       && each.placement().isOffline()
                       && !StartOrder.dependsOnOrder(each));
+      case LOOK_FOR_MORE_REPLICAS ->
+          partition(
+              each ->
+                  each.isCompared()
+                      && !each.isMetadataLog()
+                      && each.correct().isEmpty()
+                      && !each.placement().isKnown()
+                      && !each.unseen().areLikely());
+      case ADD_UNSEEN_REPLICAS ->
+          partition(
+              each ->
+                  each.unseen().exist() && !each.unseen().areUnavailable() && !each.isFetched());
+      case START_MAY_ELECT_UNSEEN ->
+          ELECTED_BY_START
+              .rule(action)
+              .and(
+                  target ->
+                      target.assessment().unseen().includePreferredLeader()
+                          || target.assessment().unseen().brokers().stream()
+                              .anyMatch(target.leaders().electable()::contains));
+      case PREFERRED_LEADER_IS_UNSEEN -> partition(each -> each.unseen().includePreferredLeader());
       case LIST_REPLICAS_BY_HAND -> target -> target.leaders().assigned().isEmpty();
       case CORRECT_REPLICA_ORDER -> partition(each -> !each.placement().isKnown());
       case PAUSE_AT_ONCE ->

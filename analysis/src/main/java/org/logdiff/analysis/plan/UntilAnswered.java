@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * Row j of docs/reference/plan.md: while a question waits for its answer, a plan has only what is
- * safe under every answer. The plan that the answer gives has the rest. Row x: the same holds while
- * a replica cannot be read.
+ * safe under every answer. The plan that the answer gives has the rest. Rows x and aa: the same
+ * holds while a replica cannot be read, or was not given.
  */
 final class UntilAnswered {
   /** The partitions whose repair waits. */
@@ -23,7 +23,7 @@ final class UntilAnswered {
   private final Set<String> topics;
 
   private UntilAnswered(List<Action> actions) {
-    targets(actions, action -> action.phase() == Phase.QUESTION)
+    targets(actions, action -> action.phase().needsAnotherRun())
         .forEach(target -> partitions.add(target.partition()));
     brokers =
         targets(

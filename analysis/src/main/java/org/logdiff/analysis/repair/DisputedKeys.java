@@ -14,6 +14,7 @@ import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.plan.Note;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.replica.key.KeyHash;
@@ -40,6 +41,7 @@ public final class DisputedKeys {
       Set.of(
           ClusterAction.SAVE_DISPUTED_VALUES,
           ClusterAction.DECIDE,
+          Note.GIVE_OTHER_REPLICAS,
           ClusterAction.CHOOSE_VALUES,
           ClusterAction.CHOOSE_REPLICA);
 

@@ -12,6 +12,7 @@ import java.util.Set;
  *     directory has
  * @param otherReplicasNotCompared beyond those that the partitions count themselves
  * @param ofStarts always empty in the reports that logdiff returns
+ * @param otherMissingNodeIds the brokers that are missing for those other replicas
  */
 public record ComparisonReport(
     Verdict verdict,
@@ -19,13 +20,26 @@ public record ComparisonReport(
     List<String> failures,
     List<NotExamined> notExamined,
     long otherReplicasNotCompared,
-    List<PartitionReport> ofStarts) {
+    List<PartitionReport> ofStarts,
+    List<Integer> otherMissingNodeIds) {
 
   public ComparisonReport {
     ofStarts = List.copyOf(ofStarts);
+    otherMissingNodeIds = List.copyOf(otherMissingNodeIds);
     partitions = List.copyOf(partitions);
     failures = List.copyOf(failures);
     notExamined = List.copyOf(notExamined);
+  }
+
+  /** With no brokers missing but those that the partitions name. */
+  public ComparisonReport(
+      Verdict verdict,
+      List<PartitionReport> partitions,
+      List<String> failures,
+      List<NotExamined> notExamined,
+      long otherReplicasNotCompared,
+      List<PartitionReport> ofStarts) {
+    this(verdict, partitions, failures, notExamined, otherReplicasNotCompared, ofStarts, List.of());
   }
 
   /** With no start simulated. */
@@ -74,7 +88,8 @@ public record ComparisonReport(
         failures,
         notes,
         otherReplicasNotCompared,
-        ofStarts);
+        ofStarts,
+        otherMissingNodeIds);
   }
 
   /** The same without findings that are known and dealt with, and the verdict that remains. */
@@ -87,7 +102,8 @@ public record ComparisonReport(
         failures,
         notExamined,
         otherReplicasNotCompared,
-        ofStarts.stream().map(each -> each.without(knownFingerprints)).toList());
+        ofStarts.stream().map(each -> each.without(knownFingerprints)).toList(),
+        otherMissingNodeIds);
   }
 
   /** What partitions, failures, and what was given and not used come to. */

@@ -11,13 +11,15 @@ import java.util.function.UnaryOperator;
  * @param missing which they are; empty if that cannot be told
  * @param isTiered whether the topic is known to use tiered storage, so that log starts are local
  * @param unknown the evidence of which it is not known whether the brokers have it
+ * @param isRestUnavailable whether the operator has said that no more can be supplied
  */
 public record Coverage(
     Integer replicasAssigned,
     int replicasNotCompared,
     List<MissingReplica> missing,
     boolean isTiered,
-    List<UnknownEvidence> unknown) {
+    List<UnknownEvidence> unknown,
+    boolean isRestUnavailable) {
 
   /** Nothing was found out. */
   public static final Coverage NONE = new Coverage(null, 0, List.of(), false, List.of());
@@ -25,6 +27,16 @@ public record Coverage(
   public Coverage {
     missing = List.copyOf(missing);
     unknown = List.copyOf(unknown);
+  }
+
+  /** Without a statement of the operator. */
+  public Coverage(
+      Integer replicasAssigned,
+      int replicasNotCompared,
+      List<MissingReplica> missing,
+      boolean isTiered,
+      List<UnknownEvidence> unknown) {
+    this(replicasAssigned, replicasNotCompared, missing, isTiered, unknown, false);
   }
 
   /**
@@ -66,6 +78,7 @@ public record Coverage(
                         each.words,
                         each.mayHideFault,
                         each.replicas.stream().map(names).toList()))
-            .toList());
+            .toList(),
+        isRestUnavailable);
   }
 }

@@ -13,6 +13,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
+import org.logdiff.cli.compare.summary.NotCompared;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.monitoring.JUnitReport;
 import org.logdiff.cli.output.monitoring.JUnitReport.Case;
@@ -40,8 +41,8 @@ final class ComparisonJUnit {
             JUnitReport.ALL_EXAMINED,
             undone.isEmpty() ? "" : "error",
             Stream.concat(undone.stream(), remarks).toList()));
-    summary
-        .replicasCompared()
+    NotCompared.in(report)
+        .sentence(report.verdict())
         .ifPresent(
             words ->
                 cases.add(

@@ -89,7 +89,9 @@ public final class Excerpt {
             kept,
             report.failures(),
             notes,
-            report.otherReplicasNotCompared()));
+            report.otherReplicasNotCompared(),
+            List.of(),
+            report.otherMissingNodeIds()));
   }
 
   /** An excerpt must not look healthier than the whole, so the note can leave the verdict open. */

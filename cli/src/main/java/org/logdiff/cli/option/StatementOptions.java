@@ -38,7 +38,7 @@ public final class StatementOptions {
   @Option(
       names = CANNOT_ANSWER,
       description =
-          "State that you cannot answer the question with which the plan ends. The plan then goes on with steps that can lose data.")
+          "State that you cannot answer the question with which the plan ends, or cannot get a replica that it asks for. The plan then goes on with steps that can lose data.")
   private boolean cannotAnswer;
 
   /**

@@ -318,7 +318,8 @@ public record StateSummary(
         report.failures(),
         notes,
         report.otherReplicasNotCompared(),
-        report.ofStarts());
+        report.ofStarts(),
+        report.otherMissingNodeIds());
   }
 
   /**

@@ -66,7 +66,8 @@ public final class StoredOutcomes {
         report.failures(),
         report.notExamined(),
         report.otherReplicasNotCompared(),
-        report.ofStarts());
+        report.ofStarts(),
+        report.otherMissingNodeIds());
   }
 
   private static PartitionReport addedTo(PartitionReport report, ClusterState state) {

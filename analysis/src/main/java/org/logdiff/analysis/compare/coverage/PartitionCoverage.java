@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.LogDir;
@@ -37,6 +38,7 @@ public final class PartitionCoverage {
       ClusterWord cluster,
       List<Replica> replicas,
       GivenBrokers given,
+      OperatorStatement statement,
       List<NotExamined> notes) {
     Placement placement = cluster.placement(partition);
     MissingReplicas missing =
@@ -63,7 +65,8 @@ public final class PartitionCoverage {
         cluster.configuration().isTiered().orElse(false)
             || replicas.stream()
                 .anyMatch(replica -> replica.inventory().has(EvidenceKind.REMOTE_SEGMENTS)),
-        unknown);
+        unknown,
+        statement.cannotAnswer());
   }
 
   /** A replica with what is known of its broker and its topic, beside its own files. */

@@ -220,7 +220,9 @@ public final class PartitionJob {
             topicId,
             replicas,
             ofBrokerLogs::add);
-    Coverage coverage = PartitionCoverage.of(partition, cluster, replicas, work.given(), notes);
+    Coverage coverage =
+        PartitionCoverage.of(
+            partition, cluster, replicas, work.given(), request.statement(), notes);
     Scratch scratch = request.losses().scratch().get();
     ExhibitReader exhibits =
         new ExhibitReader(view, work.logDirs(), request.exhibitBytes(), failures);

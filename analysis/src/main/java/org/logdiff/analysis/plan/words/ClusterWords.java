@@ -75,6 +75,9 @@ record ClusterWords(Subject subject) {
                           + ". A slim copy is not a backup.",
                       BrokerFiles.copy(subject.directories()))
                   .on(Nodes.REPLICAS)
+                  .sayIf(
+                      subject.has(Provision.LOOK_FOR_MORE_REPLICAS),
+                      "There may be more replicas than were compared. If kafka-topics.sh --describe shows one, compare again with it before you go on, because it may be correct.")
                   .build();
       case SAVE_DISPUTED_VALUES -> new KeyRepairWords(subject).save();
       case DECIDE_KEYS -> new KeyRepairWords(subject).decide();
@@ -137,7 +140,13 @@ record ClusterWords(Subject subject) {
   }
 
   private Advice compareAgain() {
-    AdviceBuilder advice = new AdviceBuilder("Compare again");
+    UnseenWords unseen = new UnseenWords(subject);
+    boolean addsUnseen = subject.has(Provision.ADD_UNSEEN_REPLICAS);
+    Command compare =
+        addsUnseen ? compare().and(UnseenWords.OTHER_DIRS, "--require-all-replicas") : compare();
+    AdviceBuilder advice =
+        new AdviceBuilder(
+            "Compare again" + (addsUnseen ? " with " + unseen.brokers() + " too" : ""));
     List<String> accepted =
         subject.targets(Provision.ACCEPT_REPLACED_MARKERS).stream()
             .flatMap(target -> target.replacedMarkers().stream())
@@ -151,8 +160,9 @@ record ClusterWords(Subject subject) {
         .say(
             subject.has(FETCH_FROM_CLUSTER)
                 ? "Wait until all replicas are in the ISR."
-                : "Take new copies when all replicas are in the ISR, and give their paths if those differ.",
-            accepted.isEmpty() ? compare() : compare().and("--known replaced-markers.txt"))
+                : "Take new copies when all replicas are in the ISR, and give their paths if those differ."
+                    + (addsUnseen ? " " + unseen.placeholder() : ""),
+            accepted.isEmpty() ? compare : compare.and("--known replaced-markers.txt"))
         .sayIf(
             subject.has(Provision.FINISH_BY_NEXT_PLAN),
             "While compaction is paused, this comparison can still report the lost marker after you have written a new one. In that case, add --plan and follow that plan, which checks the new marker and resumes compaction.")

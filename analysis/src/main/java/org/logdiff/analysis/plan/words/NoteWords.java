@@ -91,18 +91,8 @@ record NoteWords(Subject subject) {
           note(
               "Wait for the transactions that may still be running in " + partitions + " to end",
               "The producer ends a running transaction, or the coordinator aborts it after transaction.timeout.ms. If one is still open then, run logdiff txns again: on new copies that include __transaction_state, or with --bootstrap-server and --open.");
-      case FIND_OTHER_REPLICAS ->
-          new AdviceBuilder(
-                  "If "
-                      + partitions
-                      + subject.one(" has", " have")
-                      + " more replicas than these, compare again with all of them")
-              .say(
-                  "Every given replica lacks the marker. Another replica may have ended the transaction, and the repair is then a rebuild from that replica. This lists the replicas.",
-                  KafkaTools.WITH_VARIABLES.describe(subject.topicNames()))
-              .say(
-                  "Give that output to the comparison with --config. If there is no other replica, go on here.")
-              .build();
+      case GIVE_OTHER_REPLICAS -> new UnseenWords(subject).give();
+      case FIND_OTHER_REPLICAS -> new UnseenWords(subject).find();
       case APPEND_RECORD ->
           note(
               "Have the application write a record to " + partitions,

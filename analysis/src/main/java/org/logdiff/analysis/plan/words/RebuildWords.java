@@ -85,9 +85,13 @@ record RebuildWords(Subject subject) {
       title =
           "Start "
               + Subject.together(started)
-              + (subject.has(FOLLOWS_LIKELIEST_CAUSE)
-                  ? (started.size() == 1 ? ", so that it leads " : ", so that one of them leads ")
-                  : ", so that a correct replica leads ")
+              + (subject.has(Provision.START_MAY_ELECT_UNSEEN)
+                  ? ", and make sure that " + Words.or(Subject.names(next)) + " leads "
+                  : subject.has(FOLLOWS_LIKELIEST_CAUSE)
+                      ? (started.size() == 1
+                          ? ", so that it leads "
+                          : ", so that one of them leads ")
+                      : ", so that a correct replica leads ")
               + subject.partitionsByName();
     }
     AdviceBuilder advice =
@@ -121,6 +125,11 @@ record RebuildWords(Subject subject) {
                 "Leave "
                     + subject.partitions(Provision.MOVE_AFTER_REPAIR)
                     + " out of this step and of the rebuilds, because the move needs a broker that must stay stopped for now. Compare again when that broker runs.")
+            .sayIf(
+                subject.has(Provision.START_MAY_ELECT_UNSEEN),
+                "Nothing is known about the replicas on "
+                    + new UnseenWords(subject).brokers()
+                    + ". If such a replica is elected, compare again with its log dir before you rebuild.")
             .sayIf(
                 !elected.isEmpty(),
                 "The start elects the leader of "
@@ -227,7 +236,12 @@ record RebuildWords(Subject subject) {
                     ? ""
                     : " The first reassignment has printed that of "
                         + unknown
-                        + "; correct the list by it."),
+                        + "; fill the empty list with it.")
+                + (subject.has(Provision.PREFERRED_LEADER_IS_UNSEEN)
+                    ? " The preferred leader of "
+                        + subject.partitions(Provision.PREFERRED_LEADER_IS_UNSEEN)
+                        + " was not compared, and may be wrong too. Leave such a partition out unless the new comparison has included that broker."
+                    : ""),
             reassign(file, target -> target.leaders().assigned(), TOOLS.electPreferred(file)))
         .build();
   }
@@ -494,7 +508,7 @@ record RebuildWords(Subject subject) {
         ? ""
         : " The evidence does not tell the replicas of "
             + unknown
-            + ": fill the empty list, with "
+            + ", and a broker that a list leaves out loses its replica. Give the output of kafka-topics.sh --describe with --config for the whole commands, or fill the empty list from that output, with "
             + order
             + ".";
   }

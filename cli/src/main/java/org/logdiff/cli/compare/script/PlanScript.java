@@ -29,6 +29,7 @@ import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.RebuildBatches;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.plan.words.Advice;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.cli.output.decode.RecordDecoder;
@@ -231,6 +232,20 @@ public final class PlanScript {
           add(
               PlanWords.of(action).title() + bytes(action),
               runnable.orElseGet(() -> byHand(action, script)));
+        }
+      }
+      endWithRequestForReplicas();
+    }
+
+    /** The other partitions are repaired meanwhile, but the script must not end as if all were. */
+    private void endWithRequestForReplicas() {
+      for (Action action : plan.actions()) {
+        if (action.phase() == Phase.ASK_FOR_REPLICAS) {
+          Advice advice = PlanWords.of(action);
+          if (all.get(all.size() - 1).title().equals(advice.title())) {
+            all.remove(all.size() - 1);
+          }
+          add(advice.title(), new Call("ask_question", script.lines(advice)));
         }
       }
     }

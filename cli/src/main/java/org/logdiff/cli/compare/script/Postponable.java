@@ -18,7 +18,7 @@ import org.logdiff.analysis.plan.Target;
 record Postponable(Plan plan) {
   /** The partitions that the plan does not finish, because it ends with a question. */
   Set<Assessment> waitingForAnswer() {
-    boolean asks = plan.actions().stream().anyMatch(action -> action.phase() == Phase.QUESTION);
+    boolean asks = plan.actions().stream().anyMatch(action -> action.phase().needsAnotherRun());
     Set<Assessment> waiting = partitions(action -> asks && action.type() instanceof ClusterAction);
     waiting.removeAll(partitions(action -> action.phase() == Phase.FINISH));
     return waiting;

@@ -91,11 +91,6 @@ public final class ComparisonSummary {
     return summaries.stream().filter(PartitionSummary::isHealthy).toList();
   }
 
-  /** As in {@code 2 of 3 replicas compared}; empty if no replica is known to be missing. */
-  public Optional<String> replicasCompared() {
-    return CoverageLines.replicas(partitions, report.otherReplicasNotCompared());
-  }
-
   /**
    * The rows that stand between the verdict and the paragraphs of {@link #screen}; none for many
    * partitions.
@@ -175,7 +170,7 @@ public final class ComparisonSummary {
         gaps);
   }
 
-  /** The verdict has counted the missing replicas. Beside an error, that says enough. */
+  /** The verdict has named the missing replicas. Beside an error, that says enough. */
   private List<NotExamined> gaps(PartitionReport partition) {
     List<NotExamined> gaps = new ArrayList<>();
     for (NotExamined gap : partition.notExamined()) {
@@ -208,7 +203,7 @@ public final class ComparisonSummary {
     if (verdict == Verdict.INCONSISTENT) {
       word = word.toUpperCase(Locale.ROOT);
     }
-    String missing = replicasCompared().map("; "::concat).orElse("");
+    String missing = NotCompared.in(report).after(verdict);
     if (verdict == Verdict.INCONSISTENT
         && partitions.stream().noneMatch(each -> each.verdict() == verdict)) {
       word += " by the findings of earlier runs";

@@ -5,9 +5,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Consequence;
@@ -46,66 +44,6 @@ public final class CoverageLines {
     return verdict(partition.verdict(), List.of(partition));
   }
 
-  /**
-   * As in {@code 2 of 3 replicas compared, missing node 2 (out of the ISR)}; empty if none is known
-   * to be missing.
-   */
-  public static Optional<String> replicas(List<PartitionReport> partitions, long otherNotCompared) {
-    List<Coverage> placed =
-        partitions.stream()
-            .map(partition -> partition.background().coverage())
-            .filter(coverage -> coverage.replicasAssigned() != null)
-            .toList();
-    long notCompared =
-        otherNotCompared + placed.stream().mapToLong(Coverage::replicasNotCompared).sum();
-    if (notCompared == 0) {
-      return Optional.empty();
-    }
-    if (placed.isEmpty()) {
-      return Optional.of(Phrases.count(notCompared, "replica", "replicas") + " not compared");
-    }
-    long assigned = otherNotCompared + placed.stream().mapToLong(Coverage::replicasAssigned).sum();
-    boolean isEachAlike =
-        otherNotCompared == 0
-            && placed.stream()
-                    .map(
-                        coverage ->
-                            List.of(coverage.replicasAssigned(), coverage.replicasNotCompared()))
-                    .distinct()
-                    .count()
-                == 1;
-    int per = isEachAlike ? placed.size() : 1;
-    List<String> nodes =
-        placed.stream()
-            .flatMap(coverage -> coverage.missing().stream())
-            .collect(
-                Collectors.groupingBy(
-                    Coverage.MissingReplica::nodeId, TreeMap::new, Collectors.toList()))
-            .values()
-            .stream()
-            .map(CoverageLines::node)
-            .toList();
-    return Optional.of(
-        (assigned - notCompared) / per
-            + " of "
-            + assigned / per
-            + " replicas compared"
-            + (nodes.isEmpty() ? "" : ", missing " + Words.some(nodes, FindingGroup.FEW)));
-  }
-
-  private static String node(List<Coverage.MissingReplica> replicas) {
-    long out = replicas.stream().filter(replica -> !replica.isInIsr()).count();
-    return "broker "
-        + replicas.get(0).nodeId()
-        + (out == 0
-            ? replicas.stream().anyMatch(Coverage.MissingReplica::hasLeftIsr)
-                ? " (was out of the ISR)"
-                : " (in the ISR)"
-            : out == replicas.size()
-                ? " (out of the ISR)"
-                : " (out of the ISR of " + Phrases.count(out, "partition", "partitions") + ")");
-  }
-
   /** What a consistent verdict had to do without, in sentences; nothing for the other verdicts. */
   public static List<String> caveats(Verdict verdict, List<PartitionReport> partitions) {
     List<String> lines = new ArrayList<>();
@@ -137,7 +75,9 @@ public final class CoverageLines {
                                   + ")"))
               .collect(Collectors.joining(", ", "Compared without: ", ".")));
     }
+    // Where further replicas are likely, the first line has said so.
     if (!partitions.isEmpty()
+        && !NotCompared.areMoreLikely(partitions)
         && partitions.stream()
             .map(partition -> partition.background().coverage())
             .allMatch(

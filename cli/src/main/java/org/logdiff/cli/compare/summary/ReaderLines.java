@@ -31,7 +31,7 @@ public final class ReaderLines {
           case HELD_UP -> "Stuck, if read_committed";
           case MAY_MISS_TOMBSTONE -> "May keep the deleted key";
           case NOT_YET -> "Has not reached these offsets";
-          case SPARED -> "Not affected";
+          case SPARED -> "Not affected by " + reader.replica();
         }
         + (reader.isShareGroup() ? ": share group " : ": group ")
         + reader.group();

@@ -15,6 +15,7 @@ import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.compare.summary.CoverageLines;
+import org.logdiff.cli.compare.summary.NotCompared;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.compare.summary.ReaderLines;
 import org.logdiff.cli.console.Paint.Style;
@@ -47,7 +48,11 @@ final class PartitionText {
   void renderInFull(PartitionSummary summary) throws IOException {
     PartitionReport partition = summary.report();
     page.blank();
-    heading(summary, CoverageLines.replicas(List.of(partition), 0).map("; "::concat).orElse(""));
+    heading(summary, "");
+    for (String sentence :
+        NotCompared.in(partition).sentence(partition.verdict()).stream().toList()) {
+      page.paragraph(2, sentence);
+    }
     for (String caveat : CoverageLines.caveats(partition.verdict(), List.of(partition))) {
       page.paragraph(2, caveat);
     }

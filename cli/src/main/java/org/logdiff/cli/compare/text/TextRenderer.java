@@ -17,6 +17,7 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.CoverageLines;
 import org.logdiff.cli.compare.summary.LossRows;
+import org.logdiff.cli.compare.summary.NotCompared;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.compare.summary.Tallies;
 import org.logdiff.cli.console.Detail;
@@ -154,14 +155,13 @@ public final class TextRenderer {
     }
   }
 
-  private static void verdict(ComparisonReport report, ComparisonSummary summary, Page page)
-      throws IOException {
+  private static void verdict(ComparisonReport report, Page page) throws IOException {
     page.heading(
         0,
         Phrases.style(report.verdict()),
         "Verdict: "
             + CoverageLines.verdict(report.verdict(), report.partitions())
-            + summary.replicasCompared().map(words -> "; " + words).orElse("")
+            + NotCompared.in(report).after(report.verdict())
             + ". "
             + Tallies.of(report.partitions()));
   }
@@ -184,7 +184,7 @@ public final class TextRenderer {
       }
       page.blank();
     }
-    verdict(report, summary, page);
+    verdict(report, page);
     if (partitions.size() > 1) {
       named(Verdict.INCONSISTENT, summary, page);
       named(Verdict.UNDETERMINED, summary, page);

@@ -219,7 +219,13 @@ final class MissedRecords implements Cause {
     }
     if (isLeaderKnown(gravest)) {
       return Optional.of(
-          "Not happening now, but " + symptom.future() + " if " + broker + " becomes the leader.");
+          (hasUnseenLeader(findings)
+                  ? "The present effect is unknown, but "
+                  : "Not happening now, but ")
+              + symptom.future()
+              + " if "
+              + broker
+              + " becomes the leader.");
     }
     String when =
         gravest.assessment() == null
@@ -607,6 +613,11 @@ final class MissedRecords implements Cause {
         .max(Comparator.naturalOrder());
   }
 
+  /** Whether consumers read a replica that was not compared, which may have the same fault. */
+  static boolean hasUnseenLeader(List<PlacedFinding> findings) {
+    return assessmentsOf(findings).stream().anyMatch(each -> each.unseen().includeLeader());
+  }
+
   static boolean isLeaderKnown(PlacedFinding placed) {
     return placed.replica().filter(own -> own.broker().nodeId() != null).isPresent()
         && placed.assessment().placement().isKnown();
@@ -725,7 +736,11 @@ final class MissedRecords implements Cause {
               + effects);
     }
     return Optional.of(
-        (partitions.size() == 1 ? "If " : "Not happening now in " + names + ", but if ")
+        (partitions.size() == 1
+                ? "If "
+                : hasUnseenLeader(others)
+                    ? "In " + names + ", if "
+                    : "Not happening now in " + names + ", but if ")
             + broker
             + " becomes the leader, "
             + effects);

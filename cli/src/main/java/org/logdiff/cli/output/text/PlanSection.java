@@ -73,8 +73,10 @@ public final class PlanSection {
       }
       if (isFull) {
         inFull(step, INDENT + lead.length());
+      } else if (step.phase() == Phase.ASK_FOR_REPLICAS) {
+        answer(PlanWords.of(step.actions().get(0)).instructions(), INDENT + lead.length());
       } else if (step.actions().get(0).type() == ClusterAction.DECIDE) {
-        answer(step.actions().get(0), INDENT + lead.length());
+        answer(QuestionWords.inShort(step.actions().get(0)), INDENT + lead.length());
       }
     }
 
@@ -85,8 +87,8 @@ public final class PlanSection {
   }
 
   /** The question is of no use without the command that takes its answer. */
-  private void answer(Action question, int indent) throws IOException {
-    for (Advice.Instruction instruction : QuestionWords.inShort(question)) {
+  private void answer(List<Advice.Instruction> question, int indent) throws IOException {
+    for (Advice.Instruction instruction : question) {
       page.paragraph(indent, instruction.text());
       for (Command command : instruction.commands()) {
         page.command(indent + INDENT, command);
