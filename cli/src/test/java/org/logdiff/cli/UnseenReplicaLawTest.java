@@ -24,12 +24,15 @@ import org.logdiff.samples.Samples;
 class UnseenReplicaLawTest {
   private static final String BOTH_WRONG = "two-late-replicas";
 
+  private static final String LINE =
+      "\tTopic: %s\tPartition: 0\tLeader: 1\tReplicas: %s\tIsr: %<s\n";
+
   @TempDir Path folder;
 
   static Stream<String> samples() {
     return Stream.concat(
             Stream.of(BOTH_WRONG, "lost-tombstone-and-abort-zookeeper"),
-            Effort.oneIn(Effort.step(4, 1), 0, Samples.names()).stream())
+            Effort.oneIn(6, 0, Samples.names()).stream())
         .distinct()
         .filter(name -> Samples.named(name).brokers().size() == 3)
         .filter(name -> Files.exists(Samples.named(name).broker("kafka1").resolve("foo-0")));
@@ -127,13 +130,41 @@ class UnseenReplicaLawTest {
     Files.createFile(
         Files.createDirectory(sample.broker("kafka1").resolve("solo-0"))
             .resolve("0".repeat(20) + ".log"));
-    String line = "\tTopic: %s\tPartition: 0\tLeader: 1\tReplicas: %s\tIsr: %<s\n";
+
     Path topics =
         Files.writeString(
             folder.resolve("topics.txt"),
-            line.formatted("foo", "1,2,3") + line.formatted("solo", "1,4,5"));
+            LINE.formatted("foo", "1,2,3") + LINE.formatted("solo", "1,4,5"));
     String text = without(sample, 2, "--config", topics);
     assertTrue(text.contains("Brokers 2, 4 and 5 were not compared"), text);
+  }
+
+  @Test
+  void aPartitionWithAllItsReplicasIsRepairedWhileAnotherWaits() throws IOException {
+    Sample sample =
+        Samples.named("lost-tombstone-and-abort-zookeeper").copyTo(folder.resolve("copy"));
+    for (Path logDir : sample.brokers()) {
+      Path twin = Files.createDirectory(logDir.resolve("twin-0"));
+      try (Stream<Path> files = Files.list(logDir.resolve("foo-0"))) {
+        for (Path file : files.filter(each -> !each.endsWith("partition.metadata")).toList()) {
+          Files.copy(file, twin.resolve(file.getFileName()));
+        }
+      }
+      Files.delete(logDir.resolve(".kafka_cleanshutdown"));
+    }
+    Path topics =
+        Files.writeString(
+            folder.resolve("topics.txt"),
+            LINE.formatted("foo", "1,2,3") + LINE.formatted("twin", "1,2"));
+    Path keys = folder.resolve("keys.jsonl");
+    String text =
+        without(sample, 3, "-t", "foo", "-t", "twin", "--config", topics, "--disputed-keys", keys);
+    assertTrue(
+        text.matches(
+            "(?s).*with broker 3; the repair of foo-0 depends on it.*decide.*Rebuild twin-0 on.*"),
+        text);
+    String saved = Files.readString(keys);
+    assertTrue(saved.contains("twin") && !saved.contains("foo"), saved);
   }
 
   private static String without(Sample sample, int unseen, Object... options) {

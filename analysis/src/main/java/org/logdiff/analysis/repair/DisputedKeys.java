@@ -78,7 +78,11 @@ public final class DisputedKeys {
 
   /** The partitions whose keys a plan saves, or leaves to somebody's decision. */
   public static Set<String> partitionsOf(Plan plan) {
+    // A file whose keys the plan writes must have none that an unseen replica may decide.
+    boolean isWritten =
+        plan.actions().stream().anyMatch(action -> action.type() == ClusterAction.WRITE_KEYS);
     return plan.actions().stream()
+        .filter(action -> !isWritten || action.type() != Note.GIVE_OTHER_REPLICAS)
         .filter(action -> STEPS_THAT_NEED_KEYS.contains(action.type()))
         .flatMap(action -> action.targets().stream())
         .map(Target::partition)
