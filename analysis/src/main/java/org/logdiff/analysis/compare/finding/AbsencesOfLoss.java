@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.DeleteRetention;
@@ -102,11 +103,18 @@ public final class AbsencesOfLoss {
                 : "";
     List<ClusterWord.Absence> inOrder =
         absences.stream().sorted(Comparator.comparingLong(ClusterWord.Absence::fromMs)).toList();
+    List<ClusterWord.Absence> copies =
+        absences.isEmpty() ? List.of() : possibleCopies(finding, r).toList();
     for (ClusterWord.Absence absence : inOrder) {
+      boolean mayBeRebuild = !absence.isMadeAnew() && copies.contains(absence);
       timeline.add(
           new TimelineEntry(
               Confidence.OBSERVED,
-              absence.text() + doubt,
+              absence.text()
+                  + (mayBeRebuild
+                      ? "; a rebuild in that time may have copied the loss from the leader"
+                      : "")
+                  + doubt,
               null,
               absence.fromMs(),
               absence.untilMs(),
@@ -137,7 +145,7 @@ public final class AbsencesOfLoss {
                 r >= 0
                     && (absences.isEmpty()
                         || absences.stream().skip(1).anyMatch(ClusterWord.Absence::isMadeAnew)
-                        || possibleCopies(finding, r).findAny().isPresent()));
+                        || !copies.isEmpty()));
     if (!finding.timeline().isEmpty()) {
       detail = detail.with(detail.loss().writtenAt(finding.timeline().get(0)));
     }
@@ -213,22 +221,34 @@ public final class AbsencesOfLoss {
    */
   private Stream<ClusterWord.Absence> possibleCopies(Finding finding, int r) {
     List<OffsetRange> offsets = finding.candidateOffsets();
-    int node = context.replicas().get(r).nodeId().orElse(-1);
-    long electedMs = electedMs(offsets, r);
+    List<PartitionEvent> underLackingLeader = underLeadersThatMayLack(finding, r);
     return lateEnough(finding, r, offsets)
+        .filter(own -> underLackingLeader.stream().anyMatch(event -> isDuring(event, own)))
         .filter(
             own ->
                 mayHaveFetched(r, own, offsets)
-                    || logged(r, own).filter(lines -> lines.returned() == null).isPresent())
-        .filter(
-            own ->
-                context.cluster().leadership().past().stream()
-                    .anyMatch(
-                        event ->
-                            isDuring(event, own)
-                                && event.leader() != node
-                                && wasAwayOrCopied(event.leader(), electedMs, event.timestampMs())
-                                && mayHaveLacked(event, finding, r)));
+                    || logged(r, own).filter(lines -> lines.returned() == null).isPresent());
+  }
+
+  /** Such a leader had an outage itself, or was out of the ISR under an earlier such leader. */
+  private List<PartitionEvent> underLeadersThatMayLack(Finding finding, int r) {
+    int node = context.replicas().get(r).nodeId().orElse(-1);
+    long electedMs = electedMs(finding.candidateOffsets(), r);
+    Map<Integer, Long> mayLackSinceMs = new HashMap<>();
+    List<PartitionEvent> events = new ArrayList<>();
+    for (PartitionEvent event : context.cluster().leadership().past()) {
+      if (event.leader() != node
+          && mayLackSinceMs.computeIfAbsent(
+                  event.leader(), leader -> firstReturnMs(leader, electedMs))
+              <= event.timestampMs()
+          && mayHaveLacked(event, finding, r)) {
+        events.add(event);
+        event.replicas().stream()
+            .filter(event::isOutOfSync)
+            .forEach(follower -> mayLackSinceMs.put(follower, event.timestampMs()));
+      }
+    }
+    return events;
   }
 
   private static boolean isDuring(PartitionEvent event, ClusterWord.Absence absence) {
@@ -238,25 +258,30 @@ public final class AbsencesOfLoss {
   }
 
   /**
-   * A leader that does not have the loss now cannot have had it, unless it was repaired since, or
-   * records that the replica has not fetched yet have hidden the loss there.
+   * A leader that does not have the loss now cannot have had it, unless it was rebuilt in a later
+   * absence of any length, or records that the replica has not fetched yet have hidden the loss
+   * there. A lost marker can also vanish by itself: the producer's next marker ends the
+   * transaction, and the cleaner removes its data.
    */
   private boolean mayHaveLacked(PartitionEvent led, Finding finding, int r) {
     return context.isBehind(r)
+        || KindTable.of(finding).lack().isMarker()
         || context.replicas().stream()
             .filter(each -> each.nodeId().equals(Optional.of(led.leader())))
             .allMatch(leader -> related.has(leader.name(), FindingOffsets.of(finding)))
         || context.cluster().absences(led.leader()).stream()
-            .anyMatch(later -> later.isMadeAnew() && later.fromMs() >= led.timestampMs());
+            .anyMatch(later -> later.fromMs() >= led.timestampMs());
   }
 
-  private boolean wasAwayOrCopied(int node, long afterMs, long untilMs) {
+  /** From a long outage, or as a new replica; MAX_VALUE if there is none after a time. */
+  private long firstReturnMs(int node, long afterMs) {
     DeleteRetention retention = context.cluster().deleteRetention();
     return context.cluster().absences(node).stream()
-        .filter(
-            absence ->
-                absence.isOver() && absence.untilMs() > afterMs && absence.untilMs() <= untilMs)
-        .anyMatch(absence -> absence.isMadeAnew() || retention.isProbablyLong(absence));
+        .filter(absence -> absence.isOver() && absence.untilMs() > afterMs)
+        .filter(absence -> absence.isMadeAnew() || retention.isProbablyLong(absence))
+        .mapToLong(ClusterWord.Absence::untilMs)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Whether timestamps date it before its partition or its leader epoch began, as in a mirror. */
