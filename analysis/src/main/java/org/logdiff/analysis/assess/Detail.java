@@ -115,6 +115,19 @@ public record Detail(
     OTHER_OUTAGES_ARE_SHORT,
     /** The history of the ISR rules out every known cause of the difference. */
     NO_CAUSE_FITS,
+
+    /**
+     * The gaps are too few for the tombstones of all such keys, so some of them were not deleted.
+     */
+    TOO_FEW_OFFSETS,
+
+    /** By that count, the key is one of a set of which most were not deleted. */
+    PROBABLY_NOT_DELETED,
+
+    /**
+     * The replica lacks the marker under every cause. A cause on another replica would come on top.
+     */
+    MISSING_UNDER_EVERY_CAUSE,
     /** The first outage of the timeline may have begun before the time that is given. */
     OUTAGE_MAY_BEGIN_EARLIER,
     /** The last outage of the timeline may have ended after the time that is given. */

@@ -37,6 +37,13 @@ public final class ReplicaStates {
     return !othersBlamedBy(finding).isEmpty() || finding.detail().has(Detail.Fact.NO_CAUSE_FITS);
   }
 
+  /** Whether the finding's own replica lacks nothing under one of the possible causes. */
+  public static boolean isOnlyProbable(Finding finding) {
+    return finding.detail().has(Detail.Fact.NO_CAUSE_FITS)
+        || (hasAlternative(finding)
+            && !finding.detail().has(Detail.Fact.MISSING_UNDER_EVERY_CAUSE));
+  }
+
   private static List<String> othersBlamedBy(Finding finding) {
     return finding.readings().stream()
         .map(Reading::replica)
@@ -133,7 +140,9 @@ public final class ReplicaStates {
     ReplicaState state =
         switch (meaning) {
           case MISSED, GONE_BEFORE_CATCH_UP, LOST_RECORDS, BROKEN_FILES ->
-              isInDoubt ? ReplicaState.PROBABLY_WRONG : ReplicaState.WRONG;
+              isInDoubt && isOnlyProbable(finding)
+                  ? ReplicaState.PROBABLY_WRONG
+                  : ReplicaState.WRONG;
           case AT_RISK -> ReplicaState.AT_RISK;
           case CONTRADICTION -> ReplicaState.ONLY_COPY;
           case UNSAFE_TO_START -> ReplicaState.UNSAFE_TO_START;

@@ -72,6 +72,11 @@ public final class LostEnds {
                     .orElse(true)));
   }
 
+  /** Whether the replica lacks a marker whatever the outcome was, and whatever the keys show. */
+  public static boolean isProven(MarkerLoss loss) {
+    return PartitionTransactions.isCertain(loss) && loss.row() != MarkerCase.K_INDEX;
+  }
+
   /** The replicas with a loss that {@link #counts}. */
   static Set<Integer> lackingAny(PartitionTransactions transactions, OutcomeDecisions decisions) {
     return transactions.losses().stream()

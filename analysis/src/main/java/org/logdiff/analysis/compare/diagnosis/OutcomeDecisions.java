@@ -26,7 +26,6 @@ import org.logdiff.analysis.compare.evidence.UnseenRecords;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
-import org.logdiff.analysis.transaction.MarkerCase;
 import org.logdiff.analysis.transaction.MarkerLoss;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerEvent;
@@ -64,14 +63,28 @@ public final class OutcomeDecisions {
   private static final int MOST_SETS = 1000;
 
   /**
+   * Whether a replica lacks a transaction's value and keeps an older value of the same key, which a
+   * COMMIT would have superseded. The weakest comes first.
+   */
+  public enum OlderRecord {
+    NONE,
+    /** The replica may also have missed both the value and a later tombstone. */
+    SUGGESTS_ABORT,
+    PROVES_ABORT;
+
+    OlderRecord orStronger(OlderRecord other) {
+      return compareTo(other) >= 0 ? this : other;
+    }
+  }
+
+  /**
    * What was decided of one part.
    *
    * @param isCommit the outcome taken
    * @param isByKeys whether the keys speak for it
    * @param isByCoordinator whether the keys do not, and the coordinator's log does; if neither
    *     does, it is only the replica's own marker's
-   * @param isProvenByOlderRecord ABORT, because a replica without the data still has an older
-   *     record of one of its keys where a COMMIT would have superseded it
+   * @param olderRecord {@link OlderRecord#NONE} if the outcome taken is a COMMIT
    * @param faultsIfCommitted faults among keys that a COMMIT would need
    * @param faultsIfAborted likewise for an ABORT
    */
@@ -80,11 +93,12 @@ public final class OutcomeDecisions {
       boolean isCommit,
       boolean isByKeys,
       boolean isByCoordinator,
-      boolean isProvenByOlderRecord,
+      OlderRecord olderRecord,
       long faultsIfCommitted,
       long faultsIfAborted) {
     private Decision leftToOwnCommit() {
-      return new Decision(part, true, false, false, false, faultsIfCommitted, faultsIfAborted);
+      return new Decision(
+          part, true, false, false, OlderRecord.NONE, faultsIfCommitted, faultsIfAborted);
     }
 
     /**
@@ -109,7 +123,11 @@ public final class OutcomeDecisions {
      * Whether the other outcome stays possible: keys speak for one by the number of faults only.
      */
     public boolean isInDoubt() {
-      return !isByCoordinator && !isProvenByOlderRecord;
+      return !isByCoordinator && !isProvenByOlderRecord();
+    }
+
+    public boolean isProvenByOlderRecord() {
+      return olderRecord == OlderRecord.PROVES_ABORT;
     }
   }
 
@@ -195,7 +213,13 @@ public final class OutcomeDecisions {
     return uncontested.contains(part)
         ? Optional.of(
             new Decision(
-                part, true, false, part.decision().isPresent() && keyFaults > 0, false, 0, 0))
+                part,
+                true,
+                false,
+                part.decision().isPresent() && keyFaults > 0,
+                OlderRecord.NONE,
+                0,
+                0))
         : Optional.ofNullable(decisions.get(part));
   }
 
@@ -241,9 +265,7 @@ public final class OutcomeDecisions {
   }
 
   private boolean isTold(TransactionPart part) {
-    return transactions.lossesOf(part).stream()
-        .anyMatch(
-            loss -> PartitionTransactions.isCertain(loss) && loss.row() != MarkerCase.K_INDEX);
+    return transactions.lossesOf(part).stream().anyMatch(LostEnds::isProven);
   }
 
   private boolean isCertainlyLost(TransactionPart part) {
@@ -537,7 +559,7 @@ public final class OutcomeDecisions {
     long aborted = ofOtherKeys + lostMarkers(part, false);
     long judgedIfCommitted = 0;
     long judgedIfAborted = 0;
-    boolean hasOlder = false;
+    OlderRecord older = OlderRecord.NONE;
     for (KeyEvaluation key : asked) {
       List<KeyJudgement> underCommit = key.judge(ifCommitted);
       List<KeyJudgement> underAbort = key.judge(ifAborted);
@@ -545,7 +567,7 @@ public final class OutcomeDecisions {
       judgedIfAborted += (long) key.weight * weights.weight(underAbort);
       committed += weights.faults(key, ifCommitted, underCommit);
       aborted += weights.faults(key, ifAborted, underAbort);
-      hasOlder |= showsOlder(key, part, underCommit, underAbort);
+      older = older.orStronger(olderRecord(key, part, underCommit, underAbort));
     }
 
     // If what has not gone wrong yet speaks for the other outcome, the keys contradict themselves.
@@ -578,7 +600,13 @@ public final class OutcomeDecisions {
             : isByCoordinator ? part.decision().get().isCommit() : isLikelierCommit;
     take(
         new Decision(
-            part, isCommit, isByKeys, isByCoordinator, hasOlder && !isCommit, committed, aborted));
+            part,
+            isCommit,
+            isByKeys,
+            isByCoordinator,
+            isCommit ? OlderRecord.NONE : older,
+            committed,
+            aborted));
     keyFaults = ofOtherKeys + weights.faults(asked, reading);
   }
 
@@ -605,25 +633,29 @@ public final class OutcomeDecisions {
    * A COMMIT would have superseded the older record of a key of this part that a replica without
    * the part's data still has; so there was none, unless the replica never had that data.
    */
-  private boolean showsOlder(
+  private OlderRecord olderRecord(
       KeyEvaluation key,
       TransactionPart part,
       List<KeyJudgement> underCommit,
       List<KeyJudgement> underAbort) {
     if (!key.unprovenParts().contains(part) || !underAbort.isEmpty()) {
-      return false;
+      return OlderRecord.NONE;
     }
+    OlderRecord older = OlderRecord.NONE;
     for (KeyJudgement judgement : underCommit) {
       KeyRecord record = key.history.at(judgement.offset());
       boolean isOfPart = record != null && part.equals(key.partOf(record));
       if (judgement.row() == KeyCase.G
           && isOfPart
-          && (part.holders() & 1 << judgement.replica()) == 0
-          && !mayBeLateCopy(judgement.replica(), part, record)) {
-        return true;
+          && (part.holders() & 1 << judgement.replica()) == 0) {
+        older =
+            older.orStronger(
+                mayBeLateCopy(judgement.replica(), part, record)
+                    ? OlderRecord.SUGGESTS_ABORT
+                    : OlderRecord.PROVES_ABORT);
       }
     }
-    return false;
+    return older;
   }
 
   /**

@@ -200,6 +200,7 @@ public final class MarkerFindings {
         .timeline(new Timeline(context).ofMarker(loss, place.offset()))
         .detail(
             Detail.of(LossDetail.among(place.possible()))
+                .with(Fact.MISSING_UNDER_EVERY_CAUSE, LostEnds.isProven(loss))
                 .with(Fact.REPLACED_BY_COMMIT, isReplacedOnAll(part, ProducerEvent.Kind.COMMIT))
                 .with(Fact.REPLACED_BY_ABORT, isReplacedOnAll(part, ProducerEvent.Kind.ABORT)))
         .build();

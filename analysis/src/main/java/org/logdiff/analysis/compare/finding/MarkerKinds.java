@@ -122,6 +122,17 @@ final class MarkerKinds {
                           + " its keys, which a COMMIT would have superseded: it was aborted",
                       "5.1 f, section 6"))));
     }
+    if (decision.get().olderRecord() == OutcomeDecisions.OlderRecord.SUGGESTS_ABORT) {
+      return Optional.of(
+          new Kind(
+              lost(false),
+              Confidence.INFERRED,
+              List.of(
+                  new Step(
+                      Confidence.INFERRED,
+                      "another replica lacks a value of the transaction and keeps an older value of the same key, which speaks for an ABORT",
+                      "5.1 f, section 6"))));
+    }
     if (decisions.hasLostTombstone(replica)) {
       return Optional.empty();
     }
@@ -175,7 +186,7 @@ final class MarkerKinds {
   List<Reading> readings(Kind kind, MarkerLoss loss) {
     Reading abort =
         new Reading(FindingKind.LOST_ABORT_MARKER, List.of("the transaction was aborted"));
-    Optional<String> alsoLost = tombstonesAlsoLost(loss.part(), true);
+    Optional<String> alsoLost = recordsAlsoLost(loss.part(), true);
     Reading commit =
         new Reading(
             FindingKind.LOST_COMMIT_MARKER,
@@ -213,7 +224,7 @@ final class MarkerKinds {
     }
     List<Step> steps = new ArrayList<>();
     for (boolean isCommit : new boolean[] {true, false}) {
-      Optional<String> also = tombstonesAlsoLost(part, isCommit);
+      Optional<String> also = recordsAlsoLost(part, isCommit);
       steps.add(
           new Step(
               Confidence.INFERRED,
@@ -249,15 +260,15 @@ final class MarkerKinds {
         : "to learn which it was, add " + String.join(" and ", missing);
   }
 
-  private static String mustBeMissingToo(List<String> tombstones, long count) {
-    long hidden = count - Math.min(tombstones.size(), KEYS_LISTED);
-    return tombstones.stream().limit(KEYS_LISTED).collect(Collectors.joining(" and "))
+  private static String mustBeMissingToo(List<String> records, long count) {
+    long hidden = count - Math.min(records.size(), KEYS_LISTED);
+    return records.stream().limit(KEYS_LISTED).collect(Collectors.joining(" and "))
         + (hidden > 0 ? " and " + hidden + " more" : "")
         + " must be missing too";
   }
 
-  /** Tombstones of keys of a transaction that must be missing too if it ended so. */
-  private Optional<String> tombstonesAlsoLost(TransactionPart part, boolean isCommit) {
+  /** Tombstones and values of the keys of a transaction that must be missing too if it ended so. */
+  private Optional<String> recordsAlsoLost(TransactionPart part, boolean isCommit) {
     OutcomeReading reading = decisions.reading().with(part, isCommit);
     List<String> also = new ArrayList<>();
     long count = 0;
@@ -266,10 +277,11 @@ final class MarkerKinds {
         continue;
       }
       for (KeyJudgement judgement : key.judge(reading)) {
-        if (judgement.row() == KeyCase.C || judgement.row() == KeyCase.D) {
+        boolean isValue = judgement.row() == KeyCase.G;
+        if (isValue || judgement.row() == KeyCase.C || judgement.row() == KeyCase.D) {
           count += key.weight;
           also.add(
-              "the tombstone of the value at "
+              (isValue ? "the value at " : "the tombstone of the value at ")
                   + judgement.offset()
                   + " on "
                   + context.name(judgement.replica()));
