@@ -15,8 +15,18 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param stories the best supported first; not empty
  * @param inSync a replica that has the value and has received everything since; -1 if none is known
  *     to
+ * @param count null unless the gaps are too few for all tombstones that seem to be missed
  */
-public record Explanation(Difference difference, List<Story> stories, int inSync) {
+public record Explanation(Difference difference, List<Story> stories, int inSync, Count count) {
+  /**
+   * @param isProbablyNotDeleted whether the key is one of a set of which most must have been lost
+   */
+  public record Count(OffsetShortage shortage, boolean isProbablyNotDeleted) {}
+
+  public Explanation(Difference difference, List<Story> stories, int inSync) {
+    this(difference, stories, inSync, null);
+  }
+
   public Explanation {
     stories = stories.stream().sorted(Comparator.comparing(Story::support)).toList();
   }
@@ -61,7 +71,7 @@ public record Explanation(Difference difference, List<Story> stories, int inSync
 
   Explanation with(Story further) {
     return new Explanation(
-        difference, Stream.concat(stories.stream(), Stream.of(further)).toList(), inSync);
+        difference, Stream.concat(stories.stream(), Stream.of(further)).toList(), inSync, count);
   }
 
   /** Where the lost tombstone was in every story, without any assumption. */

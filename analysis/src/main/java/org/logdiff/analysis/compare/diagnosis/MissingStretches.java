@@ -19,8 +19,8 @@ import org.logdiff.analysis.replica.walk.BatchLocator;
 
 /**
  * The event "incomplete copy", where no file shows it: a stretch without any batch may be a lost
- * segment, and then nothing that is missing in it proves a deletion. The one event that is weighed
- * across keys.
+ * segment, and then nothing that is missing in it proves a deletion. This event is weighed across
+ * keys.
  */
 final class MissingStretches {
   /**

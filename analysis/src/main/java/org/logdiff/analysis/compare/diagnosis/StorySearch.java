@@ -36,6 +36,7 @@ public final class StorySearch {
   private final OutcomeDecisions decisions;
   private final MissingStretches stretches;
   private final MissedTombstones tombstones;
+  private final TombstoneCount count;
   private final MissedCommits commits;
   private final MissedAborts aborts;
   private final CutOffTails tails;
@@ -75,6 +76,7 @@ public final class StorySearch {
               return !withoutDifference.get(key.history.number);
             });
     tombstones = new MissedTombstones(context, details, gaps, decisions);
+    count = new TombstoneCount(evidence);
     commits = new MissedCommits(context, transactions, details.vanished());
     aborts = new MissedAborts(evidence, decisions.reading(), decisions::undecidedFor);
     this.tails = tails;
@@ -93,6 +95,7 @@ public final class StorySearch {
         kept.put(key.history.number, own);
       }
       stretches.noteLosses(own);
+      count.noteSample(key.history.number, own);
       progress.advance(key.weight);
     }
     int keys = details.groups().histories().suspects().size();
@@ -107,6 +110,7 @@ public final class StorySearch {
     for (KeyEvaluation key : differing) {
       stretches.count(byItself(key));
     }
+    count.count(this::uncounted, needsEachKey);
     for (KeyEvaluation key : differing) {
       of(key.history.number).forEach(into);
     }
@@ -122,6 +126,10 @@ public final class StorySearch {
    * key.
    */
   public List<Explanation> of(int key) throws IOException {
+    return count.weigh(key, uncounted(key));
+  }
+
+  private List<Explanation> uncounted(int key) throws IOException {
     return withoutDifference.get(key)
         ? List.of()
         : stretches.weigh(byItself(details.evaluation().apply(key)), this::explain);

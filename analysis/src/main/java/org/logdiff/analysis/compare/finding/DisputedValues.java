@@ -1,10 +1,13 @@
 package org.logdiff.analysis.compare.finding;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.TooFewOffsets;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
+import org.logdiff.analysis.compare.diagnosis.OffsetShortage;
 import org.logdiff.analysis.compare.diagnosis.Story;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -44,6 +47,17 @@ final class DisputedValues {
     long offset = value.offset();
     int holders = value.value().mask();
     Sides sides = value.judgement().row() == KeyCase.C ? ofTombstone(value) : ofValue(value);
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        new Step(
+            Confidence.OBSERVED,
+            subject(holders, "has", "have") + " a value of the key at " + offset,
+            null));
+    steps.add(new Step(Confidence.OBSERVED, sides.against, null));
+    Explanation.Count count = dispute.count();
+    if (count != null) {
+      steps.add(new Step(Confidence.DERIVED, inWords(count.shortage()), TooFewOffsets.RULE));
+    }
     return new FindingBuilder(
             FindingKind.DISPUTED_VALUE,
             context.fingerprint(FindingKind.DISPUTED_VALUE, null, key.history.hash, offset),
@@ -53,13 +67,7 @@ final class DisputedValues {
         .at(offset)
         .key(new KeyEvidence(key.history.key()))
         .producerId(key.producerAt(offset))
-        .reasoning(
-            List.of(
-                new Step(
-                    Confidence.OBSERVED,
-                    subject(holders, "has", "have") + " a value of the key at " + offset,
-                    null),
-                new Step(Confidence.OBSERVED, sides.against, null)))
+        .reasoning(steps)
         .effects(new KeyView(key, context, transactions).effects())
         .exhibits(sides.exhibits)
         .readings(readings)
@@ -70,11 +78,32 @@ final class DisputedValues {
                 .toPicture())
         .build()
         .withDetail(
-            Detail.NONE.with(
-                Detail.Fact.NO_CAUSE_FITS, dispute.has(Story.TombstoneAgainstHistory.class)));
+            Detail.NONE
+                .with(Detail.Fact.NO_CAUSE_FITS, dispute.has(Story.TombstoneAgainstHistory.class))
+                .with(Detail.Fact.TOO_FEW_OFFSETS, count != null)
+                .with(
+                    Detail.Fact.PROBABLY_NOT_DELETED,
+                    count != null && count.isProbablyNotDeleted()));
+  }
+
+  private static String inWords(OffsetShortage shortage) {
+    return "missed tombstones cannot explain at least %d of %s: each tombstone needs an offset of its own, and the logs have only %s from offset %d on%s"
+        .formatted(
+            shortage.keysWithoutOffset(),
+            counted(shortage.keys(), "key"),
+            counted(shortage.freeOffsets(), "empty offset"),
+            shortage.firstOffset(),
+            shortage.markers() == 0 ? "" : ", of which lost markers need " + shortage.markers());
+  }
+
+  private static String counted(long count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
   }
 
   private static String whyOpen(Explanation dispute) {
+    if (dispute.count() != null) {
+      return "too few offsets are empty for all such keys to have been deleted";
+    }
     if (!dispute.has(Story.TombstoneAgainstHistory.class)) {
       return "these files do not show which replica is correct";
     }

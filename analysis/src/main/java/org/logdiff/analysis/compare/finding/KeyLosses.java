@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -236,6 +237,7 @@ final class KeyLosses {
               difference.losers(),
               difference.value().mask(),
               each.inSync(),
+              Optional.ofNullable(each.count()),
               groups.relevantRecords(key).indexOf(difference.value()),
               KeyFindings.hasUndecidedValueAbove(difference.key(), difference.offset()),
               each.stories().stream()

@@ -71,6 +71,7 @@ record Readings(PartitionContext context) {
   /** A lost value first, unless it takes an unclean election that the settings do not allow. */
   private int rank(Story story) {
     if (story.cause() instanceof Story.TailCutOff
+        && story.support() != Story.Support.TRACED
         && context.cluster().leadership().uncleanElectionsAfter(-1).isEmpty()
         && context.isUncleanElectionSetTo(false)) {
       return 2;

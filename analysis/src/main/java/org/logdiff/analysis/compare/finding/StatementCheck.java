@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.assess.TooFewOffsets;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
@@ -144,6 +145,10 @@ public final class StatementCheck {
    * @param aided the answer with the statement
    */
   public List<String> withoutCause(PartitionEvidence stated, PartitionDraft aided) {
+    if (TooFewOffsets.lackKnownCause(aided.findings())
+        && !TooFewOffsets.lackKnownCause(unaided.findings())) {
+      return TooFewOffsets.proof(aided.findings()).stream().toList();
+    }
     Set<String> known = FurtherKeys.alsoIn(aided.findings(), unaided.findings());
     List<String> names = aided.replicas().stream().map(ReplicaSummary::name).toList();
     for (Finding finding : aided.findings()) {

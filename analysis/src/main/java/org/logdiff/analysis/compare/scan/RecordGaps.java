@@ -79,6 +79,11 @@ public final class RecordGaps {
     return listedPerKey;
   }
 
+  /** Beyond a million gaps, the last range also covers the records between the remaining ones. */
+  public OffsetRanges all() {
+    return gaps;
+  }
+
   /** The last so many gaps below an offset. */
   public List<OffsetRange> lastBelow(long offset, int most) {
     return gaps.lastBelow(offset, most);

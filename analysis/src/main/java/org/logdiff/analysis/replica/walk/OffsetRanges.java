@@ -129,7 +129,8 @@ public final class OffsetRanges {
     return from <= to && i < count && first(i) <= to;
   }
 
-  private int firstEndingAtOrAbove(long offset) {
+  /** The index of that range, or the number of ranges if there is none. */
+  public int firstEndingAtOrAbove(long offset) {
     int low = 0;
     int high = count;
     while (low < high) {
