@@ -48,6 +48,16 @@ class OldMarkerLossTest {
     assertTrue(ComparedHistory.words(marker).contains("committed, and the value at 3 on kafka1"));
   }
 
+  @Test
+  void oneOlderValueOnOneOtherReplicaIsEnough() {
+    PartitionReport report =
+        ComparedHistory.report(
+            "replicas 2 | d x=1 | p: begin x=2 | kill 2 | p: abort begin z commit"
+                + AFTERWARDS.replace(" | away 3 | back 3", ""));
+
+    assertEquals(FindingKind.LOST_ABORT_MARKER, marker(report).kind());
+  }
+
   private static Finding marker(PartitionReport report) {
     return report.findings().stream()
         .filter(each -> KindTable.of(each).lack().isMarker())

@@ -7,7 +7,6 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
-import org.logdiff.analysis.assess.TooFewOffsets;
 import org.logdiff.analysis.replica.BrokerId;
 
 /**
@@ -104,10 +103,6 @@ public record Leaders(Assessment assessment) {
     List<AssessedReplica> lacking = assessment.wrong();
     if (!assessment.isCompared() || candidates().isEmpty() || lacking.isEmpty()) {
       return false;
-    }
-    if (candidates().stream()
-        .anyMatch(each -> TooFewOffsets.areLackedBy(each.name(), assessment.facts().findings()))) {
-      return false; // the new leader would hide keys that are proven to be live
     }
     // A stopped replica that is rebuilt is correct by the time it can lead.
     boolean isRebuilt = !assessment.sources().isEmpty();

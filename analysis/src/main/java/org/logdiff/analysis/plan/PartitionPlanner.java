@@ -33,6 +33,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.assess.TooFewOffsets;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
@@ -286,14 +287,19 @@ final class PartitionPlanner {
   private void moveLeadership(List<Finding> findings) {
     Leaders leaders = new Leaders(assessment);
     Placement placement = assessment.placement();
+    boolean hidesLiveKeys =
+        leaders.next().stream()
+            .anyMatch(next -> TooFewOffsets.areLackedBy(next.name(), assessment.findings()));
     if (!leaders.mustMove()
         || waitsForSalvage()
-        || (!hasSource && !placement.outOfIsr().isEmpty())) {
+        || (!hasSource && (hidesLiveKeys || !placement.outOfIsr().isEmpty()))) {
       return;
     }
     // Where no cause is the most likely, the move could hide keys that exist from consumers.
     boolean waitsForAnswer =
-        keys.asksOwners() && assessment.lacking().isEmpty() && leaders.awaited().isEmpty();
+        keys.asksOwners()
+            && (hidesLiveKeys || assessment.lacking().isEmpty())
+            && leaders.awaited().isEmpty();
     PartitionActions.Draft move =
         actions
             .add(MOVE_LEADERSHIP, null, findings)

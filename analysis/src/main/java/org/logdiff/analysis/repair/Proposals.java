@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KeyRepair;
@@ -19,6 +20,7 @@ final class Proposals {
   private final Assessment partition;
   private final BitSet deleted;
   private final BitSet probablyDeleted;
+  private final BitSet probablyNotDeleted;
   private final BitSet withoutLikelyCause;
 
   /** The numbers of the correct replicas, or else of those that the most likely cause clears. */
@@ -34,6 +36,12 @@ final class Proposals {
     isWholeDifference = KeyRepair.differsOnlyInKeys(partition);
     deleted = rowsOf(partition.deletedKeys(), rows);
     probablyDeleted = rowsOf(partition.findings(FindingKind.LOST_TOMBSTONE), rows);
+    probablyNotDeleted =
+        rowsOf(
+            partition.findings(FindingKind.DISPUTED_VALUE).stream()
+                .filter(each -> each.detail().has(Detail.Fact.PROBABLY_NOT_DELETED))
+                .toList(),
+            rows);
     withoutLikelyCause = rowsOf(partition.findings(FindingKind.DISPUTED_VALUE), rows);
     trusted =
         partition.sources().stream()
@@ -52,6 +60,12 @@ final class Proposals {
   }
 
   Optional<Proposal> of(Disputes.Key key, int row) {
+    if (isWholeDifference && probablyNotDeleted.get(row)) {
+      return key.committed().stream()
+          .filter(last -> last.isValue() && last.offset() == key.lastOffset())
+          .findFirst()
+          .map(last -> new Proposal(last.offset(), false));
+    }
     if (!isWholeDifference || withoutLikelyCause.get(row)) {
       return Optional.empty();
     }
