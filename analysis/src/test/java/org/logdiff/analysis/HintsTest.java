@@ -88,6 +88,24 @@ class HintsTest {
     assertEquals(Map.of(), tally.hints.wrongTooOften());
   }
 
+  @Test
+  void aLaterRestartDoesNotNarrowTheOffsetsOfAMarker() {
+    History history =
+        History.history(
+            "brokers 4 | p: begin a | kill 2 | p: abort | b | wait 90000000 | expire | clean | back 2 | c | away 2 | back 2 | h h | clean");
+
+    assertFalse(finding(new RealLife(history, 3)).hasAssumedPlace());
+  }
+
+  @Test
+  @Tag(Effort.SLOW)
+  void theLikelyOffsetsOfMarkersAreRight() {
+    HintCount hints = MarkerHintsCampaign.count(0, Effort.of(60, 3000));
+
+    assertFalse(hints.shares.isEmpty());
+    assertEquals(Map.of(), hints.wrongTooOften());
+  }
+
   private static Finding finding(RealLife life) {
     return life.compare(Knowledge.NO_METADATA).partitions().get(0).findings().get(0);
   }

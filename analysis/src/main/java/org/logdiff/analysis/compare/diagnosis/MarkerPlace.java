@@ -13,6 +13,7 @@ import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.CoordinatorWord;
+import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.format.privacy.Shown;
 import org.logdiff.format.snapshot.ProducerEntry;
@@ -33,7 +34,8 @@ import org.logdiff.format.snapshot.ProducerEntry;
  *
  * <ol>
  *   <li>The first snapshot of the replica off a segment boundary that shows the transaction open:
- *       the end lies there or above (not if it was away more than once).
+ *       the end lies there or above (not if it was away more than once, or if that stop may be a
+ *       later restart).
  *   <li>If the first gap is of just one offset, lies directly at that snapshot, and the coordinator
  *       decided the outcome before the next batch was written: taken for the offset, as an
  *       assumption. Otherwise the gap may be of another producer's data. Not if a tombstone was
@@ -84,7 +86,8 @@ public record MarkerPlace(
               "section 6"));
     }
     Replica.SnapshotAt open = isCutOffUnclear ? null : cutOffWhileOpen(replica, part);
-    if (open != null) {
+    boolean isStopOfOutage = open != null && wasRunningAt(open.offset(), part, replicas);
+    if (isStopOfOutage) {
       Candidates narrowed = remaining.from(open.offset());
       if (!narrowed.isEmpty() && !narrowed.equals(remaining)) {
         steps.add(
@@ -109,7 +112,7 @@ public record MarkerPlace(
     Long offset = only.isPresent() ? only.getAsLong() : null;
     // Without a cut-off, what is missing after the data may be another producer's that the replica
     // had received.
-    if (offset == null && !isContested && open != null && part.decision().isPresent()) {
+    if (offset == null && !isContested && isStopOfOutage && part.decision().isPresent()) {
       long after = Math.max(open.offset(), part.lastOffset() + 1);
       if (isProbablyAt(after, remaining, part.decision().get(), replicas)) {
         offset = after;
@@ -123,6 +126,23 @@ public record MarkerPlace(
   }
 
   /**
+   * Whether the batch just below an offset was written before the transaction ended. A replica that
+   * lacks the marker shows the transaction open at each later restart too. The test also fails for
+   * a producer's clock that is ahead, which would mislead {@link #isProbablyAt}.
+   */
+  private static boolean wasRunningAt(long offset, TransactionPart part, List<Replica> replicas)
+      throws IOException {
+    long endedMs =
+        part.decision()
+            .map(CoordinatorWord.Decision::decidedMs)
+            .orElse(OptionalLong.empty())
+            .orElse(
+                part.data().get(part.data().size() - 1).lastTimestamp()
+                    + InheritedLosses.LONGEST_TRANSACTION_MS);
+    return timestampAt(offset - 1, replicas).filter(writtenMs -> writtenMs <= endedMs).isPresent();
+  }
+
+  /**
    * Whether the first candidate is a single offset, and the next batch was written after the
    * coordinator had decided the outcome. Without that order, the simulation shows the first
    * candidate wrong more often than right.
@@ -133,16 +153,22 @@ public record MarkerPlace(
     if (!candidates.beginsWithSingle(offset) || decision.decidedMs().isEmpty()) {
       return false;
     }
+    return timestampAt(offset + 1, replicas)
+        .filter(nextMs -> decision.decidedMs().getAsLong() <= nextMs)
+        .isPresent();
+  }
+
+  /** Empty if no replica has a batch there. */
+  private static Optional<Long> timestampAt(long offset, List<Replica> replicas)
+      throws IOException {
     for (Replica replica : replicas) {
-      Optional<BatchLocator.Located> next =
-          replica.covers(offset + 1)
-              ? new BatchLocator().holding(replica, offset + 1)
-              : Optional.empty();
-      if (next.isPresent()) {
-        return decision.decidedMs().getAsLong() <= next.get().header().maxTimestamp();
+      Optional<BatchLocator.Located> batch =
+          replica.covers(offset) ? new BatchLocator().holding(replica, offset) : Optional.empty();
+      if (batch.isPresent()) {
+        return Optional.of(batch.get().header().maxTimestamp());
       }
     }
-    return false;
+    return Optional.empty();
   }
 
   /** At an empty control batch, or at a marker, which is taken for the transaction's own. */
