@@ -60,7 +60,10 @@ public final class ModelLeaders implements Leaders {
         .add(
             new Entry(
                 new Message(
-                    Escaped.of(key), value == null ? null : value.getBytes(UTF_8), List.of(), 1),
+                    Escaped.of(key),
+                    value == null ? null : value.getBytes(UTF_8),
+                    List.of(),
+                    2000L + log(topic).size()),
                 fate));
   }
 

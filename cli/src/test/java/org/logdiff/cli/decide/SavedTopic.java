@@ -1,0 +1,116 @@
+package org.logdiff.cli.decide;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.brokers.mock.ProtocolMock;
+import org.logdiff.cli.Program;
+import org.logdiff.cli.TestConsole;
+
+/** The topic foo on a mock of three brokers, and the script's steps on its saved values. */
+final class SavedTopic implements AutoCloseable {
+  final ProtocolMock.Partition log;
+  final Path saved;
+  private final ProtocolMock brokers = new ProtocolMock("O3IgtqWmTB2ivtQPBCpRkw", 3);
+  private final Path folder;
+  private Path copies;
+
+  SavedTopic(Path folder) throws IOException {
+    this.folder = folder;
+    saved = folder.resolve("saved.jsonl");
+    log = brokers.createTopic("foo", 1).partitions().get(0);
+  }
+
+  /** Only broker 2 has the disputed keys. */
+  void save(List<String> undisputed, List<String> disputed) throws IOException {
+    disputed.forEach(key -> log.append(key, "=1+1;=2", 2));
+    disputed.forEach(key -> log.skipOffset());
+    undisputed.forEach(key -> log.append(key, "kept"));
+    Files.writeString(folder.resolve("scope"), "foo 0 " + log.endOffset() + " - 1\nbar 0 0 - 1\n");
+    fetch();
+    run(
+        1,
+        copies.toString(),
+        "--quiet",
+        "--also-decided",
+        "--disputed-keys=" + saved,
+        "--keys=" + folder.resolve("keys"));
+  }
+
+  void fetch() throws IOException {
+    copies = Files.createTempDirectory(folder, "copies");
+    run(0, "collect", "--whole", "--bootstrap-server=" + brokers.address(), "--to=" + copies);
+  }
+
+  String step(int status, String task, String... options) {
+    return run(
+        status,
+        Stream.concat(
+                Stream.of(
+                    ScriptStep.OPTION,
+                    task,
+                    "--saved=" + saved,
+                    "--work=" + folder,
+                    "--store=" + folder.resolve("store"),
+                    "--copies=" + copies,
+                    "--keys=" + folder.resolve("keys")),
+                Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  /** Gives a first answer. A refused one must leave no decision behind. */
+  String answer(int status, String name, byte[] content) throws IOException {
+    Files.deleteIfExists(folder.resolve("store"));
+    String said = step(status, "decide", "--answer=" + Files.write(folder.resolve(name), content));
+    assertEquals(status == 0, Files.exists(folder.resolve("store")));
+    return said;
+  }
+
+  String answer(int status, String content) throws IOException {
+    return answer(status, "foo.txt", content.getBytes(UTF_8));
+  }
+
+  /** For each escaped key, "delete" or the value. */
+  Map<String, String> decided() throws IOException {
+    return Files.readAllLines(folder.resolve("decided")).stream()
+        .map(line -> line.split("\t", -1))
+        .collect(
+            Collectors.toMap(
+                row -> row[4],
+                row ->
+                    row.length == 6
+                        ? row[5]
+                        : new String(Base64.getDecoder().decode(row[6]), UTF_8)));
+  }
+
+  String blankTable() throws IOException {
+    return Files.readString(
+        Path.of(step(0, "decide").replaceFirst("(?s).*undecided keys is (.*)\n", "$1")));
+  }
+
+  static void assertSays(String said, String... texts) {
+    for (String text : texts) {
+      assertTrue(said.contains(text), text + " is not in:\n" + said);
+    }
+  }
+
+  private static String run(int status, String... arguments) {
+    TestConsole test = TestConsole.pipe();
+    assertEquals(status, Program.run(test.console, arguments), () -> test.out() + test.err());
+    return test.out();
+  }
+
+  @Override
+  public void close() throws IOException {
+    brokers.close();
+  }
+}
