@@ -13,13 +13,16 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.TooFewOffsets;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.plan.Phase;
+import org.logdiff.analysis.repair.DisputedKey;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -108,6 +111,19 @@ class TombstoneCountTest {
 
     assertTrue(proof(report).endsWith("lost markers need 1"), proof(report));
     assertLeaderStays(report);
+  }
+
+  @Test
+  void theValuesAreProposedAndNoSampleCanDeleteThem() {
+    RealLife life =
+        new RealLife(History.history(lostInElection(9) + emptyOffsets(2) + RESTARTS), 3);
+    Assessment partition =
+        Assessment.of(PartitionFacts.of(life.compare(Knowledge.NO_METADATA).partitions().get(0)));
+
+    assertEquals(Optional.empty(), partition.extraValues());
+    assertEquals(
+        IntStream.range(0, 9).mapToObj(offset -> new DisputedKey.Proposal(offset, false)).toList(),
+        life.savedKeys(partition).stream().flatMap(key -> key.proposal().stream()).toList());
   }
 
   /** Only broker 2 keeps these live keys. */

@@ -39,6 +39,13 @@ class LossRowsTest {
 
   @TempDir Path folder;
 
+  @Test
+  void theRowOfAMarkerHasItsLikelyOffset() throws IOException {
+    String screen = run("lost-commit-marker-tv0-stopped").replaceAll("\\s+", " ");
+
+    assertTrue(screen.contains("\"payments\", within offsets 8-41, probably at 8"), screen);
+  }
+
   /** The tombstones and markers that the capture program made a broker miss. */
   static List<JsonNode> losses(String sample) throws IOException {
     List<JsonNode> losses = new ArrayList<>();

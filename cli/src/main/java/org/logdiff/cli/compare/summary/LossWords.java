@@ -123,9 +123,7 @@ public final class LossWords {
     }
     return ", within offsets "
         + range(span)
-        // The campaigns show the likeliest offset of a marker to be wrong too often for a screen.
         + loss.likeliestOffsets()
-            .filter(any -> !loss.kind().isMarker())
             .map(at -> ", probably " + (at.count() == 1 ? "at " : "in ") + range(at))
             .orElse("");
   }
