@@ -6,10 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.cli.OldCluster.assertSays;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,5 +110,55 @@ class IncidentAccountTest {
     assertSays(cluster.screen("--plan"), "old-backup", "The files do not show when broker 2");
     assertSays(Files.readString(markdown), "| a stuck last stable offset | 2 |");
     assertSays(Files.readString(page), "<td>a stuck last stable offset</td>");
+  }
+
+  @Test
+  void keysWithoutRoomForTheirTombstonesAreNotCalledDeleted() throws IOException {
+    String screen = withValuesOnlyOnSecond(30, 4, "--color=never");
+    assertSays(screen, "Missed tombstones cannot explain at least 26 of 30 keys");
+    assertFalse(screen.contains("Most likely"), screen);
+  }
+
+  @Test
+  void theRowsAndTheQuestionShowTheIdsOfLongKeys() throws IOException {
+    String text = withValuesOnlyOnSecond(2, 10, "--plan");
+    assertSays(text.substring(0, text.indexOf("What to do")), "id=0", "id=1");
+    assertSays(text.replaceAll("\\s", ""), longKey(0), longKey(1));
+  }
+
+  private static String longKey(int id) {
+    return "schema,".repeat(20) + "id=" + id + ",source".repeat(20);
+  }
+
+  /** All replicas lack some offsets after those values, and go on in a later leader epoch. */
+  private String withValuesOnlyOnSecond(int values, int gap, String option) throws IOException {
+    for (int node = 1; node <= 3; node++) {
+      Path replica = Files.createDirectories(folder.resolve("kafka" + node + "/foo-0"));
+      try (FileChannel log =
+          FileChannel.open(
+              replica.resolve("0".repeat(20) + ".log"),
+              StandardOpenOption.CREATE_NEW,
+              StandardOpenOption.WRITE)) {
+        for (int offset = node == 2 ? 0 : values; offset <= values; offset++) {
+          log.write(batch(offset, 0));
+        }
+        log.write(batch(values + gap + 1, 2));
+      }
+    }
+    TestConsole test = TestConsole.pipe();
+    Program.run(test.console, folder.toString(), "--config=cleanup.policy=compact", "-k", option);
+    return test.out();
+  }
+
+  private static ByteBuffer batch(int offset, int leaderEpoch) {
+    return MemoryRecords.withRecords(
+            offset,
+            Compression.NONE,
+            leaderEpoch,
+            new SimpleRecord(
+                1_790_000_000_000L + offset,
+                longKey(offset).getBytes(StandardCharsets.UTF_8),
+                new byte[1]))
+        .buffer();
   }
 }

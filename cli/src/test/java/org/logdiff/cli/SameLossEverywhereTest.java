@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.PartitionReport;
@@ -53,7 +54,7 @@ class SameLossEverywhereTest {
             partition.partition() + " " + finding.kind().id() + " " + finding.producerId());
         String producer = "--producer=" + finding.producerId();
         String text = run("txns", path(sample), producer);
-        assertHas(text, finding.summary());
+        assertHas(text, FindingCertainty.summaryOf(finding));
         assertFalse(text.contains("none has different outcomes"), text);
         assertTrueOutcomes(sample, json("txns", path(sample), producer));
       }
@@ -107,7 +108,7 @@ class SameLossEverywhereTest {
                           path(sample),
                           "-p",
                           partition.partition()),
-                      finding.summary()));
+                      FindingCertainty.summaryOf(finding)));
         }
       }
     }
@@ -122,8 +123,11 @@ class SameLossEverywhereTest {
         assertHas(run("shell", path(sample), "-c", here + "findings --all"), finding.kind().id());
       }
       for (Finding finding : markers(partition)) {
-        assertHas(run("shell", path(sample), "-c", here + "txns"), finding.summary());
-        assertHas(run("shell", path(sample), "-c", here + "cd kafka2; txns"), finding.summary());
+        assertHas(
+            run("shell", path(sample), "-c", here + "txns"), FindingCertainty.summaryOf(finding));
+        assertHas(
+            run("shell", path(sample), "-c", here + "cd kafka2; txns"),
+            FindingCertainty.summaryOf(finding));
       }
     }
   }

@@ -17,7 +17,7 @@ public enum FindingCertainty {
     if (finding.replica() == null) {
       return finding.readings().size() > 1 ? UNDECIDED : PROVEN;
     }
-    return ReplicaStates.hasAlternative(finding) || finding.mayBeOfIncompleteCopy()
+    return ReplicaStates.isOnlyProbable(finding) || finding.mayBeOfIncompleteCopy()
         ? PROBABLE
         : PROVEN;
   }
@@ -36,7 +36,7 @@ public enum FindingCertainty {
    */
   public static String summaryOf(Finding finding) {
     String summary = finding.summary();
-    if (of(finding) != PROBABLE || finding.mayBeOfIncompleteCopy()) {
+    if (of(finding) != PROBABLE || !ReplicaStates.isOnlyProbable(finding)) {
       return summary;
     }
     String claim = finding.replica() + " missed ";

@@ -33,7 +33,7 @@ public final class ReplicaStates {
   }
 
   /** Whether a possible cause blames another replica than the finding does, or no cause fits. */
-  public static boolean hasAlternative(Finding finding) {
+  static boolean hasAlternative(Finding finding) {
     return !othersBlamedBy(finding).isEmpty() || finding.detail().has(Detail.Fact.NO_CAUSE_FITS);
   }
 

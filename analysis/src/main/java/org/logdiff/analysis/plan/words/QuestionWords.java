@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.UtcTime;
@@ -60,13 +61,16 @@ public final class QuestionWords {
     return new QuestionWords(new Subject(question)).inShort();
   }
 
+  /** The JSON leaves these folders out, since it must not depend on where the evidence lies. */
+  public static Optional<String> logsNearby(Action question) {
+    List<String> folders = new QuestionWords(new Subject(question)).inquiry.logFolders();
+    return folders.isEmpty() || question.targets(Provision.OFFER_BROKER_LOGS).isEmpty()
+        ? Optional.empty()
+        : Optional.of("The brokers' text logs seem to be in " + Words.some(folders, 3) + ".");
+  }
+
   private List<Advice.Instruction> inShort() {
-    // The JSON leaves these folders out, since it must not depend on where the evidence lies.
-    List<String> folders = inquiry.logFolders();
     return new AdviceBuilder("")
-        .sayIf(
-            subject.has(Provision.OFFER_BROKER_LOGS) && !folders.isEmpty(),
-            "The text logs in " + Words.some(folders, 3) + " may show that: add --broker-logs.")
         .say(
             (subject.has(LEAVE_COMPACTION_PAUSED)
                     ? "Leave compaction of " + subject.topics() + " paused until then. "

@@ -28,21 +28,22 @@ final class DifferenceTable {
    */
   static Columns of(List<PartitionDifference> partitions, List<Assessment> others) {
     List<String> brokers = brokers(partitions);
-    boolean isOneBroker = brokers.size() == 1;
+    // "Only it has" would vouch for a replica that was not given.
+    boolean isOneBroker =
+        brokers.size() == 1
+            && others.isEmpty()
+            && partitions.stream().noneMatch(each -> each.partition().unseen().areLikely());
     List<List<PartitionDifference>> rows =
         grouped(partitions, each -> List.of(each.kind(), each.brokers()));
     if (rows.size() > MOST_ROWS) {
       rows = grouped(partitions, PartitionDifference::kind);
     }
-    String heading =
-        isOneBroker && others.isEmpty() ? "difference on " + brokers.get(0) : "difference";
+    String heading = isOneBroker ? "difference on " + brokers.get(0) : "difference";
     List<String> labels =
         rows.stream()
             .map(
                 row ->
-                    isOneBroker && others.isEmpty()
-                        ? label(row.get(0).kind())
-                        : label(row.get(0).kind(), brokers(row)))
+                    isOneBroker ? label(row.get(0).kind()) : label(row.get(0).kind(), brokers(row)))
             .toList();
     int room =
         COLUMNS_FOR_WORDS

@@ -134,7 +134,11 @@ public final class IncidentAccount {
             + (namesPartition ? " in " + only.partition().partition() : "");
     boolean isOne = only.keys() == 1;
     return only.kind() == PartitionDifference.Kind.EXTRA_KEYS && !only.otherBrokers().isEmpty()
-        ? keys + (isOne ? " has" : " have") + " a value only on " + Words.or(only.brokers()) + "."
+        ? keys
+            + (isOne ? " has" : " have")
+            + " a value only on "
+            + Words.or(only.brokers())
+            + (only.partition().unseen().areLikely() ? ", among the compared replicas." : ".")
         : keys + (isOne ? " differs" : " differ") + " between the replicas.";
   }
 

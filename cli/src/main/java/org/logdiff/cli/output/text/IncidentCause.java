@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.TooFewOffsets;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Words;
@@ -41,7 +43,17 @@ record IncidentCause(List<PartitionDifference> partitions) {
     }
     List<PlacedFinding> undecided = findings().stream().filter(each -> !each.isLoss()).toList();
     if (!undecided.isEmpty()) {
-      sentences.add(undecided(undecided));
+      Map<Boolean, List<PlacedFinding>> byCount =
+          undecided.stream()
+              .collect(
+                  Collectors.partitioningBy(
+                      each -> TooFewOffsets.proof(List.of(each.finding())).isPresent()));
+      if (!byCount.get(true).isEmpty()) {
+        sentences.add(notAllDeleted(byCount.get(true)));
+      }
+      if (!byCount.get(false).isEmpty()) {
+        sentences.add(undecided(byCount.get(false), sentences.isEmpty()));
+      }
     } else if (partitions.size() == 1) {
       sentences.add("Less likely, another replica lost values " + rivals(probable) + ".");
     } else {
@@ -61,9 +73,21 @@ record IncidentCause(List<PartitionDifference> partitions) {
     return String.join(" ", sentences);
   }
 
-  private String undecided(List<PlacedFinding> findings) {
+  private String notAllDeleted(List<PlacedFinding> findings) {
     List<String> names = PlacedFinding.partitions(findings);
-    boolean isAll = losses().isEmpty();
+    String proof = TooFewOffsets.proof(List.of(findings.get(0).finding())).orElseThrow();
+    return (partitions.size() == 1 ? Phrases.capital(proof) : "In " + names.get(0) + ", " + proof)
+        + (names.size() == 1
+            ? ""
+            : " (likewise in " + Phrases.partitions(names.subList(1, names.size())) + ")")
+        + ". The other replicas may have lost live values "
+        + rivals(findings)
+        + ".";
+  }
+
+  private String undecided(List<PlacedFinding> findings, boolean isAll) {
+    List<String> names = PlacedFinding.partitions(findings);
+
     return (isAll
             ? "Either"
             : partitions.size() == 1

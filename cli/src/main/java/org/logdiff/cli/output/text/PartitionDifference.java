@@ -123,6 +123,9 @@ record PartitionDifference(
   }
 
   private Present present(PlacedFinding placed) {
+    if (partition.unseen().includeLeader() && !placed.isServedNow()) {
+      return Present.PERHAPS_AFFECTED;
+    }
     if (partition.placement().isOffline() || KindMeaning.of(placed.finding()).isOfReplicaBehind()) {
       return Present.NOT_AFFECTED;
     }

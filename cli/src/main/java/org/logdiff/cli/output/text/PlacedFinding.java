@@ -110,7 +110,7 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
   /** Whether another replica may be at fault instead. */
   public boolean isOnlyProbable() {
     return replica().filter(own -> own.is(ReplicaState.WRONG)).isEmpty()
-        && ReplicaStates.hasAlternative(finding);
+        && ReplicaStates.isOnlyProbable(finding);
   }
 
   /** The finding's summary as a sentence. A broker's name keeps its case. */

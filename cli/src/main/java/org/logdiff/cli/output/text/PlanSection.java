@@ -181,6 +181,7 @@ public final class PlanSection {
       if (step.actions().size() > 1) {
         page.heading(indent, Style.STRONG, advice.title() + ":");
       }
+      logsNearby(action, indent);
       instructions(advice, indent);
     }
     for (Action action : step.alternatives()) {
@@ -191,7 +192,16 @@ public final class PlanSection {
       if (keys.isPresent()) {
         page.spaced(indent, "", keys.get());
       }
+      logsNearby(action, indent);
       instructions(advice, indent);
+    }
+  }
+
+  private void logsNearby(Action action, int indent) throws IOException {
+    Optional<String> logs =
+        action.type() == ClusterAction.DECIDE ? QuestionWords.logsNearby(action) : Optional.empty();
+    if (logs.isPresent()) {
+      page.item(indent, "- ", logs.get());
     }
   }
 

@@ -59,7 +59,7 @@ class JsonRendererTest {
     JsonNode partition = root.get("partitions").get(0);
     assertFields(
         partition,
-        "partition topicId verdict compared coverage replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy premises notExamined clusterId topic partitionNumber wrong right sinceMs since now groups impacts differingKeys placement consequence");
+        "partition topicId verdict compared coverage replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy premises notExamined clusterId topic partitionNumber wrong probablyWrong right sinceMs since now groups impacts differingKeys placement consequence");
     assertEquals("foo-0", partition.get("partition").textValue());
     assertEquals("Lk3ZpXHxTqSyBv0pTqTz5A", partition.get("topicId").textValue());
     assertEquals("inconsistent", partition.get("verdict").textValue());
@@ -75,7 +75,7 @@ class JsonRendererTest {
     JsonNode finding = partition.get("findings").get(0);
     assertFields(
         finding,
-        "id fingerprint severity confidence replica offset candidateOffsets key producerId summary"
+        "id fingerprint severity confidence certainty replica offset candidateOffsets key producerId summary"
             + " reasoning timeline assumptions readings effects remedy exhibits picture fault");
     assertEquals("lost-tombstone", finding.get("id").textValue());
     assertEquals("3f2a90c1d0e4b7a6", finding.get("fingerprint").textValue());
@@ -141,7 +141,7 @@ class JsonRendererTest {
         read.get("replicas").get(0).toString());
     assertEquals(
         "{\"id\":\"tombstone-at-risk\",\"fingerprint\":\"00ff\",\"severity\":\"warning\","
-            + "\"confidence\":\"derived\",\"replica\":null,\"offset\":null,\"candidateOffsets\":[],"
+            + "\"confidence\":\"derived\",\"certainty\":\"proven\",\"replica\":null,\"offset\":null,\"candidateOffsets\":[],"
             + "\"key\":null,\"producerId\":null,\"summary\":\"Something is wrong.\","
             + "\"reasoning\":[],\"timeline\":[],\"assumptions\":[],\"readings\":[],\"effects\":[],\"remedy\":[],"
             + "\"exhibits\":[],\"picture\":null,\"fault\":"
