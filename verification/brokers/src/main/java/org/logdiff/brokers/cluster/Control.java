@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.IsolationLevel;
@@ -198,6 +199,16 @@ public final class Control {
   /** Has the coordinator write a record of a transactional id, as the start of a producer does. */
   public void fence(String transactionalId) throws Exception {
     admin.fenceProducers(List.of(transactionalId)).all().get();
+  }
+
+  public boolean isTransactionComplete(String transactionalId) throws Exception {
+    TransactionState state =
+        admin
+            .describeTransactions(List.of(transactionalId))
+            .description(transactionalId)
+            .get()
+            .state();
+    return state == TransactionState.COMPLETE_COMMIT || state == TransactionState.COMPLETE_ABORT;
   }
 
   public void deleteRecordsBefore(TopicPartition partition, long offset) throws Exception {

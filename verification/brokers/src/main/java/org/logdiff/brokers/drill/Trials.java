@@ -19,6 +19,7 @@ import org.logdiff.brokers.trial.OversizedBatch;
 import org.logdiff.brokers.trial.PodTrial;
 import org.logdiff.brokers.trial.RepairTrial;
 import org.logdiff.brokers.trial.SecuredRepairTrial;
+import org.logdiff.brokers.trial.SkippedMarkerTrial;
 import org.logdiff.brokers.trial.StateTrial;
 import org.logdiff.brokers.trial.TransactionTrial;
 import org.logdiff.brokers.trial.WatchTrial;
@@ -126,6 +127,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "carries out the plan for COMMIT markers that all replicas lack",
               CommitTrial::main),
+          new Trial(
+              "skipped-markers",
+              "",
+              "carries out the plan for markers that a coordinator has skipped",
+              SkippedMarkerTrial::main),
           new Trial(
               "large-cluster",
               "SCALE SMALL_VOLUME",

@@ -27,6 +27,7 @@ public final class Scenarios {
     all.add(new HealedByAbort());
     all.add(new HalfCleanedAbort());
     all.add(new HangingOnAll());
+    all.add(new SkippedMarkers());
     all.add(new LastSurvivingMarker());
     all.add(new MarkerGoneBeforeCatchUp());
     all.add(new LostGroupOffsets());

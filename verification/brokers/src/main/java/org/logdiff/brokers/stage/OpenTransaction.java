@@ -55,10 +55,24 @@ public final class OpenTransaction {
   /** Leaves it open and says so. */
   public void leaveOpen() throws Exception {
     writer.abandon();
+    tellWithoutMarker("OPEN");
+  }
+
+  /** Ends the transaction while its partitions have no leader, and waits for no marker. */
+  public void endWithoutMarker(boolean isCommit) throws Exception {
+    if (isCommit) {
+      writer.commit();
+    } else {
+      writer.abort();
+    }
+    tellWithoutMarker(isCommit ? "COMMIT" : "ABORT");
+  }
+
+  private void tellWithoutMarker(String outcome) throws Exception {
     for (Map.Entry<TopicPartition, List<Long>> entry : offsets.entrySet()) {
       List<Long> data = entry.getValue();
-      ReplicaLog.Batch first = stage.leaderLog(entry.getKey()).batchAt(data.get(0)).orElseThrow();
-      tell(entry.getKey(), data, first, "OPEN", -1, -1);
+      ReplicaLog.Batch first = stage.log(entry.getKey(), 1).batchAt(data.get(0)).orElseThrow();
+      tell(entry.getKey(), data, first, outcome, -1, -1);
     }
   }
 

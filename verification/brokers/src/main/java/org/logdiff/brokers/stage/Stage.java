@@ -307,6 +307,28 @@ public final class Stage implements AutoCloseable {
     truth.event("broker " + broker + "'s " + FOO_0 + " copied: stages/" + stage);
   }
 
+  /** Keeps a copy of the log dirs of all nodes in the sample. The brokers must be stopped. */
+  public void keepLogDirs(String stage) throws IOException {
+    EvidenceCopy copy = new EvidenceCopy(cluster.stages().resolve(stage));
+    for (Server node : cluster.allNodes()) {
+      copy.add(node, true);
+    }
+    truth.event("all log dirs copied: stages/" + stage);
+  }
+
+  /** Keeps the matching lines of the brokers' text logs in the sample, without local paths. */
+  public void keepLogLines(String regex) throws IOException {
+    Path logs = Files.createDirectories(cluster.stages().resolve("logs"));
+    for (Server broker : cluster.brokers()) {
+      Files.write(
+          logs.resolve(broker.name() + ".log"),
+          Files.readAllLines(broker.output()).stream()
+              .filter(line -> line.matches(regex))
+              .map(line -> line.replace(broker.home().getParent().toString(), "/var/lib"))
+              .toList());
+    }
+  }
+
   /** Waits until a broker's cleaner has cleaned all of foo-0 but its active segment. */
   public void awaitCleaned(int broker) throws Exception {
     Path checkpoint = cluster.node(broker).home().resolve("cleaner-offset-checkpoint");

@@ -8,6 +8,8 @@ import java.util.TreeMap;
 
 /** All that is known for certain about a capture, gathered while it happens. */
 public final class Truth {
+  /** In place of a broker, for a finding that blames none. */
+  public static final int ALL_BROKERS = -1;
 
   /** A record that a broker acknowledged. {@code transaction} is null outside of any. */
   public record Produced(
