@@ -29,6 +29,7 @@ import org.logdiff.analysis.compare.job.JobRequest;
 import org.logdiff.analysis.compare.job.PartitionJob;
 import org.logdiff.analysis.compare.job.RefutedStatement;
 import org.logdiff.analysis.compare.job.Sequel;
+import org.logdiff.analysis.compare.job.SingleReplica;
 import org.logdiff.analysis.compare.reader.Readers;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.plan.PartitionResult;
@@ -164,7 +165,7 @@ public final class ClusterComparison {
             view,
             resolver.logDirs(),
             resolver.namesByNodeId(),
-            Stream.of(sources.keySet(), resolver.lone().keySet(), scope.elsewhere())
+            Stream.of(sources.keySet(), resolver.single().keySet(), scope.elsewhere())
                 .flatMap(Set::stream)
                 .map(TopicPartition::topic)
                 .distinct()
@@ -177,6 +178,12 @@ public final class ClusterComparison {
             given,
             resolver.given().fetched(),
             request.threads());
+    for (ReplicaSource only : resolver.single().values()) {
+      if (new SingleReplica(only, witnesses).examine(resolver.given()).isPresent()) {
+        resolver.admit(only);
+        sources.put(only.partition(), List.of(only));
+      }
+    }
   }
 
   private boolean mayBeLogDir(Path path, ComparisonRequest given) {
@@ -196,7 +203,7 @@ public final class ClusterComparison {
     return new ClusterComparison(nextView, next, memory, Scope.WHOLE);
   }
 
-  /** Those that at least two brokers hold, in order. */
+  /** Those that at least two brokers hold, and those whose one replica shows an error, in order. */
   public List<TopicPartition> partitions() {
     return List.copyOf(sources.keySet());
   }

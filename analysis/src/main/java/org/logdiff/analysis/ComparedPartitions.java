@@ -28,7 +28,8 @@ final class ComparedPartitions {
   private final List<NotExamined> notes = new ArrayList<>();
 
   /**
-   * @param partitions as in {@code foo-0}; those with fewer than two replicas are left out
+   * @param partitions as in {@code foo-0}; one replica shows only the markers that all replicas
+   *     lack
    */
   ComparedPartitions(
       EvidenceView view,
@@ -82,7 +83,7 @@ final class ComparedPartitions {
         .flatMap(
             each ->
                 EachMarker.in(each.findings()).stream()
-                    .flatMap(finding -> LostMarker.of(finding, each).stream()))
+                    .flatMap(finding -> LostMarker.of(finding, each)))
         .toList();
   }
 

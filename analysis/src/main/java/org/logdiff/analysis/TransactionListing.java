@@ -28,10 +28,14 @@ import org.logdiff.analysis.replica.request.ReplicaChoice;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.Fates;
+import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.TransactionPass;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.listing.CoordinatorStatement;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.ReplicaTransactions;
@@ -173,7 +177,9 @@ public final class TransactionListing {
                     replica, request.filter(), request.listed(), progressOf(replica), pass, notes));
         TopicPartition held = choice.source().partition();
         boolean needsMetadata =
-            found.get().standstill().isPresent() || replica.lastStop().isKnownClean();
+            found.get().standstill().isPresent()
+                || replica.lastStop().isKnownClean()
+                || pass.hasInterruptions();
         ClusterMetadataLog metadata =
             ClusterMetadataLog.read(
                 view, needsMetadata ? choice.logDirs() : List.of(), Set.of(held.topic()));
@@ -181,7 +187,9 @@ public final class TransactionListing {
         choice.logDirs().forEach(logDir -> logDirs.put(logDir, replica.name()));
         notes.addAll(new StoppedBrokers(view, logDirs, metadata).doubtsAboutRecords(held));
         Totals totals = found.get().totals();
-        if (totals.open() > 0 || (totals.aborted() > 0 && !isOnlyOpen())) {
+        if (totals.open() > 0
+            || pass.hasInterruptions()
+            || (totals.aborted() > 0 && !isOnlyOpen())) {
           askCoordinator(choice, replica, pass, metadata);
         }
       }
@@ -223,14 +231,25 @@ public final class TransactionListing {
         new Outlooks(
             view,
             Stream.concat(choice.logDirs().stream(), others.logDirs().stream()).distinct().toList(),
-            facts.open().stream().map(OpenData::producerId).collect(Collectors.toSet())::contains,
+            Stream.concat(
+                        facts.open().stream().map(OpenData::producerId),
+                        facts.interrupted().stream().map(InterruptedData::producerId))
+                    .collect(Collectors.toSet())
+                ::contains,
             others.statePartitions(),
             others.running(),
             names,
             1);
+    List<LostOnAll> lost =
+        outlooks.lostOnAll(
+            held,
+            LeaderHistory.of(metadata, held, List.of(choice.source())),
+            facts.interrupted(),
+            List.of(facts.end()));
     List<Outlook> open = new ArrayList<>();
     for (OpenData data : facts.open()) {
-      Outlooks.Judged judged = outlooks.of(choice.source(), facts, shortIsr, data, open.isEmpty());
+      Outlooks.Judged judged =
+          outlooks.of(choice.source(), facts, shortIsr, lost, data, open.isEmpty());
       if (open.isEmpty()) {
         sibling =
             judged
@@ -264,6 +283,9 @@ public final class TransactionListing {
                 .filter(
                     abort ->
                         abort.isTimeout() || listedMarkers.contains(abort.data().marker().offset()))
+                .toList(),
+            LostMarker.onAll(held.toString(), replica.name(), lost, open)
+                .filter(each -> isAskedFor(each.producerId()))
                 .toList());
     notes.addAll(outlooks.notes());
   }

@@ -74,6 +74,7 @@ class FindingPageStepsTest {
           FindingKind.UNACCOUNTED_RECORDS,
           FindingKind.FILES_DISAGREE,
           FindingKind.START_DISCARDS_DIRECTORY,
+          FindingKind.START_SKIPS_MARKER,
           FindingKind.VOTER_DISK_REPLACED);
 
   static Stream<FindingKind> withGeneratedSteps() {
@@ -182,7 +183,9 @@ class FindingPageStepsTest {
   private static PartitionFacts example(FindingKind kind) {
     KindMeaning meaning = KindMeaning.of(kind);
     boolean isOfAll =
-        kind == FindingKind.DISPUTED_VALUE || kind == FindingKind.OPEN_ON_ALL_REPLICAS;
+        kind == FindingKind.DISPUTED_VALUE
+            || kind == FindingKind.OPEN_ON_ALL_REPLICAS
+            || kind == FindingKind.MARKER_LOST_ON_ALL_REPLICAS;
     boolean isCompared =
         isOfAll
             || !Set.of(KindMeaning.NONE, KindMeaning.BROKEN_FILES, KindMeaning.UNSAFE_TO_START)
@@ -203,6 +206,9 @@ class FindingPageStepsTest {
                 Detail.of(Detail.Fact.OUTCOME_WAS_SOUGHT, Detail.Fact.ABANDONED)
                     .with(Detail.Fact.MARKER_WAS_WRITTEN, isHanging)
                     .with(Detail.Fact.COMMITTED, isHanging)
+                    .with(
+                        Detail.Fact.LOST_IN_LEADER_CHANGE,
+                        kind == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
                     .with(Detail.Fact.FIRST_WAS_USED_LAST, true))
             .readings(
                 kind == FindingKind.MISSING_SEGMENT

@@ -92,6 +92,12 @@ public record Detail(
     REPLACED_BY_COMMIT,
     /** Every replica lacks the marker, and the producer's next ABORT has taken its place. */
     REPLACED_BY_ABORT,
+    /** The open transaction has lost its marker on all replicas in a change of leader. */
+    LOST_IN_LEADER_CHANGE,
+    /** The marker that all replicas lack is a COMMIT. */
+    LACKS_COMMIT,
+    /** The marker that all replicas lack is an ABORT. */
+    LACKS_ABORT,
     /** A cleaner has passed the open transaction, so every replica has lost its marker. */
     PASSED_BY_CLEANER,
     /** Only the other replicas show whether the open transaction has a marker. */

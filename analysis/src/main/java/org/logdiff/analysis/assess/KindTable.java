@@ -32,6 +32,12 @@ public record KindTable(
    * A replica that holds another partition's log has nothing that only it has: it lacks its own.
    */
   public static KindTable of(Finding finding) {
+    if (finding.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS) {
+      return lostOnAll(
+          finding.detail().has(Detail.Fact.LACKS_COMMIT)
+              ? Lack.COMMIT
+              : finding.detail().has(Detail.Fact.LACKS_ABORT) ? Lack.ABORT : Lack.ANY_MARKER);
+    }
     if (finding.detail().has(Detail.Fact.SEGMENTS_OVERLAP)) {
       return of(finding.kind()).with(Consequence.FILES_DISAGREE);
     }
@@ -238,6 +244,7 @@ public record KindTable(
           LAST_KNOWN_LEADER_ELECTED,
           FUTURE_TIMESTAMP,
           SPLIT_TRANSACTION,
+          HARMLESS_MARKER_LOSS,
           SCHEMAS_TOPIC_NOT_COMPACTED,
           START_DISCARDS_DIRECTORY,
           VOTER_DISK_REPLACED ->
@@ -402,6 +409,16 @@ public record KindTable(
               NO_EVENT,
               Consequence.NO_QUORUM_LEADER,
               FollowUp.NONE);
+      case MARKER_LOST_ON_ALL_REPLICAS -> lostOnAll(Lack.ANY_MARKER);
+      case START_SKIPS_MARKER ->
+          new KindTable(
+              Verdict.UNDETERMINED,
+              KindMeaning.NONE,
+              Lack.NONE,
+              Divergence.NONE,
+              NO_EVENT,
+              Consequence.START_SKIPS_MARKER,
+              FollowUp.NONE);
       case SEGMENT_LOST_ON_ALL_REPLICAS ->
           new KindTable(
               Verdict.INCONSISTENT,
@@ -430,6 +447,18 @@ public record KindTable(
               Consequence.RECORDS_ARE_UNACCOUNTED,
               FollowUp.NONE);
     };
+  }
+
+  /** No replica is better than another, so the finding does not ask which one is correct. */
+  private static KindTable lostOnAll(Lack marker) {
+    return new KindTable(
+        Verdict.INCONSISTENT,
+        KindMeaning.NONE,
+        marker,
+        Divergence.NONE,
+        NO_EVENT,
+        Consequence.NONE,
+        FollowUp.TRANSACTIONS);
   }
 
   private KindTable with(Consequence other) {

@@ -22,11 +22,19 @@ public final class ReplicaStates {
   private boolean isContradictory;
   private boolean hasAlternative;
 
+  /** Whether all replicas lack a marker, and no other fault needs one of them as its source. */
+  private final boolean areAllAlikeWrong;
+
   /** The highest offset at which something is missing: who ends before it cannot tell of that. */
   private long lastMissingOffset = -1;
 
   public ReplicaStates(List<Finding> findings, List<NotExamined> notes) {
     findings.forEach(finding -> weigh(finding, hasAlternative(finding)));
+    areAllAlikeWrong =
+        findings.stream().anyMatch(each -> each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
+            && findings.stream()
+                .allMatch(
+                    each -> KindMeaning.of(each) == KindMeaning.NONE && each.replica() == null);
     notes.stream()
         .filter(NotExamined::leavesVerdictOpen)
         .forEach(note -> of(note.replica()).add(ReplicaState.IN_DOUBT));
@@ -93,7 +101,7 @@ public final class ReplicaStates {
     if (!isCompared) {
       return Set.of(ReplicaState.NOT_COMPARED);
     }
-    if (isContradictory || hasAlternative) {
+    if (isContradictory || hasAlternative || areAllAlikeWrong) {
       return Set.of(ReplicaState.IN_DOUBT);
     }
     boolean isFarEnough =

@@ -20,7 +20,8 @@ import org.logdiff.format.TopicPartition;
  * @param statePartition the number of the coordinator's partition of {@code __transaction_state};
  *     null for the partition of the open transaction itself
  * @param isr node ids; empty if the partition has no leader
- * @param awaited the node ids of the other replicas
+ * @param awaited the node ids of the other replicas; for {@code start}, those to start first, in
+ *     order
  * @param minIsr the effective min.insync.replicas; null if the evidence does not show it
  * @param asOfMs when the ISR was last known to be so; null if that is unknown
  */

@@ -72,6 +72,10 @@ public final class BrokerLogs {
     return topic + " settings";
   }
 
+  static String skipsOf(String partition) {
+    return partition + " skips";
+  }
+
   static String passesOf(String partition) {
     return partition + " passes";
   }
@@ -172,6 +176,11 @@ public final class BrokerLogs {
         .findFirst();
   }
 
+  /** The lines in which a coordinator has skipped a marker of a partition, in order. */
+  public List<LogLine> skippedMarkers(TopicPartition partition) throws IOException {
+    return about(skipsOf(partition.toString()));
+  }
+
   /** The passes of the cleaners over a partition, in order. */
   public List<LogLine> passes(TopicPartition partition) throws IOException {
     return about(passesOf(partition.toString()));
@@ -190,6 +199,7 @@ public final class BrokerLogs {
                       List.of(
                           subject,
                           passesOf(subject),
+                          skipsOf(subject),
                           settingsOf(partition.topic()),
                           BROKER_SETTINGS,
                           CLUSTER_IDS)));

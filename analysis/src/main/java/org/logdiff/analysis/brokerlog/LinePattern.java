@@ -80,6 +80,14 @@ public enum LinePattern {
   TOPIC_OVERRIDDEN(
       "Processing override for entity",
       "{broker?}Processing override for entity(?:Path: topics/|Type: topics, entity: )(?<topic>[\\w.-]+) with config:(?<settings>.*)"),
+  /**
+   * {@code TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue}. The transactional id that
+   * follows is private, and is not kept.
+   */
+  MARKER_SKIPPED(
+      "find leader endpoint for partitions ",
+      "(?:\\[Transaction Marker Channel Manager {#node}\\]: Couldn\\S{1,6}t )?find leader endpoint for partitions \\w*[(\\[]{partition}(?<others>(?:, [\\w., -]*+)?)[)\\]]"),
+
   /** {@code Cleaner.buildOffsetMap}. */
   CLEANER_PASS(
       "Building offset map for log ",

@@ -66,6 +66,13 @@ public final class LogMessage {
   /** One message for each partition that the line is about. */
   static List<LogMessage> allIn(String line) {
     Optional<LogMessage> first = in(line);
+    if (first.isPresent() && first.get().pattern == LinePattern.MARKER_SKIPPED) {
+      LogMessage all = first.get();
+      Stream<LogMessage> others =
+          Stream.of(all.fields.get("others").split(", "))
+              .flatMap(partition -> in(all.skipOf(partition, -1)).stream());
+      return Stream.concat(first.stream(), others).toList();
+    }
     if (first.isEmpty() || first.get().pattern != LinePattern.FETCHER_ADDED) {
       return first.stream().toList();
     }
@@ -77,6 +84,15 @@ public final class LogMessage {
                 .skip(1)
                 .flatMap(partition -> in(prefix + partition).stream()))
         .toList();
+  }
+
+  private String skipOf(String partition, int orNode) {
+    int known = node().orElse(orNode);
+    return (known < 0 ? "" : "[Transaction Marker Channel Manager " + known + "]: Couldn't ")
+        + pattern.marker()
+        + "Set("
+        + partition
+        + ")";
   }
 
   private String fetcherPrefix() {
@@ -102,6 +118,9 @@ public final class LogMessage {
    * @param node the broker that logged it, for messages that name none; negative if it is unknown
    */
   public String text(int node) {
+    if (pattern == LinePattern.MARKER_SKIPPED) {
+      return skipOf(fields.get("partition"), node);
+    }
     if (pattern == LinePattern.FETCHER_ADDED) { // without the leader's address
       return fetcherPrefix()
           + fields.get("partition")
@@ -134,6 +153,9 @@ public final class LogMessage {
 
   /** The key under which {@link BrokerLogs} keeps it. */
   String subject() {
+    if (pattern == LinePattern.MARKER_SKIPPED) {
+      return BrokerLogs.skipsOf(fields.get("partition"));
+    }
     if (pattern == LinePattern.BROKER_RETENTION || pattern == LinePattern.UNREAD_BROKER_RETENTION) {
       return BrokerLogs.BROKER_SETTINGS;
     }

@@ -355,7 +355,7 @@ public final class Checkup {
               broker.paths(),
               isOfWholeBroker(broker, request) ? topic -> true : broker.topics()::contains,
               request.config().isMigrating());
-      Coordinator coordinator = new Coordinator(view, broker.paths(), names);
+      Coordinator coordinator = new Coordinator(view, broker.paths(), others, names);
       Optional<BrokerAccount> account =
           Optional.of(accountOf(view, broker, metadata, request).beside(others));
       return new BrokerJob(

@@ -22,12 +22,19 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.transaction.health.ReplicaAge;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.TransactionPass;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.analysis.transaction.leaderless.LostOnAllJudge;
+import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
 import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.transaction.survey.Outlooks;
 import org.logdiff.analysis.transaction.survey.RunningBrokers;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
 
@@ -44,7 +51,17 @@ final class Coordinator {
   private final Map<Path, Contradiction> contradictions = new ConcurrentHashMap<>();
   private Outlooks outlooks;
 
+  /** The log dirs of the cluster's other brokers. */
+  private final List<Path> others;
+
+  private Outlooks ofCluster;
+
   Coordinator(EvidenceView view, List<Path> logDirs, BrokerNames names) {
+    this(view, logDirs, List.of(), names);
+  }
+
+  Coordinator(EvidenceView view, List<Path> logDirs, List<Path> others, BrokerNames names) {
+    this.others = List.copyOf(others);
     this.view = view;
     this.logDirs = List.copyOf(logDirs);
     this.names = names;
@@ -131,6 +148,7 @@ final class Coordinator {
                         source,
                         facts,
                         ShortIsr.of(source.partition(), metadata, GivenConfig.NONE),
+                        List.of(),
                         data,
                         true))
         .toList();
@@ -138,17 +156,58 @@ final class Coordinator {
 
   private synchronized Outlooks outlooks() {
     if (outlooks == null) {
-      outlooks =
-          new Outlooks(
-              view,
-              logDirs,
-              producerId -> true,
-              OptionalInt.empty(),
-              RunningBrokers.NONE,
-              names,
-              1);
+      outlooks = outlooksIn(logDirs);
     }
     return outlooks;
+  }
+
+  private synchronized Outlooks ofCluster() {
+    if (ofCluster == null) {
+      ofCluster =
+          others.isEmpty()
+              ? outlooks()
+              : outlooksIn(Stream.concat(logDirs.stream(), others.stream()).toList());
+    }
+    return ofCluster;
+  }
+
+  private Outlooks outlooksIn(List<Path> directories) {
+    return new Outlooks(
+        view, directories, producerId -> true, OptionalInt.empty(), RunningBrokers.NONE, names, 1);
+  }
+
+  /** The markers that all replicas lack. The outcome may be on any broker that was given. */
+  LostOnAllCheck.Judged lostOnAll(
+      ReplicaSource source,
+      Replica replica,
+      ClusterMetadataLog metadata,
+      List<InterruptedData> interrupted)
+      throws IOException {
+    TopicPartition partition = source.partition();
+    LeaderHistory history = LeaderHistory.of(metadata, partition, List.of(source));
+    if (LostOnAllJudge.suspects(interrupted, history).isEmpty()) {
+      return new LostOnAllCheck.Judged(List.of(), List.of());
+    }
+    long inSyncMs =
+        ReplicaAge.of(replica, -1, copyTimes.inSyncUntilMs(replica, partition, metadata))
+            .inSyncMs();
+    List<LostOnAll> losses =
+        ofCluster()
+            .lostOnAll(partition, history, interrupted, List.of(ReplicaEnd.of(replica, inSyncMs)));
+    if (losses.stream().noneMatch(LostOnAll::isOpen)) {
+      return new LostOnAllCheck.Judged(losses, List.of());
+    }
+    ReplicaFacts facts =
+        TransactionPass.over(replica.untilNextStart(), bytes -> {}).finish(inSyncMs, partition);
+    Optional<ShortIsr> shortIsr = ShortIsr.of(partition, metadata, GivenConfig.NONE);
+    List<Outlook> open =
+        facts.open().stream()
+            .map(data -> ofCluster().of(source, facts, shortIsr, losses, data, false).outlook())
+            .toList();
+    if (open.stream().anyMatch(each -> !each.lostOnAll().isEmpty())) {
+      contradictions.remove(source.directory()); // the log is whole, and never had the marker
+    }
+    return new LostOnAllCheck.Judged(losses, open);
   }
 
   /** Present if the replica ends inside a transaction that its coordinator has completed. */

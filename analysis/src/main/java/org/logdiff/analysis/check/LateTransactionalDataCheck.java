@@ -58,7 +58,15 @@ final class LateTransactionalDataCheck implements BatchCheck {
                     + batch.baseOffset())
             .observed("no offset in between is missing, so there never was a marker")
             .derived(
-                "the transaction had ended before this data was appended, which a broker without transaction verification (KAFKA-14402) allows",
+                "the transaction had ended before this data was appended, which a broker without transaction verification (KAFKA-14402) allows"
+                    + (findings
+                                .context()
+                                .replica()
+                                .leaderEpochs()
+                                .nextStartAbove(producer.openLastOffset())
+                            <= batch.baseOffset()
+                        ? "; or else the change of leader in between has lost the marker, which only the coordinator's log can show"
+                        : ""),
                 "5.2")
             .effectOnCommitted(
                 "the data takes the outcome of the producer's next transaction marker, though it belongs to"

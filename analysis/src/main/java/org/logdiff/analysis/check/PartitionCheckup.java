@@ -295,6 +295,12 @@ final class PartitionCheckup {
                 coordinator.judge(
                     target.source(), findings.context().replica(), metadata, open, replay)));
     if (target.isWhole()) {
+      checks.add(
+          new LostOnAllCheck(
+              findings,
+              interrupted ->
+                  coordinator.lostOnAll(
+                      target.source(), findings.context().replica(), metadata, interrupted)));
       checks.add(new StoredOffsetsCheck(findings, stored));
       checks.add(new TopicIdCheck(findings, target.source().partition(), metadata));
     }

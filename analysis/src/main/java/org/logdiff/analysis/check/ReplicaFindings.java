@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 
@@ -39,6 +40,10 @@ final class ReplicaFindings {
     } else {
       notListed++;
     }
+  }
+
+  void removeIf(Predicate<Finding> isExplained) {
+    listed.removeIf(isExplained);
   }
 
   /** Those listed, in the order in which they were found. */

@@ -44,6 +44,11 @@ final class WalkedLog {
     return producers.of(producerId);
   }
 
+  /** The producers whose transaction is open by the log so far. */
+  Stream<ProducerState> open() {
+    return producers.open();
+  }
+
   Collection<ProducerState> producers() {
     return producers.all();
   }

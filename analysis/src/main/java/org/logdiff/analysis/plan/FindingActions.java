@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
@@ -170,7 +171,14 @@ final class FindingActions {
   }
 
   static boolean isReplacedOnAll(Assessment assessment, Finding finding) {
-    return isLackedByAll(assessment, finding) && !finding.detail().has(Fact.OPEN_ON_ALL_REPLICAS);
+    return hasWrongOutcome(finding)
+        || (isLackedByAll(assessment, finding) && !finding.detail().has(Fact.OPEN_ON_ALL_REPLICAS));
+  }
+
+  /** Whether a later marker has taken the place of one that a change of leader has cost. */
+  private static boolean hasWrongOutcome(Finding finding) {
+    return finding.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS
+        && !finding.detail().has(Fact.LOST_IN_LEADER_CHANGE);
   }
 
   /**
@@ -244,20 +252,32 @@ final class FindingActions {
         actions.add(START_BROKER, replica, one);
       }
     } else if (replica != null || type != KEEP_STOPPED) {
-      actions.add(type, isOfPartition(type) ? null : replica, one);
+      hurry(type, actions.add(type, isOfPartition(type) ? null : replica, one), finding.detail());
     }
   }
 
   void add(PartitionFacts.OpenTransaction transaction, AssessedReplica replica) {
     for (ActionType type : ofOpenTransaction(transaction.detail())) {
-      actions
-          .add(type, isOfPartition(type) ? null : replica, List.of())
-          .at(transaction.firstOffset());
+      hurry(
+          type,
+          actions
+              .add(type, isOfPartition(type) ? null : replica, List.of())
+              .at(transaction.firstOffset()),
+          transaction.detail());
+    }
+  }
+
+  /** The lost marker must arrive before the producer's next one, so it waits for no repair. */
+  private static void hurry(ActionType type, PartitionActions.Draft draft, Detail detail) {
+    if (detail.has(Fact.LOST_IN_LEADER_CHANGE)
+        && (type == ABORT_TRANSACTION || type == COMMIT_TRANSACTION)) {
+      draft.in(Phase.DECIDE);
     }
   }
 
   private static boolean isOfPartition(ActionType type) {
     return type == SAVE_COPIES
+        || type == Note.HOLD_PRODUCER
         || type == COMPARE_FIRST
         || type == ClusterAction.ELECT_COMPLETE_REPLICA
         || type == ABORT_TRANSACTION
@@ -302,6 +322,7 @@ final class FindingActions {
       case DAMAGED_SNAPSHOT,
           CLEANER_CHECKPOINT_OUT_OF_RANGE,
           LEFTOVER_FILES,
+          HARMLESS_MARKER_LOSS,
           LINGERING_TOMBSTONES ->
           List.of();
       case DAMAGED_BATCH ->
@@ -316,6 +337,11 @@ final class FindingActions {
           HIGH_WATERMARK_BEYOND_LOG_END,
           RECOVERY_POINT_BEYOND_LOG_END ->
           List.of(Note.COPY_WHEN_STOPPED);
+      case MARKER_LOST_ON_ALL_REPLICAS ->
+          hasWrongOutcome(finding)
+              ? List.of(Note.SAVE_WRONG_OUTCOMES, Note.CORRECT_WRONG_OUTCOMES)
+              : ofOpenTransaction(finding.detail());
+      case START_SKIPS_MARKER -> List.of(Note.START_LEADERS_FIRST);
       case HANGING_TRANSACTION, OPEN_ON_ALL_REPLICAS -> ofOpenTransaction(finding.detail());
       case LONG_RUNNING_TRANSACTION, CLEANED_BEYOND_OPEN_TRANSACTION ->
           List.of(Note.LIST_TRANSACTIONS);
@@ -371,11 +397,19 @@ final class FindingActions {
     };
   }
 
-  /** Rows o, p and u. An ABORT goes to all replicas, and hides the records for good. */
   private List<ActionType> ofOpenTransaction(Detail detail) {
+    boolean isIdle = !detail.has(Fact.JOINS_LATER_TRANSACTION) && !detail.has(Fact.MAY_BE_RUNNING);
+    return detail.has(Fact.LOST_IN_LEADER_CHANGE) && isIdle
+        ? Stream.concat(Stream.of(Note.HOLD_PRODUCER), toEnd(detail).stream()).toList()
+        : toEnd(detail);
+  }
+
+  /** Rows o, p and u. An ABORT goes to all replicas, and hides the records for good. */
+  private List<ActionType> toEnd(Detail detail) {
     // Where the replicas differ, one that is stuck earlier may have its marker after all.
     boolean doReplicasDiffer =
         assessment.isCompared()
+            && !detail.has(Fact.LOST_IN_LEADER_CHANGE)
             && assessment.allFindings().stream().anyMatch(KindMeaning::asksWhoIsCorrect);
     if (doReplicasDiffer || !detail.has(Fact.OUTCOME_WAS_SOUGHT)) {
       return List.of(Note.LIST_TRANSACTIONS);
@@ -409,6 +443,9 @@ final class FindingActions {
         && detail.has(Fact.ABANDONED)
         && (isOnlyWay || !detail.has(Fact.MARKER_WAS_WRITTEN))) { // u
       types.add(COMMIT_TRANSACTION);
+    } else if (types.equals(List.of(Note.KEEP_COMMITTED_TRANSACTION))
+        && detail.has(Fact.LOST_IN_LEADER_CHANGE)) {
+      types.add(Note.ASK_COORDINATOR);
     }
     if (!types.isEmpty() || (detail.has(Fact.MARKER_WAS_WRITTEN) && !isOnlyWay)) {
       return types;

@@ -53,7 +53,11 @@ public final class OpenTransactionResults {
                           outlook.data().firstOffset(),
                           outlook.detail(
                               !blocked.notHeldOn().isEmpty(), blocked.isOnAllReplicas())))
-              .filter(each -> !(isAnyStuck && each.detail().has(Fact.MAY_BE_RUNNING)))
+              .filter(
+                  each ->
+                      !(isAnyStuck
+                          && each.detail().has(Fact.MAY_BE_RUNNING)
+                          && !each.detail().has(Fact.LOST_IN_LEADER_CHANGE)))
               .toList();
       if (!open.isEmpty()) {
         PartitionFacts facts =

@@ -25,6 +25,7 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
@@ -35,7 +36,17 @@ import org.logdiff.analysis.report.Impact;
  */
 public enum Provision {
   FETCH_FROM_CLUSTER(SAVE_COPIES, COMPARE_FIRST, COMPARE),
-  EXPORT_FROM_CLUSTER(Note.KEEP_COMMITTED_TRANSACTION, Note.FIND_OUTCOME, Note.CHECK_LATER_MARKER),
+  EXPORT_FROM_CLUSTER(
+      Note.KEEP_COMMITTED_TRANSACTION,
+      Note.FIND_OUTCOME,
+      Note.CHECK_LATER_MARKER,
+      Note.SAVE_WRONG_OUTCOMES),
+  /**
+   * The cleaner removes the values that aborted records have replaced, unless it is known not to
+   * run.
+   */
+  SAVE_REPLACED_VALUES(Note.SAVE_WRONG_OUTCOMES),
+  CORRECT_COMMITTED_OFFSETS(Note.CORRECT_WRONG_OUTCOMES),
   /** No coordinator is known to write the marker. */
   SAVE_COMMITTED_RECORDS(Note.KEEP_COMMITTED_TRANSACTION),
   COORDINATOR_WRITES_COMMIT(Note.KEEP_COMMITTED_TRANSACTION),
@@ -155,6 +166,10 @@ public enum Provision {
           partition(Assessment::isFetched)
               .and(target -> target.replicaOrFirst().broker().nodeId() != null)
               .and(target -> !target.assessment().isStopped(target.replicaOrFirst()));
+      case SAVE_REPLACED_VALUES ->
+          finding(each -> each.detail().has(Detail.Fact.REPLACED_BY_COMMIT))
+              .and(partition(Provision::mayBeCompacted));
+      case CORRECT_COMMITTED_OFFSETS -> partition(Assessment::isInternal);
       case SAVE_COMMITTED_RECORDS ->
           target ->
               target.details().anyMatch(each -> !each.has(Detail.Fact.COORDINATOR_WRITES_MARKER));
@@ -325,6 +340,15 @@ public enum Provision {
   private static boolean electsOnly(Target target, List<Broker> brokers) {
     List<Broker> electable = target.leaders().electable();
     return !electable.isEmpty() && brokers.containsAll(electable);
+  }
+
+  private static boolean mayBeCompacted(Assessment partition) {
+    return partition.facts().comparison().settings().stream()
+        .noneMatch(
+            each ->
+                each.name().equals(ConfigKey.CLEANUP_POLICY.kafkaName())
+                    && each.isOfTopic()
+                    && !each.value().contains("compact"));
   }
 
   private static Predicate<Target> all(boolean applies) {

@@ -20,6 +20,7 @@ import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -78,6 +79,7 @@ public record Target(
     return Stream.concat(
             EachMarker.in(findings).stream().map(Finding::offset).filter(Objects::nonNull),
             openTransactions.stream())
+        .distinct()
         .toList();
   }
 
@@ -119,7 +121,9 @@ public record Target(
 
   /** The offset of a finding about a lost marker is that of the marker. */
   static long startOffset(Finding finding) {
-    return finding.fault() == null || finding.fault().records().isEmpty()
+    return finding.fault() == null
+            || finding.fault().records().isEmpty()
+            || finding.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS
         ? finding.offset()
         : finding.fault().records().get(0).first();
   }

@@ -243,6 +243,13 @@ final class BrokerStart {
         .ifPresent(notes::add);
   }
 
+  /** Once for all brokers that are started. */
+  void addSkippedMarkers(List<Integer> starting) throws IOException {
+    new SkippedMarkerRisk(view, cluster, request, starting)
+        .find()
+        .ifPresent(found -> add(found.getKey(), found.getValue().withReplica(name)));
+  }
+
   boolean hasData() {
     return own.hasData();
   }

@@ -233,6 +233,7 @@ record ComparedReplicas(
         withName(partition, finding),
         metadata.replicas(name).size() != 1
             && !isOnAllReplicas
+            && finding.replica() != null
             && preferredLeader(name).filter(node -> node.equals(nodeId)).isPresent());
   }
 

@@ -113,8 +113,8 @@ public record StartReport(
     }
 
     /**
-     * Whether records or committed offsets may drop out that the evidence does not account for, or
-     * files disagree.
+     * Whether records, markers or committed offsets may drop out that the evidence does not account
+     * for, or files disagree.
      */
     public boolean hasUnaccountedRecords() {
       return findings.stream()
@@ -122,7 +122,8 @@ public record StartReport(
               finding ->
                   finding.kind() == FindingKind.UNACCOUNTED_RECORDS
                       || finding.kind() == FindingKind.FILES_DISAGREE
-                      || finding.kind() == FindingKind.MISPLACED_GROUP_OFFSETS);
+                      || finding.kind() == FindingKind.MISPLACED_GROUP_OFFSETS
+                      || finding.kind() == FindingKind.START_SKIPS_MARKER);
     }
 
     /** Whether the start itself does harm, or fails. */

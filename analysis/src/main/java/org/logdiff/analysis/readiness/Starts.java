@@ -161,6 +161,13 @@ public final class Starts {
             .findFirst()
             .ifPresent(BrokerStart::addMisplacedGroups);
       }
+      for (BrokerStart first : starts.stream().filter(BrokerStart::hasData).limit(1).toList()) {
+        first.addSkippedMarkers(
+            brokers.stream()
+                .filter(BrokerLogDirs::hasData)
+                .flatMap(each -> each.nodeId().stream())
+                .toList());
+      }
       facts =
           new StartFacts(
               view,

@@ -83,7 +83,10 @@ public enum FindingKind {
   SEGMENT_LOST_ON_ALL_REPLICAS("segment-lost-on-all-replicas", Severity.ERROR),
   UNREACHABLE_LOG_END("unreachable-log-end", Severity.WARNING),
   UNEVEN_COMPACTION("uneven-compaction", Severity.WARNING),
-  LAST_KNOWN_LEADER_ELECTED("last-known-leader-elected", Severity.INFO);
+  LAST_KNOWN_LEADER_ELECTED("last-known-leader-elected", Severity.INFO),
+  MARKER_LOST_ON_ALL_REPLICAS("marker-lost-on-all-replicas", Severity.ERROR),
+  HARMLESS_MARKER_LOSS("harmless-marker-loss", Severity.INFO),
+  START_SKIPS_MARKER("start-skips-marker", Severity.WARNING);
 
   private final String id;
   private final Severity severity;

@@ -24,5 +24,7 @@ public enum LifeEvent {
   /** It replayed compacted segments after a crash, and so opened an ended transaction again. */
   CRASH_RECOVERY,
   /** Records are gone, and none of the other events explains it. */
-  UNKNOWN
+  UNKNOWN,
+  /** The partition had no leader, so the coordinator wrote a marker to no replica. */
+  NO_LEADER
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.RandomAccess;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.key.PagePool;
@@ -168,6 +169,34 @@ public final class EventsByProducer implements AutoCloseable {
     }
   }
 
+  /**
+   * Visits the transactions that are open at some offsets or at the log end, producer by producer.
+   * Each begins with the marker before it and that marker's last data, and ends with its own
+   * marker.
+   *
+   * @param nextOffset gives the lowest of those offsets above an offset, or else the largest long
+   */
+  public void forEachOpenAt(LongUnaryOperator nextOffset, Consumer<ProducerEvent> visitor) {
+    for (int p = 0; p < producerIds.length; p++) {
+      OfProducer own = new OfProducer(starts[p], starts[p + 1]);
+      int visited = 0;
+      for (int i = 0; i < own.size() && producerIds[p] >= 0; i++) {
+        i = Math.max(i, own.firstAbove(nextOffset.applyAsLong(own.get(i).firstOffset()) - 1) - 1);
+        if (own.isData(i)) {
+          int from = i;
+          while (from > visited && own.isData(from - 1)) {
+            from--;
+          }
+          while (i < own.size() - 1 && own.isData(i)) {
+            i++;
+          }
+          own.subList(Math.max(visited, from - 2), i + 1).forEach(visitor);
+          visited = i + 1;
+        }
+      }
+    }
+  }
+
   @Override
   public void close() {
     numbers.close();
@@ -194,6 +223,10 @@ public final class EventsByProducer implements AutoCloseable {
         latestIndex = index;
       }
       return latest;
+    }
+
+    private boolean isData(int index) {
+      return get(index).kind() == ProducerEvent.Kind.DATA;
     }
 
     /** Index of the first that starts above an offset. */

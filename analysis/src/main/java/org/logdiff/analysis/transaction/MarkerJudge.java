@@ -226,7 +226,7 @@ public final class MarkerJudge {
     int others = removers & ~(1 << q);
     boolean isBumped =
         transaction.isEpochBumpedAfter() && part.lastOffset() == transaction.lastOffset();
-    if (removers == 0 && !isBumped) {
+    if ((removers == 0 && !isBumped) || ledger.isWithoutMarker(part)) {
       return null;
     }
     int witness = others != 0 ? Integer.numberOfTrailingZeros(others) : isBumped ? -1 : q;

@@ -26,6 +26,7 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
   private final List<ReplicaRange> ranges;
   private final OffsetRanges nobody;
   private final CoordinatorWord coordinator;
+  private final Outcomes withoutMarker;
   private final EventsByProducer byProducer;
 
   /** The events of the logs and the ends that only deleted segments have; empty without those. */
@@ -52,6 +53,8 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
    * @param events of all replicas
    * @param nobody offsets at which no replica has a batch
    * @param deleted what is known of these all the same
+   * @param withoutMarker how all replicas serve the data whose marker none of them has ever had;
+   *     unproven for all other data
    * @param memory for the events of each producer, until this is closed
    */
   public TransactionLedger(
@@ -60,7 +63,9 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       OffsetRanges nobody,
       DeletedBatches deleted,
       CoordinatorWord coordinator,
+      Outcomes withoutMarker,
       PagePool memory) {
+    this.withoutMarker = withoutMarker;
     this.ranges = List.copyOf(ranges);
     this.nobody = nobody.without(deleted.offsets());
     this.coordinator = coordinator;
@@ -272,6 +277,11 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       }
     }
     return Optional.ofNullable(last).filter(part -> part.lastOffset() >= offset);
+  }
+
+  /** Whether the part's marker is in no replica's log, and never was. */
+  boolean isWithoutMarker(TransactionPart part) {
+    return withoutMarker.of(part.producerId(), part.lastOffset()) != Outcome.UNPROVEN;
   }
 
   /** The full marker that decides a part on one replica: the producer's next one there. */
@@ -695,6 +705,17 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
         long nextOffset,
         long afterTransaction) {
       long lastOffset = data.get(data.size() - 1).lastOffset();
+      Outcome served = withoutMarker.of(producerId, lastOffset);
+      if (served != Outcome.UNPROVEN) {
+        return new TransactionPart(
+            producerId,
+            epoch,
+            data,
+            served,
+            "no replica has its marker, so the producer's next marker decides on all of them",
+            Optional.empty(),
+            nextOffset);
+      }
       long first = data.get(0).lastTimestamp();
       long last = data.get(data.size() - 1).lastTimestamp();
       Optional<CoordinatorWord.Decision> decision =

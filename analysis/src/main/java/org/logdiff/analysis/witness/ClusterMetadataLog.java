@@ -359,6 +359,11 @@ public final class ClusterMetadataLog {
     return Optional.ofNullable(racks.get(nodeId));
   }
 
+  /** The highest {@link #metadataVersion} of any broker. */
+  public Optional<Integer> highestBrokerMetadataVersion() {
+    return metadataVersions.values().stream().max(Integer::compare);
+  }
+
   /** The broker that has registered a log dir, or else one whose replica is assigned to it. */
   public Optional<Integer> brokerOf(KafkaUuid directoryId) {
     return logDirs.keySet().stream()

@@ -144,6 +144,7 @@ class EventTableTest {
               OffsetRanges.coveringAll(1),
               DeletedBatches.NONE,
               CoordinatorWord.SILENT,
+              (producerId, offset) -> Outcomes.Outcome.UNPROVEN,
               memory);
       long before = -1;
       long data = 0;

@@ -59,6 +59,7 @@ class PlainEndsTest {
             gaps,
             DeletedBatches.NONE,
             PlainEndsTest::arbitraryDecision,
+            (producerId, offset) -> Outcomes.Outcome.UNPROVEN,
             new PagePool(1));
     MarkerJudge judge =
         new MarkerJudge(

@@ -93,7 +93,13 @@ final class WrittenHistory {
 
   TransactionLedger ledger() {
     return new TransactionLedger(
-        events(), ranges(), nobody(), DeletedBatches.NONE, coordinator, new PagePool(1));
+        events(),
+        ranges(),
+        nobody(),
+        DeletedBatches.NONE,
+        coordinator,
+        (producerId, offset) -> Outcomes.Outcome.UNPROVEN,
+        new PagePool(1));
   }
 
   /** The ends that replicas lack, each as row, replica, candidates, and whether that is exact. */

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.truth;
 
+import java.util.Objects;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.format.Bytes;
 
@@ -7,7 +8,7 @@ import org.logdiff.format.Bytes;
  * A finding that the truth asks for.
  *
  * @param kind id of the finding's kind
- * @param replica name of the replica at fault
+ * @param replica name of the replica at fault; null if all replicas are
  * @param offset where the missing thing was, or where conflicting records begin
  * @param key null if it is about no key
  * @param producerId null if it is about no producer, or the truth does not tell
@@ -19,7 +20,7 @@ record ExpectedFinding(
   boolean isMetBy(String foundIn, Finding finding) {
     return partition.equals(foundIn)
         && kind.equals(finding.kind().id())
-        && replica.equals(finding.replica())
+        && Objects.equals(replica, finding.replica())
         && isPlaceMet(finding)
         && isKeyMet(finding)
         && (producerId == null || producerId.equals(finding.producerId()));

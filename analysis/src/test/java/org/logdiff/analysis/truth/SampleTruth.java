@@ -39,17 +39,27 @@ final class SampleTruth {
     return new ExpectedFinding(
         finding.required("partition").asText(),
         kind,
-        "kafka" + finding.required("broker").asInt(),
+        finding.required("broker").asInt() < 0
+            ? null
+            : "kafka" + finding.required("broker").asInt(),
         finding.required(isConflict ? "firstOffset" : "offset").asLong(),
         finding.has("key") ? finding.get("key").asText() : null,
         isConflict || finding.has("key") ? null : producerId(finding));
   }
 
-  /** The producer of the transaction whose marker is missing. */
+  /**
+   * The producer of the transaction whose marker is missing. A marker that was never written has no
+   * offset.
+   */
   private Long producerId(JsonNode finding) {
     for (JsonNode transaction : truth.path("transactions")) {
       if (transaction.required("partition").equals(finding.required("partition"))
-          && transaction.required("markerOffset").equals(finding.required("offset"))) {
+          && transaction
+              .required(
+                  transaction.required("markerOffset").asLong() < 0
+                      ? "firstOffset"
+                      : "markerOffset")
+              .equals(finding.required("offset"))) {
         return transaction.required("producerId").asLong();
       }
     }

@@ -392,7 +392,8 @@ public final class StartRenderer {
                 !error.isOfPreferredLeader()
                     && ((!isOpen && KindTable.faultyPartOf(error.finding()) == FaultyPart.BATCHES)
                         || KindTable.of(error.finding()).consequence()
-                            == Consequence.CONSUMERS_ARE_BLOCKED));
+                            == Consequence.CONSUMERS_ARE_BLOCKED
+                        || error.finding().kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS));
   }
 
   private static String inShort(TopicPartition partition, Entry intended, boolean isOfServedLog) {

@@ -76,7 +76,8 @@ record LostMarkers(
         report.placement(),
         new Fates(
             addedTo(report.fates().open(), report.partition().orElse("")),
-            report.fates().aborts()));
+            report.fates().aborts(),
+            report.fates().lostMarkers()));
   }
 
   private List<Outlook> addedTo(List<Outlook> open, String partition) {

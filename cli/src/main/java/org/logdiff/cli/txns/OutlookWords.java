@@ -109,6 +109,10 @@ final class OutlookWords {
                       && !outlook.missing().isEmpty()
                   ? " Before an abort, note that " + missing(outlook) + "."
                   : "");
+      case MARKER_LOST_ON_ALL_REPLICAS ->
+          NO
+              + "the transaction has ended, and no replica has its marker."
+              + (outlook.isCommitted() == null ? " It may have been committed." : outcome(outlook));
       case MARKER_MISSED ->
           NO + "the transaction has ended, and this replica lacks its marker." + outcome(outlook);
       case CLEANER_PASSED ->
@@ -122,7 +126,7 @@ final class OutlookWords {
               + outcome(outlook);
       case MAY_BE_COMMITTED ->
           NO
-              + "the coordinator has finished this producer's transactions. Either the data came after the last COMMIT, or its own COMMIT marker was lost; the brokers' clocks do not show which.";
+              + "the coordinator has finished this producer's transactions. Either the data came after the last marker, or its own marker was lost, which may have been a COMMIT. The evidence does not show which.";
       case MARKER_LOST_EARLIER ->
           NO
               + "the state file shows that the transaction had ended on another replica, so this replica has lost its marker."

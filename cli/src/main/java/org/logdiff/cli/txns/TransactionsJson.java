@@ -32,6 +32,7 @@ public record TransactionsJson(
     SiblingJson sibling,
     List<OutlookJson> open,
     List<AbortJson> aborts,
+    List<LostMarkerJson> lostMarkers,
     PlanJson plan,
     List<String> failures,
     List<NotExaminedJson> notExamined) {
@@ -59,6 +60,7 @@ public record TransactionsJson(
             .orElse(null),
         report.fates().open().stream().map(OutlookJson::of).toList(),
         report.fates().aborts().stream().map(abort -> AbortJson.of(abort, null)).toList(),
+        LostMarkerJson.of(report.fates().lostMarkers()),
         PlanJson.of(result.plan()),
         report.failures(),
         report.notExamined().stream().map(NotExaminedJson::of).toList());

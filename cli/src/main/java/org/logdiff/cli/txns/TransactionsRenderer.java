@@ -64,6 +64,7 @@ public final class TransactionsRenderer {
         replica(report.replica().get(), page);
       }
       totals(report, page);
+      new LostMarkerSection(report.fates().lostMarkers()).render(page, Math.max(1, mostEnded));
       new StuckLsoSection(page).render(report, detail);
       new TransactionRemarks(page).render(report, detail);
       transactions(report, filter, page);
@@ -83,10 +84,12 @@ public final class TransactionsRenderer {
   private static void title(TransactionsReport report, Page page) throws IOException {
     ListedReplica replica = report.replica().orElseThrow();
     long open = report.totals().orElseThrow().open();
+    String lost = new LostMarkerSection(report.fates().lostMarkers()).headline();
     page.heading(
         0,
-        open == 0 ? Style.STRONG : Style.WARNING,
-        report.partition().orElseThrow()
+        !lost.isEmpty() ? Style.BAD : open == 0 ? Style.STRONG : Style.WARNING,
+        lost
+            + report.partition().orElseThrow()
             + " on "
             + replica.name()
             + ": "

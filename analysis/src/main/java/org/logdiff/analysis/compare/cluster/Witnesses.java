@@ -39,6 +39,11 @@ import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.transaction.health.OutlookSource;
 import org.logdiff.analysis.transaction.health.ReplicaAge;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.analysis.transaction.leaderless.LostOnAllJudge;
+import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
 import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.CoordinatorEntry;
@@ -245,7 +250,7 @@ public final class Witnesses {
 
   /** Judges the transactions that are open on a partition's replicas, as {@code txns} does. */
   public OutlookSource outlooksOf(TopicPartition partition) {
-    return (holders, lastMarkerMs, data) -> {
+    return (holders, lastMarkerMs, data, lostOnAll) -> {
       long inSyncMs =
           holders.stream()
               .mapToLong(replica -> copyTimes.inSyncUntilMs(replica, partition, metadata()))
@@ -260,12 +265,43 @@ public final class Witnesses {
                   OutlookJudge.Recheck.NOT_ASKED,
                   ShortIsr.of(partition, metadata(), given),
                   coordinator().forOneTask(),
-                  coordinators),
+                  coordinators,
+                  lostOnAll),
               data);
       return new OutlookSource.Answer(
           judge.judge(),
           judge.entries().stream().flatMap(entry -> entry.exhibits().stream()).toList());
     };
+  }
+
+  /** The markers that all replicas lack. The coordinators' logs are read only for a suspect. */
+  public List<LostOnAll> lostOnAll(
+      TopicPartition partition,
+      List<ReplicaSource> sources,
+      List<Replica> replicas,
+      List<InterruptedData> interrupted)
+      throws IOException {
+    LeaderHistory history = LeaderHistory.of(metadata(), partition, sources);
+    List<InterruptedData> suspects = LostOnAllJudge.suspects(interrupted, history);
+    if (suspects.isEmpty()) {
+      return List.of();
+    }
+    if (given.brokerLogs().isPresent() && !areLogsForeign()) {
+      history = history.withSkips(given.brokerLogs().get().skippedMarkers(partition));
+    }
+    List<ReplicaEnd> ends =
+        replicas.stream()
+            .map(
+                each ->
+                    ReplicaEnd.of(
+                        each,
+                        ReplicaAge.of(
+                                each, -1, copyTimes.inSyncUntilMs(each, partition, metadata()))
+                            .inSyncMs()))
+            .toList();
+    return new LostOnAllJudge(
+            partition, history, ends, coordinator().forOneTask(), siblings.wordFor(partition))
+        .judge(suspects);
   }
 
   private record CoordinatorOfPartition(

@@ -22,6 +22,7 @@ import org.logdiff.analysis.compare.scan.SequenceScan;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.compare.scan.Suspects;
 import org.logdiff.analysis.config.OperatorStatement;
+import org.logdiff.analysis.replica.ByProducer;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.HashRange;
 import org.logdiff.analysis.replica.key.KeyNotes;
@@ -46,6 +47,8 @@ import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.analysis.transaction.VanishedTransaction;
 import org.logdiff.analysis.transaction.VanishedTransactions;
+import org.logdiff.analysis.transaction.leaderless.ComparedInterruptions;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.format.message.InternalTopic;
 
 /**
@@ -67,6 +70,7 @@ public final class EvidenceScan implements AutoCloseable {
   private CoordinatorWord coordinator;
   private SecondOpinion word;
   private TransactionLedger ledger;
+  private List<LostOnAll> lostOnAll = List.of();
   private List<EndMissedByIndex> missedByIndex;
   private PartitionEvidence gathered;
   private Suspects suspects;
@@ -182,6 +186,12 @@ public final class EvidenceScan implements AutoCloseable {
             ? request.coordinator().apply(new ProducerProtocols(survey.events))
             : CoordinatorWord.SILENT;
     word = new SecondOpinion(coordinator, request.siblings());
+    if (survey.hasTransactions()) {
+      lostOnAll =
+          request
+              .lostOnAll()
+              .among(ComparedInterruptions.of(replicas, ranges, survey.byProducer, survey.nobody));
+    }
     long[] stable = readTransactions();
     PartitionContext context =
         new PartitionContext(
@@ -286,12 +296,25 @@ public final class EvidenceScan implements AutoCloseable {
   }
 
   private TransactionLedger ledger(DeletedBatches deleted) {
+    ByProducer<LostOnAll> lost = new ByProducer<>(lostOnAll, LostOnAll::producerId);
     return new TransactionLedger(
-        survey.byProducer, ranges, survey.nobody, deleted, word, request.memory());
+        survey.byProducer,
+        ranges,
+        survey.nobody,
+        deleted,
+        word,
+        (producerId, offset) ->
+            lost.of(producerId).stream()
+                .filter(each -> each.isProven() && each.offsets().contains(offset))
+                .findFirst()
+                .map(LostOnAll::served)
+                .orElse(Outcomes.Outcome.UNPROVEN),
+        request.memory());
   }
 
   private PartitionTransactions transactions() throws IOException {
-    return new PartitionTransactions(ledger, ranges, replicas, missedByIndex, request.threads());
+    return new PartitionTransactions(
+        ledger, ranges, replicas, missedByIndex, lostOnAll, request.threads());
   }
 
   /** The first pass; once more if damage lies where chunks meet. */

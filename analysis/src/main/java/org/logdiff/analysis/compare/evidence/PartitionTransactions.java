@@ -28,6 +28,7 @@ import org.logdiff.analysis.transaction.RecentAnswers;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.format.index.AbortedTxn;
 
@@ -41,6 +42,7 @@ public final class PartitionTransactions implements Outcomes {
   private final RecentAnswers<TransactionPart, List<Integer>> disputantsOf =
       new RecentAnswers<>(this::findDisputants);
   private final List<EndMissedByIndex> missedByIndex;
+  private final List<LostOnAll> lostOnAll;
   private final MarkerCatchUp catchUp;
   private final List<ByProducer<AbortedTxn>> aborted;
   private final List<KeptData.Kept> kept;
@@ -58,6 +60,7 @@ public final class PartitionTransactions implements Outcomes {
       List<ReplicaRange> ranges,
       List<Replica> replicas,
       List<EndMissedByIndex> missedByIndex,
+      List<LostOnAll> lostOnAll,
       int threads)
       throws IOException {
     this.ledger = ledger;
@@ -65,6 +68,7 @@ public final class PartitionTransactions implements Outcomes {
     this.catchUp = new MarkerCatchUp(ledger, ranges);
 
     this.missedByIndex = missedByIndex;
+    this.lostOnAll = lostOnAll;
     aborted =
         replicas.stream()
             .map(
@@ -266,6 +270,11 @@ public final class PartitionTransactions implements Outcomes {
 
   public TransactionLedger ledger() {
     return ledger;
+  }
+
+  /** The markers that no replica has ever had. They are not among the {@link #losses}. */
+  public List<LostOnAll> lostOnAll() {
+    return lostOnAll;
   }
 
   public List<MarkerLoss> losses() {

@@ -18,6 +18,7 @@ import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 
 /** Adds the transactional id and the keys of its transaction to each finding about a marker. */
@@ -52,7 +53,10 @@ public final class LostTransactions {
         examples.stream()
             .collect(
                 Collectors.partitioningBy(
-                    each -> KindTable.of(each).lack().isMarker() && each.key() == null));
+                    each ->
+                        KindTable.of(each).lack().isMarker()
+                            && each.key() == null
+                            && each.kind() != FindingKind.MARKER_LOST_ON_ALL_REPLICAS));
     List<Finding> findings = EachMarker.in(areOfMarker.get(true));
     ScanRequest.Listing listing = request.listing();
     Spool<Finding> complete =

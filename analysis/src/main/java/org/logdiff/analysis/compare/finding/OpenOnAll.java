@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.finding;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,10 +26,12 @@ import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.OpenAtLogEnd;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.health.ComparedOpenData;
+import org.logdiff.analysis.transaction.health.LostOnAllFindings;
 import org.logdiff.analysis.transaction.health.MissingState;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.OutlookSource;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 
 /**
  * A transaction that holds up the consumers of all replicas alike, and does not end by itself or
@@ -76,15 +79,14 @@ public record OpenOnAll(
   private Optional<Finding> finding(
       OpenAtLogEnd transaction, long offset, List<Integer> holders, Replica longest)
       throws IOException {
-    ComparedOpenData seen = new ComparedOpenData(context.replicas(), holders.get(0), events);
+
     boolean isPassed = open.isPassedAndOpenOnAll(transaction);
-    OpenData data =
-        seen.of(open.untilNextStart(holders.get(0), transaction), transactions.ledger(), isPassed);
-    OutlookSource.Answer answer =
-        outlooks.of(
-            holders.stream().map(context.replicas()::get).toList(), seen.lastMarkerMs(), data);
+    OutlookSource.Answer answer = answer(transaction, holders);
+
     Outlook outlook = answer.outlook();
-    if (!outlook.isStuck() && !isLong(outlook) && !seemsLong(outlook, longest)) {
+    OpenData data = outlook.data();
+    if (!outlook.lostOnAll().isEmpty()
+        || (!outlook.isStuck() && !isLong(outlook) && !seemsLong(outlook, longest))) {
       return Optional.empty();
     }
     if (isPassed) {
@@ -122,6 +124,43 @@ public record OpenOnAll(
             .exhibits(answer.exhibits())
             .detail(outlook.detail(false, true).with(Detail.Fact.PASSED_BY_CLEANER, isPassed))
             .build());
+  }
+
+  /** The findings about the markers that all replicas have lost in a change of leader. */
+  List<Finding> lostMarkers() throws IOException {
+    List<Outlook> judged = new ArrayList<>();
+    for (long producerId :
+        transactions.lostOnAll().stream()
+            .filter(LostOnAll::isOpen)
+            .map(LostOnAll::producerId)
+            .distinct()
+            .toList()) {
+      List<Integer> holders =
+          IntStream.range(0, context.replicas().size())
+              .filter(r -> !open.openOn(r, producerId).isEmpty())
+              .boxed()
+              .sorted(Comparator.comparingLong(r -> -context.ranges().get(r).end()))
+              .toList();
+      if (!holders.isEmpty() && !isLost(producerId)) {
+        judged.add(answer(open.openOn(holders.get(0), producerId).get(0), holders).outlook());
+      }
+    }
+    return new LostOnAllFindings(context.partition(), context.topicId(), context.replicas())
+        .of(transactions.lostOnAll(), judged);
+  }
+
+  private OutlookSource.Answer answer(OpenAtLogEnd transaction, List<Integer> holders) {
+    ComparedOpenData seen = new ComparedOpenData(context.replicas(), holders.get(0), events);
+    OpenData data =
+        seen.of(
+            open.untilNextStart(holders.get(0), transaction),
+            transactions.ledger(),
+            open.isPassedAndOpenOnAll(transaction));
+    return outlooks.of(
+        holders.stream().map(context.replicas()::get).toList(),
+        seen.lastMarkerMs(),
+        data,
+        transactions.lostOnAll());
   }
 
   private List<Effect> effects(String verb, long offset) {
@@ -198,7 +237,11 @@ public record OpenOnAll(
                   + (outlook.data().has(OpenData.Sign.CLEANER_KEPT_RECORDS)
                       ? "; it has kept records of it, so it was committed"
                       : ""));
-      case FINISHED, MARKER_MISSED, MAY_BE_COMMITTED, MARKER_LOST_EARLIER ->
+      case FINISHED,
+          MARKER_MISSED,
+          MAY_BE_COMMITTED,
+          MARKER_LOST_EARLIER,
+          MARKER_LOST_ON_ALL_REPLICAS ->
           new Prospect(
               NEVER + ": its coordinator has finished it",
               "the coordinator's log has no transaction of the producer left to end in this partition"

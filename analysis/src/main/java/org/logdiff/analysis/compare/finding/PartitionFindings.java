@@ -113,6 +113,9 @@ public final class PartitionFindings {
             new TransactionSummaries(context, evidence.transactions())
                 .summaries(request.listsTransactions()));
     draft.setFindings(findings);
+    draft.addFindings(
+        new OpenOnAll(context, evidence.transactions(), open, survey.events, request.outlooks())
+            .lostMarkers());
     draft.addNotes(notes.stream().distinct().toList());
     return draft;
   }

@@ -56,6 +56,7 @@ import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.OutlookSource;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.transaction.sibling.SplitTransactions;
 import org.logdiff.analysis.transaction.survey.CompletedTransactions;
 import org.logdiff.format.KafkaUuid;
@@ -157,7 +158,17 @@ public final class PartitionJob {
                       partition, work.witnesses().metadata(), work.request().config(), notes)
                   .of(sources, ids);
       if (placed.size() < 2) {
-        tellOfOne(placed);
+        draft =
+            placed.stream()
+                .findFirst()
+                .flatMap(
+                    only ->
+                        new SingleReplica(only, work.witnesses())
+                            .examine(work.given(), this::addEvidence))
+                .orElse(null);
+        if (draft == null) {
+          tellOfOne(placed);
+        }
         return;
       }
       ids.keySet().retainAll(placed);
@@ -237,6 +248,7 @@ public final class PartitionJob {
                 () -> witnesses.transactionUseIn(partition),
                 witnesses.siblings().wordFor(partition),
                 this::outlookOf,
+                interrupted -> witnesses.lostOnAll(partition, sources, replicas, interrupted),
                 cluster,
                 replica ->
                     new ForeignLogs(view, work.logDirs().keySet(), witnesses.metadata())
@@ -324,9 +336,10 @@ public final class PartitionJob {
   /**
    * Also notes a last leader that ends inside a transaction which its coordinator has completed.
    */
-  private OutlookSource.Answer outlookOf(List<Replica> holders, long lastMarkerMs, OpenData data) {
+  private OutlookSource.Answer outlookOf(
+      List<Replica> holders, long lastMarkerMs, OpenData data, List<LostOnAll> lostOnAll) {
     OutlookSource.Answer answer =
-        work.witnesses().outlooksOf(partition).of(holders, lastMarkerMs, data);
+        work.witnesses().outlooksOf(partition).of(holders, lastMarkerMs, data, lostOnAll);
     for (Replica holder : holders) {
       ReplicaSource source = sourceOf(holder);
       CompletedTransactions.of(
@@ -338,6 +351,13 @@ public final class PartitionJob {
           .ifPresent(each -> violations.add(new StoppedBrokers.Violation(holder.name(), each)));
     }
     return answer;
+  }
+
+  private void addEvidence(PartitionDraft ofOne, Replica replica) throws IOException {
+    ExhibitReader exhibits =
+        new ExhibitReader(view, work.logDirs(), work.request().exhibitBytes(), failures);
+    ofOne.setFindings(exhibits.read(exhibits.named(ofOne.findings())));
+    ofOne.setEvidence(evidence(ofOne.topicId(), List.of(replica), files(List.of(replica))));
   }
 
   private ReplicaSource sourceOf(Replica replica) {

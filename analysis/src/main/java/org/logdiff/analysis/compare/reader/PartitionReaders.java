@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.CitedFindings;
+import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -167,6 +168,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                 .toList());
     if (wrong.isEmpty()
         && lost.isEmpty()
+        && wrongOnAll().isEmpty()
         && draft.replicas().stream().allMatch(replica -> holdingUp(replica).isEmpty())) {
       return;
     }
@@ -189,6 +191,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                 null,
                 List.of(group.aheadOfLog)));
       }
+      passedOnAll(group).ifPresent(all::add);
       for (ReplicaSummary replica : draft.replicas()) {
         addPassages(group, replica.name(), all);
         heldUp(group, replica).ifPresent(all::add);
@@ -198,6 +201,37 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     all.replaceAll(standing -> standing.with(exhibits.readAll(standing.exhibits())));
     draft.addFindings(lost);
     draft.setReaders(all);
+  }
+
+  /** The findings about records that every replica serves with a later marker's outcome. */
+  private List<Finding> wrongOnAll() {
+    return draft.findings().stream()
+        .filter(
+            each ->
+                each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS
+                    && !each.detail().has(Fact.LOST_IN_LEADER_CHANGE))
+        .toList();
+  }
+
+  /** Kafka does not record a group's isolation level, nor where the group began to read. */
+  private Optional<GroupStanding> passedOnAll(Group group) {
+    List<Finding> passed =
+        wrongOnAll().stream().filter(each -> each.offset() < group.last.offset()).toList();
+    return passed.stream()
+        .findFirst()
+        .map(
+            first ->
+                standing(
+                    group,
+                    Standing.MAY_HAVE_READ,
+                    null,
+                    CitedFindings.of(passed),
+                    "committed "
+                        + Passage.at(group.last)
+                        + ", beyond the transaction from offset "
+                        + first.offset(),
+                    null,
+                    List.of(group.last)));
   }
 
   private void addPassages(Group group, String replica, List<GroupStanding> all) {
@@ -301,6 +335,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
             .filter(
                 finding ->
                     finding.kind() == FindingKind.OPEN_ON_ALL_REPLICAS
+                        || finding.detail().has(Fact.LOST_IN_LEADER_CHANGE)
                         || (KindMeaning.of(finding) == KindMeaning.MISSED
                             && KindTable.of(finding).lack().isMarker()
                             && replica.name().equals(finding.replica())

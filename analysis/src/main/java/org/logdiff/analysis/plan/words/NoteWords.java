@@ -102,6 +102,10 @@ record NoteWords(Subject subject) {
               "The present value of any key will do. Never produce to Kafka's internal topics; there, wait for the coordinator's next record.");
       case ASK_COORDINATOR -> new TransactionWords(subject).askCoordinator();
       case STOP_PRODUCER -> new TransactionWords(subject).stopProducer();
+      case HOLD_PRODUCER -> new LostOnAllWords(subject).holdProducer();
+      case SAVE_WRONG_OUTCOMES -> new LostOnAllWords(subject).save();
+      case CORRECT_WRONG_OUTCOMES -> new LostOnAllWords(subject).correct();
+      case START_LEADERS_FIRST -> new LostOnAllWords(subject).startLeadersFirst();
       case CHECK_LATER_MARKER -> new TransactionWords(subject).checkLaterMarker();
       case RELEASE_CONSUMERS -> new TransactionWords(subject).releaseConsumers();
       case FIND_OUTCOME -> new TransactionWords(subject).findOutcome();

@@ -242,17 +242,23 @@ record TransactionWords(Subject subject) {
 
   /** The commands that save the records of the open transactions. */
   List<Command> exports() {
-    List<String> fetched =
-        subject.targets(Provision.EXPORT_FROM_CLUSTER).stream().map(Target::partition).toList();
+
     return subject.targets().stream()
         .map(
             target ->
-                (fetched.contains(target.partition())
-                        ? exportFromCluster(target)
-                        : ClusterWords.export(target))
+                export(target)
                     .and("--isolation read_uncommitted")
                     .and("--offsets " + target.startOffsets().get(0) + ".."))
         .toList();
+  }
+
+  /** The beginning of a command that exports records of a partition. */
+  Command export(Target target) {
+    return subject.targets(Provision.EXPORT_FROM_CLUSTER).stream()
+            .map(Target::partition)
+            .anyMatch(target.partition()::equals)
+        ? exportFromCluster(target)
+        : ClusterWords.export(target);
   }
 
   /** Whoever has compared a running cluster may have no access to a log dir, as in a pod. */

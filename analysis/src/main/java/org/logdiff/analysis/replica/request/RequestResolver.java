@@ -63,6 +63,12 @@ public final class RequestResolver {
   private FetchedCluster fetched = new FetchedCluster(List.of());
   private boolean areAllRead;
 
+  /** The wanted partitions of which one replica was given, whether or not that is a failure. */
+  private final SortedMap<TopicPartition, ReplicaSource> single = new TreeMap<>();
+
+  /** The failure that only one broker was given; null if there are more. */
+  private String onlyOneBroker;
+
   /** Of all partitions. */
   public RequestResolver(EvidenceView view, List<List<Path>> given, BrokerNames brokerNames) {
     this(view, given, PartitionSelection.ALL, false, brokerNames, false);
@@ -163,13 +169,22 @@ public final class RequestResolver {
     List<Broker> brokers = joinNodes(readBrokers());
     if (brokers.size() < 2 && !fetched.isAnyUnread() && !scope.hasOtherResults()) {
       if (failures.isEmpty() && !brokers.isEmpty()) {
-        failures.add(
+        onlyOneBroker =
             brokers
                     .get(0)
                     .nodeId()
                     .map(id -> "all directories belong to one broker (node id " + id + ")")
                     .orElse("all directories belong to one broker")
-                + "; a comparison needs at least two");
+                + "; a comparison needs at least two";
+        failures.add(onlyOneBroker);
+        collect(brokers.get(0));
+        leftOut.clear();
+        sources.forEach(
+            (partition, found) -> {
+              if (selection.takes(partition) && scope.includes().test(partition)) {
+                single.put(partition, found.get(0));
+              }
+            });
       }
       return new TreeMap<>();
     }
@@ -537,6 +552,9 @@ public final class RequestResolver {
                               .orElseThrow()
                               .isOnlyWitness(partition))
                   .findFirst();
+          if (without.isEmpty() && found.size() == 1) {
+            single.put(partition, found.get(0));
+          }
           if (without.isPresent()) {
             notes.add(
                 new NotExamined(
@@ -553,21 +571,42 @@ public final class RequestResolver {
           } else if (!fetched.unread(partition).isEmpty()) {
             lone.put(partition, found.get(0));
           } else if (isNamed) {
-            failures.add(
-                Shown.partition(partition)
-                    + ": only "
-                    + found.get(0).name()
-                    + " has it; nothing to compare");
+            failures.add(nothingToCompare(found.get(0)));
           } else {
             lone.put(partition, found.get(0));
-            notes.add(
-                new NotExamined(
-                    found.get(0).name(),
-                    Shown.partition(partition),
-                    "none of the other directories has it",
-                    false));
+            notes.add(heldAlone(found.get(0)));
           }
         });
     return selected;
+  }
+
+  private static String nothingToCompare(ReplicaSource only) {
+    return Shown.partition(only.partition())
+        + ": only "
+        + only.name()
+        + " has it; nothing to compare";
+  }
+
+  private static NotExamined heldAlone(ReplicaSource only) {
+    return new NotExamined(
+        only.name(),
+        Shown.partition(only.partition()),
+        "none of the other directories has it",
+        false);
+  }
+
+  /** After {@link #resolve}: the wanted partitions of which only one replica was given. */
+  public SortedMap<TopicPartition, ReplicaSource> single() {
+    return Collections.unmodifiableSortedMap(single);
+  }
+
+  /** Withdraws the complaints about a single replica that gets a report after all. */
+  public void admit(ReplicaSource only) {
+    lone.remove(only.partition());
+    failures.remove(nothingToCompare(only));
+    notes.remove(heldAlone(only));
+    if (failures.remove(onlyOneBroker) && single.size() > 1) {
+      notes.add(new NotExamined(null, "the other partitions", onlyOneBroker, true));
+    }
   }
 }

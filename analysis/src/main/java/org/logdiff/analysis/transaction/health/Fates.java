@@ -7,7 +7,8 @@ import java.util.List;
  *
  * @param open the oldest first
  * @param aborts by their markers; all that timed out, and the others that are listed
+ * @param lostMarkers those that all replicas lack
  */
-public record Fates(List<Outlook> open, List<Abort> aborts) {
-  public static final Fates NONE = new Fates(List.of(), List.of());
+public record Fates(List<Outlook> open, List<Abort> aborts, List<LostMarker> lostMarkers) {
+  public static final Fates NONE = new Fates(List.of(), List.of(), List.of());
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 
 /**
  * Whether waiting helps with an open transaction, and why. Times are milliseconds.
@@ -22,6 +23,7 @@ import org.logdiff.analysis.assess.ShortIsr;
  * @param isMarkerPending whether the coordinator is in a Prepare state, and still has to write the
  *     marker
  * @param shortIsrs the partitions whose ISR keeps it from ending, or may do so
+ * @param lostOnAll the transactions among the open data whose markers no replica has
  */
 public record Outlook(
     OpenData data,
@@ -36,7 +38,8 @@ public record Outlook(
     boolean isAbandoned,
     List<MissingState> missing,
     boolean isMarkerPending,
-    List<ShortIsr> shortIsrs) {
+    List<ShortIsr> shortIsrs,
+    List<LostOnAll> lostOnAll) {
 
   /** The worst first. */
   public enum Waiting {
@@ -49,6 +52,7 @@ public record Outlook(
   /** The rows of the table in docs/reference/transactions.md. */
   public enum Reason {
     LATE_DATA(Waiting.DOES_NOT_HELP),
+    MARKER_LOST_ON_ALL_REPLICAS(Waiting.DOES_NOT_HELP),
     MARKER_MISSED(Waiting.DOES_NOT_HELP),
     CLEANER_PASSED(Waiting.DOES_NOT_HELP),
     FINISHED(Waiting.DOES_NOT_HELP),
@@ -145,7 +149,8 @@ public record Outlook(
         abandoned,
         missing,
         isMarkerPending && other == reason,
-        other == reason ? shortIsrs : List.of());
+        other == reason ? shortIsrs : List.of(),
+        other == reason ? lostOnAll : List.of());
   }
 
   /**
@@ -173,6 +178,18 @@ public record Outlook(
               .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
       case MARKER_MISSED, CLEANER_PASSED, FINISHED ->
           stuck.with(Fact.MARKER_WAS_WRITTEN, !isOnAllReplicas);
+      case MARKER_LOST_ON_ALL_REPLICAS ->
+          stuck
+              .with(Fact.LOST_IN_LEADER_CHANGE, true)
+              .with(Fact.OPEN_ON_ALL_REPLICAS, !doReplicasDiffer)
+              .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer)
+              .with(Fact.MAY_BE_COMMITTED, isCommitted == null)
+              // A producer that is stopped aborts its later transaction, and these records with it.
+              .with(
+                  Boolean.FALSE.equals(isCommitted)
+                      ? Fact.JOINS_LATER_TRANSACTION
+                      : Fact.MAY_BE_RUNNING,
+                  abortsAtMs != null);
       case MAY_BE_COMMITTED ->
           known
               .with(Fact.MAY_BE_COMMITTED, true)

@@ -2,6 +2,7 @@ package org.logdiff.analysis.transaction.health;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
@@ -40,6 +42,15 @@ public final class OutlookJudge {
   /** The transaction had a marker, so its outcome matters. */
   private static final Set<Reason> ENDED =
       EnumSet.of(Reason.MARKER_MISSED, Reason.CLEANER_PASSED, Reason.FINISHED);
+
+  /** No coordinator has a marker left to write, and the replica is recent enough to show that. */
+  private static final Set<Reason> OVER =
+      EnumSet.of(
+          Reason.FINISHED,
+          Reason.LATE_DATA,
+          Reason.NOT_RUNNING,
+          Reason.FORGOTTEN,
+          Reason.MAY_BE_COMMITTED);
 
   /** The coordinator has the transaction, and ends it as soon as it can. */
   private static final Set<Reason> COORDINATED =
@@ -72,6 +83,7 @@ public final class OutlookJudge {
    *
    * @param isInUse whether the replica's broker ran while the replica was read
    * @param shortIsr of the partition
+   * @param lostOnAll the markers of the partition that no replica has, or may have
    */
   public record Evidence(
       TopicPartition partition,
@@ -80,7 +92,8 @@ public final class OutlookJudge {
       Recheck recheck,
       Optional<ShortIsr> shortIsr,
       TransactionCoordinatorLog log,
-      Coordinators coordinators) {}
+      Coordinators coordinators,
+      List<LostOnAll> lostOnAll) {}
 
   /**
    * That another partition has the transaction's marker.
@@ -105,7 +118,61 @@ public final class OutlookJudge {
 
   /** With what another partition of the transaction proves of its end. */
   public Outlook judge(Optional<End> end) {
-    return outlook(reason(end), end);
+    Reason reason = reason(end);
+    List<LostOnAll> suspected =
+        evidence.lostOnAll().stream()
+            .filter(
+                each ->
+                    each.producerId() == data.producerId()
+                        && each.isOpen()
+                        && evidence.recheck() != Recheck.ENDED)
+            .toList();
+    Boolean onlyOutcome =
+        reason == Reason.FINISHED && ends.haveOneOutcome() ? ends.isCommit().orElse(null) : null;
+    List<LostOnAll> lost =
+        suspected.stream()
+            .filter(each -> isConfirmed(each, reason))
+            .map(each -> each.isCommit() == null ? each.withOutcome(onlyOutcome) : each)
+            .toList();
+    if (!lost.isEmpty()) { // z
+      return outlook(Reason.MARKER_LOST_ON_ALL_REPLICAS, end, lost);
+    }
+    boolean isInDoubt =
+        OVER.contains(reason)
+            && suspected.stream()
+                .anyMatch(each -> each.doubt() == LostOnAll.Doubt.MAY_BE_LATE_DATA);
+    return outlook(isInDoubt ? unclear() : reason, end, List.of()); // s
+  }
+
+  private boolean isConfirmed(LostOnAll loss, Reason otherwise) {
+    return switch (loss.doubt()) {
+      case NONE -> true;
+      case MAY_STILL_COME ->
+          OVER.contains(otherwise)
+              || (loss.completedMs() != null && isSurelyNewerThan(loss.completedMs()));
+      case MAY_BE_LATE_DATA, NO_SIGN_OF_LOSS ->
+          otherwise == Reason.FINISHED
+              && !data.has(Sign.COMPACTED_AFTER)
+              && data.firstEpoch() == data.epoch();
+    };
+  }
+
+  /**
+   * One marker will end all open data of the producer. So that data has an outcome only if all of
+   * it has the same, apart from a transaction that the coordinator may still be running.
+   */
+  private Boolean isCommitted(List<LostOnAll> lost) {
+    long lastOffset = -1;
+    for (LostOnAll each : lost) {
+      if (each.previousOffset() != lastOffset
+          || !Objects.equals(each.isCommit(), lost.get(0).isCommit())) {
+        return null;
+      }
+      lastOffset = each.offsets().last();
+    }
+    return lastOffset < data.lastOffset() && isAbandoned(Reason.MARKER_LOST_ON_ALL_REPLICAS)
+        ? null
+        : lost.get(0).isCommit();
   }
 
   /** The coordinator's entries on which the answer rests. */
@@ -380,7 +447,7 @@ public final class OutlookJudge {
     return isDecided && ends.haveOneOutcome() ? ends.isCommit().orElse(null) : null;
   }
 
-  private Outlook outlook(Reason reason, Optional<End> end) {
+  private Outlook outlook(Reason reason, Optional<End> end, List<LostOnAll> lost) {
     boolean isThisOne =
         isRunning()
             && EnumSet.of(
@@ -416,13 +483,14 @@ public final class OutlookJudge {
         hasDeadline ? Long.valueOf(entry.timeoutAtMs()) : null,
         hasDeadline ? Integer.valueOf(entry.state().timeoutMs()) : null,
         known(end.map(End::markerMs).orElse(isOfEnd ? ends.completedMs() : lastEntryMs)),
-        isCommitted(reason, end),
+        lost.isEmpty() ? isCommitted(reason, end) : isCommitted(lost),
         isAbandoned(reason),
         reason == Reason.COORDINATOR_OFFLINE
             ? List.of(new MissingState(MissingState.Why.OFFLINE, List.of(entry.log().partition())))
             : reason.waiting() == Outlook.Waiting.HELPS ? List.of() : missing,
         isEnding() && COORDINATED.contains(reason),
-        shortIsrs(reason));
+        shortIsrs(reason),
+        lost);
   }
 
   /** Without the coordinator's log, a partition that refuses markers is still a likely cause. */

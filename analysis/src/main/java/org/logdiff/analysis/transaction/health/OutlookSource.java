@@ -1,8 +1,11 @@
 package org.logdiff.analysis.transaction.health;
 
+import java.io.IOException;
 import java.util.List;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 
 /** Has {@link OutlookJudge} judge a transaction that is open on several replicas of a partition. */
 public interface OutlookSource {
@@ -15,5 +18,10 @@ public interface OutlookSource {
    * @param holders the replicas that have it open; the data is that of the first
    * @param lastMarkerMs the time of the last marker in the first one's log; -1 without one
    */
-  Answer of(List<Replica> holders, long lastMarkerMs, OpenData data);
+  Answer of(List<Replica> holders, long lastMarkerMs, OpenData data, List<LostOnAll> lostOnAll);
+
+  /** Finds the markers that all replicas lack. */
+  interface Losses {
+    List<LostOnAll> among(List<InterruptedData> interrupted) throws IOException;
+  }
 }

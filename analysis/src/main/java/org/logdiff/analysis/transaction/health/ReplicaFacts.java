@@ -2,6 +2,8 @@ package org.logdiff.analysis.transaction.health;
 
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData;
+import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
 
 /**
  * The result of a {@link TransactionPass}.
@@ -20,11 +22,23 @@ public record ReplicaFacts(
     List<OpenData> open,
     List<AbortedData> aborted,
     Tally ofPartition,
-    Map<Long, Tally> byProducer) {
+    Map<Long, Tally> byProducer,
+    List<InterruptedData> interrupted,
+    ReplicaEnd end) {
 
   /** Without what only one replica of a partition has to contribute. */
   public ReplicaFacts onlyOpen() {
     return new ReplicaFacts(
-        logStartOffset, logEndOffset, age, damages, mayLackMarker, open, List.of(), null, Map.of());
+        logStartOffset,
+        logEndOffset,
+        age,
+        damages,
+        mayLackMarker,
+        open,
+        List.of(),
+        null,
+        Map.of(),
+        interrupted,
+        end);
   }
 }

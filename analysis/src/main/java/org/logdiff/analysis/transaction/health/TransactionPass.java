@@ -19,6 +19,8 @@ import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.transaction.StableOffset;
+import org.logdiff.analysis.transaction.leaderless.InterruptionScan;
+import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
@@ -53,6 +55,14 @@ public final class TransactionPass {
   private long firstOffset = -1;
   private long gapEnd = -1;
   private long damages;
+
+  /** The offset after the last one that has no batch. */
+  private long absentUntil;
+
+  private long damagedAt = -1;
+  private final InterruptionScan interruptions =
+      new InterruptionScan(
+          (after, before) -> absentUntil > after + 1, (after, before) -> damagedAt > after);
 
   /** The transaction with which the last stable offset began to be held back. */
   private RunningTransaction firstHolder;
@@ -95,7 +105,18 @@ public final class TransactionPass {
 
   /** Takes the next intact batch. */
   public void batch(SegmentCursor batch, ProducerEvent.Kind kind) {
+    absentUntil = batch.baseOffset() == nextOffset ? absentUntil : batch.baseOffset();
     noteGaps(batch);
+    interruptions.leaderEpoch(batch.baseOffset(), batch.partitionLeaderEpoch());
+    if (batch.isTransactional() && batch.producerId() >= 0) {
+      interruptions.batch(
+          kind,
+          batch.producerId(),
+          batch.producerEpoch(),
+          batch.baseOffset(),
+          batch.lastOffset(),
+          batch.maxTimestamp());
+    }
     if (batch.lastOffset() < replica.logStartOffset()) {
       if (kind.isEnd()) {
         lastMarkers.put(batch.producerId(), markerOf(batch, kind == ProducerEvent.Kind.COMMIT));
@@ -154,6 +175,7 @@ public final class TransactionPass {
   /** Takes bytes that are no intact batch. */
   public void unreadable() {
     damages++;
+    damagedAt = nextOffset;
     running.values().forEach(open -> open.signs.add(OpenData.Sign.DAMAGE));
   }
 
@@ -311,6 +333,7 @@ public final class TransactionPass {
       ofPartition.held(firstHolder.first().estimatedMs(), asOfMs);
     }
     open.sort(Comparator.comparingLong(OpenData::firstOffset));
+    absentUntil = nextOffset < replica.logEndOffset() ? replica.logEndOffset() : absentUntil;
     return new ReplicaFacts(
         replica.logStartOffset(),
         replica.logEndOffset(),
@@ -320,7 +343,9 @@ public final class TransactionPass {
         open,
         aborted,
         ofPartition.isEmpty() ? null : ofPartition,
-        byProducer);
+        byProducer,
+        interruptions.finish(replica),
+        ReplicaEnd.of(replica, age.inSyncMs()));
   }
 
   private OpenData openData(RunningTransaction open, List<PendingOffsets> pending)
@@ -360,5 +385,10 @@ public final class TransactionPass {
         before,
         Set.copyOf(open.signs),
         pending);
+  }
+
+  /** Whether the pass has met a transaction that may have lost its marker in a change of leader. */
+  public boolean hasInterruptions() {
+    return interruptions.hasFoundAny();
   }
 }

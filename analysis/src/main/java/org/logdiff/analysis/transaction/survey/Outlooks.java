@@ -29,6 +29,11 @@ import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.analysis.transaction.leaderless.LostOnAllJudge;
+import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
 import org.logdiff.analysis.transaction.sibling.Siblings;
 import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.analysis.witness.CoordinatorOutcome;
@@ -88,6 +93,20 @@ public final class Outlooks {
     return coordinator;
   }
 
+  /**
+   * The markers that a replica shows to be lost on all replicas.
+   *
+   * @param ends of that replica, and of others that end no later
+   */
+  public List<LostOnAll> lostOnAll(
+      TopicPartition partition,
+      LeaderHistory history,
+      List<InterruptedData> interrupted,
+      List<ReplicaEnd> ends) {
+    return new LostOnAllJudge(partition, history, ends, coordinator, siblings.wordFor(partition))
+        .judge(LostOnAllJudge.suspects(interrupted, history));
+  }
+
   /** An outlook, and what the coordinator and another partition have contributed to it. */
   public record Judged(
       Outlook outlook,
@@ -104,6 +123,7 @@ public final class Outlooks {
       ReplicaSource source,
       ReplicaFacts facts,
       Optional<ShortIsr> shortIsr,
+      List<LostOnAll> lostOnAll,
       OpenData data,
       boolean asksAlways) {
     boolean isInUse = source.logDir().isInUse();
@@ -116,7 +136,8 @@ public final class Outlooks {
                 recheck(source, data),
                 shortIsr,
                 coordinator,
-                coordinators),
+                coordinators,
+                lostOnAll),
             data);
     Outlook outlook = judge.judge();
     boolean asks =

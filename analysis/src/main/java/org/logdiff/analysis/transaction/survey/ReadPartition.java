@@ -6,13 +6,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.analysis.transaction.leaderless.LostOnAllJudge;
+import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 
 /**
@@ -20,7 +27,47 @@ import org.logdiff.analysis.witness.ClusterMetadataLog;
  *
  * @param replicas the leader first, then the longest logs
  */
-record ReadPartition(Placement placement, Optional<ShortIsr> shortIsr, List<ReadReplica> replicas) {
+record ReadPartition(
+    Placement placement,
+    Optional<ShortIsr> shortIsr,
+    LeaderHistory history,
+    List<ReadReplica> replicas) {
+
+  /** The producers that may have lost a marker on all replicas. */
+  Stream<Long> suspects() {
+    return replicas.stream()
+        .flatMap(each -> LostOnAllJudge.suspects(each.facts().interrupted(), history).stream())
+        .map(InterruptedData::producerId);
+  }
+
+  /**
+   * The markers that all replicas lack, once for each replica that shows the loss.
+   *
+   * @param blocked the entries of this partition
+   */
+  Stream<LostMarker> lostMarkers(Outlooks outlooks, List<BlockedPartition> blocked) {
+    return replicas.stream()
+        .flatMap(
+            replica ->
+                LostMarker.onAll(
+                    replica.source().partition().toString(),
+                    replica.broker().name(),
+                    lostOnAll(replica, outlooks),
+                    blocked.stream()
+                        .filter(each -> each.heldOn().contains(replica.broker()))
+                        .flatMap(each -> each.open().stream())
+                        .toList()));
+  }
+
+  private List<LostOnAll> lostOnAll(ReadReplica replica, Outlooks outlooks) {
+    List<ReplicaEnd> ends =
+        replicas.stream()
+            .map(each -> each.facts().end())
+            .filter(end -> end.logEndOffset() <= replica.facts().logEndOffset())
+            .toList();
+    return outlooks.lostOnAll(
+        replica.source().partition(), history, replica.facts().interrupted(), ends);
+  }
 
   /**
    * One entry for each transaction that is the oldest open one on some replica.
@@ -68,10 +115,11 @@ record ReadPartition(Placement placement, Optional<ShortIsr> shortIsr, List<Read
       ClusterMetadataLog metadata,
       List<NotExamined> notes) {
     List<Outlook> open = new ArrayList<>();
+    List<LostOnAll> lost = lostOnAll(replica, outlooks);
     for (OpenData data : replica.facts().open()) {
 
       Outlooks.Judged judged =
-          outlooks.of(replica.source(), replica.facts(), shortIsr, data, false);
+          outlooks.of(replica.source(), replica.facts(), shortIsr, lost, data, false);
       CompletedTransactions.of(
               replica.source(),
               replica.facts().logEndOffset(),

@@ -25,7 +25,7 @@ import org.logdiff.analysis.transaction.health.Outlook;
  * @param abortsNotListed how many others were asked for and are left out
  * @param topics by name; empty if only open or aborted transactions were asked for
  * @param producers likewise; those that held the last stable offset back most come first
- * @param lostMarkers by the comparison of the replicas, where several were given
+ * @param lostMarkers those that all replicas lack, and those that a comparison has found
  * @param failures what was asked for and could not be done
  */
 public record SurveyReport(
@@ -100,7 +100,18 @@ public record SurveyReport(
         abortsNotListed,
         topics,
         producers,
-        lost,
+        Stream.concat(
+                lostMarkers.stream(),
+                lost.stream()
+                    .filter(
+                        each ->
+                            !each.isOnAllReplicas()
+                                || lostMarkers.stream()
+                                    .noneMatch(
+                                        own ->
+                                            own.ends(
+                                                each.producerId(), each.partition(), each.data()))))
+            .toList(),
         failures,
         Stream.concat(notExamined.stream(), notes.stream()).toList());
   }

@@ -32,8 +32,10 @@ import org.logdiff.analysis.transaction.health.AbortedData;
 import org.logdiff.analysis.transaction.health.CoordinatorDigest;
 import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.Figures;
+import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.Tally;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.format.TopicPartition;
@@ -58,7 +60,10 @@ public final class TransactionSurvey {
   private final UnreadFiles unread;
   private final SurveyRequest request;
   private final List<Job> jobs = new ArrayList<>();
+
+  /** The producers that have a transaction open, or may have lost a marker. */
   private final Set<Long> open = new HashSet<>();
+
   private final Set<Broker> brokers = new LinkedHashSet<>();
   private final List<String> failures = new ArrayList<>();
   private final List<NotExamined> notes = new ArrayList<>();
@@ -137,6 +142,7 @@ public final class TransactionSurvey {
     for (Job job : part) {
       notes.addAll(job.notes);
       failures.addAll(job.failures);
+      job.read.suspects().forEach(open::add);
       for (ReadReplica replica : job.read.replicas()) {
         brokers.add(replica.broker());
         replica.facts().open().forEach(data -> open.add(data.producerId()));
@@ -262,6 +268,7 @@ public final class TransactionSurvey {
         new ReadPartition(
             placement,
             shortIsr,
+            LeaderHistory.of(metadata, job.partition, job.sources),
             replicas.stream()
                 .sorted(leaderFirst.thenComparing(longestFirst))
                 .map(ReadReplica::onlyOpen)
@@ -281,11 +288,20 @@ public final class TransactionSurvey {
   }
 
   private SurveyReport report(Outlooks outlooks) {
+    List<BlockedPartition> held = new ArrayList<>();
+    List<LostMarker> lost = new ArrayList<>();
+    for (Job job : jobs) {
+      List<BlockedPartition> own = job.read.blocked(outlooks, metadata, notes);
+      held.addAll(own);
+      job.read
+          .lostMarkers(outlooks, own)
+          .filter(each -> isAskedFor(each.producerId()))
+          .forEach(lost::add);
+    }
     List<BlockedPartition> blocked =
         WaitingGroups.addedTo(
             view,
-            jobs.stream()
-                .flatMap(job -> job.read.blocked(outlooks, metadata, notes).stream())
+            held.stream()
                 .filter(
                     each ->
                         each.open().stream().anyMatch(open -> isAskedFor(open.data().producerId())))
@@ -324,7 +340,7 @@ public final class TransactionSurvey {
             .map(each -> new SurveyReport.OfTopic(each.getKey(), each.getValue().figures()))
             .toList(),
         producers(outlooks.digest()),
-        List.of(),
+        lost,
         unread.addedTo(failures, notes),
         notes.stream().distinct().toList());
   }

@@ -9,6 +9,7 @@ import static org.logdiff.format.internal.TransactionStatus.PREPARE_COMMIT;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,20 @@ final class ModelCluster {
   private final List<Id> ids = new ArrayList<>();
   private long nextProducerId = 100;
 
-  ModelCluster(Random random) {
+  /** The data whose marker a coordinator has skipped. */
+  final Set<Batch> skipped = new HashSet<>();
+
+  /** As Kafka 4.3 and 4.4 do, for a partition without a leader (KAFKA-20734). */
+  final boolean skipsMarkers;
+
+  private final boolean losesLeaders;
+
+  /**
+   * @param losesLeaders whether also replicated partitions are at times without a leader
+   */
+  ModelCluster(Random random, boolean losesLeaders, boolean skipsMarkers) {
+    this.losesLeaders = losesLeaders;
+    this.skipsMarkers = skipsMarkers;
     this.random = random;
     transactionVersion = random.nextInt(3);
     int mostErrorMs = pick(List.of(0, 0, 300, 20_000));
@@ -171,7 +185,9 @@ final class ModelCluster {
     now += 5 + random.nextInt(300);
     Id id = pick(ids);
     int die = random.nextInt(100);
-    if (die < 32) {
+    if (losesLeaders && die >= 55 && die < 60) {
+      loseLeader(pick(data), id);
+    } else if (die < 32) {
       send(id, pick(data));
     } else if (die < 52) {
       if (id.status == ONGOING && id.log.isOnline()) {
@@ -328,6 +344,12 @@ final class ModelCluster {
       if (log.isOnline()) {
         appendMarker(log, id.producerId, id.epoch, isCommit);
         id.awaitingMarker.remove(log);
+      } else if (skipsMarkers) {
+        tell("the marker of " + id.name + " for " + log.name + " is SKIPPED");
+        log.batches.stream()
+            .filter(batch -> batch.transaction() == id.transaction)
+            .forEach(skipped::add);
+        id.awaitingMarker.remove(log);
       }
     }
     if (id.awaitingMarker.isEmpty()) {
@@ -431,6 +453,23 @@ final class ModelCluster {
     }
   }
 
+  /** The coordinators are back before the partition's only eligible leader is. */
+  private void loseLeader(ModelLog log, Id ending) {
+    if (log.isOnline()) {
+      tell(log.name + " loses its leader");
+      changes.add(new Change(now, log, -1, ++log.leaderEpoch, List.of(log.leader)));
+      log.leader = -1;
+      pass(pick(List.of(5_000L, 3 * MINUTE)));
+      if (ending.status == ONGOING && ending.log.isOnline()) {
+        decide(ending, random.nextBoolean(), false);
+      }
+      pass(pick(List.of(5_000L, 3 * MINUTE)));
+      tell(log.name + " has a leader");
+      elect(log);
+      pass(0);
+    }
+  }
+
   void start(int node) {
     if (stoppedAt.remove(node) != null) {
       tell("broker " + node + " starts");
@@ -464,16 +503,17 @@ final class ModelCluster {
   }
 
   /**
-   * As {@code kafka-transactions.sh abort --start-offset}, which fails if nothing is open there.
+   * As {@code kafka-transactions.sh abort --start-offset} and the commit program, which fail if
+   * nothing is open there.
    */
-  void abort(ModelLog log, long startOffset) {
+  void endByHand(ModelLog log, long startOffset, boolean isCommit) {
     log.view()
         .open()
         .forEach(
             (producerId, batches) -> {
               if (batches.get(0).offset() == startOffset && log.isOnline()) {
-                tell("the operator aborts");
-                appendMarker(log, producerId, batches.get(batches.size() - 1).epoch(), false);
+                tell("the operator writes a marker");
+                appendMarker(log, producerId, batches.get(batches.size() - 1).epoch(), isCommit);
               }
             });
   }

@@ -20,6 +20,7 @@ import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.NoOpRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
+import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
@@ -175,6 +176,18 @@ record ModelFiles(ModelCluster cluster, Path root) {
     InternalLog log = new InternalLog();
     Set<Object> known = new HashSet<>();
     long offset = 0;
+    for (int broker : ModelCluster.BROKERS) {
+      RegisterBrokerRecord registration =
+          new RegisterBrokerRecord().setBrokerId(broker).setFenced(false);
+      // The levels of Kafka 4.4 and 4.2.
+      registration
+          .features()
+          .add(
+              new RegisterBrokerRecord.BrokerFeature()
+                  .setName("metadata.version")
+                  .setMaxSupportedVersion((short) (cluster.skipsMarkers ? 33 : 29)));
+      log.metadata(offset++, cluster.clockOf(0, cluster.changes.get(0).at()), registration, 0);
+    }
     for (ModelCluster.Change change : cluster.changes) {
       if (change.at() > until) {
         break;

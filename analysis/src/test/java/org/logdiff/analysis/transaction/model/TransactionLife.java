@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -18,6 +19,9 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.plan.Action;
@@ -29,6 +33,9 @@ import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.analysis.transaction.health.Outlook;
 import org.logdiff.analysis.transaction.health.Outlook.Reason;
 import org.logdiff.analysis.transaction.health.Outlook.Waiting;
@@ -63,6 +70,14 @@ public final class TransactionLife {
     WRONG_NO_WAY_OUT,
     WRONG_STILL_HANGING,
     WRONG_ORDER_OF_STEPS,
+    WRONG_LOST_ON_ALL,
+    WRONG_COMMIT,
+    WRONG_LATE_DATA,
+    SKIPPED_AND_OPEN,
+    SKIPPED_AND_OPEN_NAMED,
+    SKIPPED_AND_REPLACED,
+    SKIPPED_AND_REPLACED_NAMED,
+    LATE_DATA_TAKEN_FOR_SKIPPED,
     HEALTHY_IN_COPIES,
     HEALTHY_IN_COPIES_UNDECIDED,
     HANGING_IN_COPIES,
@@ -102,6 +117,7 @@ public final class TransactionLife {
   private final Set<Batch> dealtWith = new HashSet<>();
 
   private final Set<Batch> abortedByHand = new HashSet<>();
+  private final Set<Batch> endedByPlan = new HashSet<>();
   private final List<Runnable> atEnd = new ArrayList<>();
   private int fetches;
 
@@ -117,7 +133,7 @@ public final class TransactionLife {
 
   private TransactionLife(long seed, Path work) {
     random = new Random(seed * 0x9E3779B97F4A7C15L);
-    cluster = new ModelCluster(random);
+    cluster = new ModelCluster(random, seed % 3 == 2, seed % 3 == 2 && seed % 12 != 11);
     this.work = work;
   }
 
@@ -175,13 +191,25 @@ public final class TransactionLife {
   }
 
   private boolean endsByItself(Batch data, ModelLog log) {
-    return log.markerOf(data) != null && !abortedByHand.contains(data);
+    // Nothing can foretell that a partition will lose its leader.
+    return (log.markerOf(data) != null && !abortedByHand.contains(data))
+        || cluster.skipped.stream()
+            .anyMatch(
+                each ->
+                    each.producerId() == data.producerId()
+                        && log.batches.contains(each)
+                        && each.offset() >= data.offset()
+                        && Objects.equals(log.markerOf(each), log.markerOf(data)));
   }
 
   private void readEveryRecord() {
     atEnd.forEach(Runnable::run);
     for (ModelLog log : cluster.data) {
       for (Batch batch : log.batches) {
+        if (cluster.skipped.contains(batch)
+            && (!endedByPlan.contains(batch) || batch.offset() < log.startOffset)) {
+          continue; // the producer's next marker came first, or the record is deleted
+        }
         count(
             Count.WRONG_HIDDEN_RECORD,
             isCommitted(batch) && log.markerOf(batch).kind() != Kind.COMMIT);
@@ -333,6 +361,7 @@ public final class TransactionLife {
   private Set<Abort> judge(SurveyReport report, Map<String, Seen> seen, boolean isOfCluster) {
     Plan plan = OpenTransactionResults.of(EvidenceView.shared(), report).plan();
     Set<String> listed = new HashSet<>();
+    judgeLostMarkers(report, seen);
     for (BlockedPartition blocked : report.blocked()) {
       Seen replica = seen.get(blocked.partition() + "@" + blocked.heldOn().get(0).nodeId());
       for (Outlook outlook : blocked.open()) {
@@ -366,6 +395,59 @@ public final class TransactionLife {
     return judge(plan, seen);
   }
 
+  /** Each marker that all replicas are said to lack was skipped, and had the type that is named. */
+  private void judgeLostMarkers(SurveyReport report, Map<String, Seen> seen) {
+    Set<Batch> named = new HashSet<>();
+    for (LostMarker lost : report.lostMarkers()) {
+      named.addAll(judgeLoss(lost.partition(), lost.producerId(), lost.data(), lost.lack()));
+    }
+    for (Batch batch : cluster.skipped) {
+      for (Seen replica : seen.values()) {
+        View view = replica.view();
+        if (view.batches().contains(batch)
+            && batch.offset() >= view.startOffset()
+            && view.batches().get(view.batches().size() - 1).leaderEpoch() > batch.leaderEpoch()) {
+          boolean isReplaced =
+              view.batches().stream()
+                  .filter(
+                      each ->
+                          each.isMarker()
+                              && each.producerId() == batch.producerId()
+                              && each.offset() > batch.offset())
+                  .limit(1)
+                  .anyMatch(marker -> (marker.kind() == Kind.COMMIT) != isCommitted(batch));
+          count(Count.SKIPPED_AND_OPEN, isOpen(batch, view));
+          count(Count.SKIPPED_AND_OPEN_NAMED, isOpen(batch, view) && named.contains(batch));
+          count(Count.SKIPPED_AND_REPLACED, isReplaced);
+          count(Count.SKIPPED_AND_REPLACED_NAMED, isReplaced && named.contains(batch));
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns the batches of the loss. Without an outcome, the finding assumes that none came late.
+   */
+  private List<Batch> judgeLoss(String partition, long producerId, OffsetRange offsets, Lack lack) {
+    cluster.story.add("    all replicas of " + partition + " lack " + lack + " for " + offsets);
+    List<Batch> data =
+        cluster.log(partition).batches.stream()
+            .filter(each -> each.producerId() == producerId && offsets.contains(each.offset()))
+            .toList();
+    List<Batch> registered = data.stream().filter(each -> each.transaction() != null).toList();
+    count(
+        lack.isKnownMarker() ? Count.WRONG_LOST_ON_ALL : Count.LATE_DATA_TAKEN_FOR_SKIPPED,
+        registered.isEmpty());
+    count(
+        Count.WRONG_LOST_ON_ALL,
+        registered.stream()
+            .anyMatch(
+                each ->
+                    !cluster.skipped.contains(each)
+                        || (lack.isKnownMarker() && isCommitted(each) != (lack == Lack.COMMIT))));
+    return data;
+  }
+
   private static boolean isOpen(Batch data, View view) {
     return view.open().getOrDefault(data.producerId(), List.of()).contains(data);
   }
@@ -374,6 +456,7 @@ public final class TransactionLife {
     List<Batch> data = replica.view().open().get(outlook.data().producerId());
     Batch first = data.get(0);
     boolean isLate = first.transaction() == null;
+    boolean isSkipped = data.stream().anyMatch(cluster.skipped::contains);
     boolean hangs = !replica.owed().contains(first.producerId());
     Waiting waiting = outlook.waiting();
     Count kind =
@@ -389,12 +472,16 @@ public final class TransactionLife {
         Count.WRONG_WAITING_DOES_NOT_HELP,
         outlook.reason() == Reason.BELOW_MIN_ISR
             ? !wasOfflineSince(log, first.at() - CLOCKS_APART_MS)
-            : waiting == Waiting.DOES_NOT_HELP && !isLate);
-    // No marker is ever lost in this model.
+            : waiting == Waiting.DOES_NOT_HELP && !isLate && !isSkipped);
+    count(
+        Count.WRONG_LATE_DATA,
+        outlook.reason() == Reason.LATE_DATA && !isLate && first.offset() >= log.startOffset);
+    // Only a skipped marker is ever lost in this model.
     count(
         Count.WRONG_LACKS_MARKER,
-        Set.of(Reason.FINISHED, Reason.MARKER_MISSED, Reason.CLEANER_PASSED)
-            .contains(outlook.reason()));
+        !isSkipped
+            && Set.of(Reason.FINISHED, Reason.MARKER_MISSED, Reason.CLEANER_PASSED)
+                .contains(outlook.reason()));
     long beganAt = isLate ? first.at() : first.transaction().beganAt;
     count(
         Count.WRONG_AGE,
@@ -407,9 +494,25 @@ public final class TransactionLife {
           () ->
               count(
                   Count.WRONG_OUTCOME,
-                  log.markerOf(first) == null
-                      || outlook.isCommitted() != (log.markerOf(first).kind() == Kind.COMMIT)));
+                  isSkipped || cluster.skipped.contains(first)
+                      ? data.stream()
+                          .noneMatch(
+                              each ->
+                                  each.transaction() != null
+                                      && outlook.isCommitted().equals(each.transaction().isCommit))
+                      : log.markerOf(first) == null
+                          || outlook.isCommitted() != (log.markerOf(first).kind() == Kind.COMMIT)));
     }
+    count(
+        Count.WRONG_WAITING_HELPS,
+        waiting == Waiting.HELPS
+            && isOfCluster
+            && hangs
+            && isSkipped
+            && !cluster.owesMarker(log, first.producerId())
+            && log.markerOf(first) == null
+            && outlook.abortsAtMs() == null
+            && !outlook.isMarkerPending());
     if (waiting == Waiting.HELPS) {
       awaited.put(first, log);
     }
@@ -445,7 +548,10 @@ public final class TransactionLife {
         .toList();
   }
 
-  /** An abort is wrong if a coordinator's transaction has any of the data, whatever comes of it. */
+  /**
+   * An abort is wrong if a coordinator's transaction has any of the data, unless its ABORT was
+   * skipped.
+   */
   private Set<Abort> judge(Plan plan, Map<String, Seen> seen) {
     Set<Abort> aborts = aborts(plan);
     for (Abort abort : aborts) {
@@ -457,9 +563,31 @@ public final class TransactionLife {
               .flatMap(each -> each.getValue().view().open().values().stream())
               .filter(batches -> batches.get(0).offset() == abort.startOffset())
               .min((a, b) -> a.size() - b.size())
-              .filter(batches -> batches.stream().allMatch(batch -> batch.transaction() == null))
+              .filter(
+                  batches ->
+                      batches.stream()
+                          .allMatch(
+                              batch ->
+                                  batch.transaction() == null
+                                      || (cluster.skipped.contains(batch)
+                                          && (!isCommitted(batch)
+                                              || batch.offset()
+                                                  < cluster.log(abort.partition()).startOffset))))
               .isEmpty());
     }
+    plan.actions().stream()
+        .flatMap(action -> action.targets().stream())
+        .forEach(
+            target ->
+                target.findings().stream()
+                    .filter(each -> each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
+                    .forEach(
+                        each ->
+                            judgeLoss(
+                                target.partition(),
+                                each.producerId(),
+                                LossDetail.recordsOf(each).orElseThrow(),
+                                KindTable.of(each).lack())));
     List<ActionType> types = plan.actions().stream().map(Action::type).toList();
     count(
         Count.WRONG_ORDER_OF_STEPS,
@@ -489,7 +617,10 @@ public final class TransactionLife {
     for (BlockedPartition blocked : report.blocked()) {
       ModelLog log = cluster.log(blocked.partition());
       for (Outlook outlook : blocked.open()) {
-        if (outlook.waiting() == Waiting.DOES_NOT_HELP) {
+        // Late data shares the outcome of the transaction that it has joined.
+        if (outlook.waiting() == Waiting.DOES_NOT_HELP
+            && log.view().open().get(outlook.data().producerId()).stream()
+                .noneMatch(cluster.skipped::contains)) {
           log.view().open().get(outlook.data().producerId()).stream()
               .filter(batch -> batch.transaction() == null)
               .forEach(dealtWith::add);
@@ -500,22 +631,49 @@ public final class TransactionLife {
       cluster.log(target.partition()).view().open().values().stream()
           .map(batches -> batches.get(0))
           .filter(first -> target.offsets().contains(first.offset()))
-          .forEach(first -> cluster.stopProducer(first.producerId()));
+          .forEach(
+              first -> {
+                endedByPlan.add(first);
+                cluster.stopProducer(first.producerId());
+              });
     }
     for (Target target : targets(plan, Note.FIND_OUTCOME)) {
       count(Count.OUTCOMES_LEFT_TO_THE_OWNER, true);
-      // The owner knows that late data was never committed.
-      target.offsets().forEach(offset -> carryOut(new Abort(target.partition(), offset)));
+      ModelLog log = cluster.log(target.partition());
+      for (long offset : target.offsets()) {
+        List<Batch> data = openFrom(log, offset);
+        // The owner knows what was committed, and lets a running transaction end first.
+        if (!cluster.owesMarker(log, data.get(0).producerId())) {
+          abortedByHand.addAll(data);
+          cluster.endByHand(log, offset, data.stream().anyMatch(TransactionLife::isCommitted));
+        }
+      }
+    }
+    for (Target target : targets(plan, ClusterAction.COMMIT_TRANSACTION)) {
+      ModelLog log = cluster.log(target.partition());
+      for (long offset : target.startOffsets()) {
+        count(
+            Count.WRONG_COMMIT,
+            openFrom(log, offset).stream().noneMatch(TransactionLife::isCommitted));
+        endedByPlan.addAll(openFrom(log, offset));
+        cluster.endByHand(log, offset, true);
+      }
     }
     aborts(plan).forEach(this::carryOut);
   }
 
   private void carryOut(Abort abort) {
     ModelLog log = cluster.log(abort.partition());
-    log.view().open().values().stream()
-        .filter(batches -> batches.get(0).offset() == abort.startOffset())
-        .forEach(abortedByHand::addAll);
-    cluster.abort(log, abort.startOffset());
+    abortedByHand.addAll(openFrom(log, abort.startOffset()));
+    endedByPlan.addAll(openFrom(log, abort.startOffset()));
+    cluster.endByHand(log, abort.startOffset(), false);
     count(Count.ABORTS_CARRIED_OUT, true);
+  }
+
+  private static List<Batch> openFrom(ModelLog log, long startOffset) {
+    return log.view().open().values().stream()
+        .filter(batches -> batches.get(0).offset() == startOffset)
+        .findFirst()
+        .orElse(List.of());
   }
 }

@@ -36,6 +36,18 @@ class TransactionLifeTest {
     assertEquals(List.of(), life.wrongs(), life.story());
   }
 
+  /**
+   * Skipped markers: before a leader epoch without records, of an older client whose entries are
+   * compacted away, and before a transaction that still runs.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {44, 50, 56, 200})
+  void skippedMarkersAreNamedAndNeverAbortedWrongly(int seed) throws IOException {
+    TransactionLife life = TransactionLife.of(seed, work);
+    assertEquals(List.of(), life.wrongs(), life.story());
+    assertTrue(life.story().contains("MARKER_LOST_ON_ALL_REPLICAS"), life.story());
+  }
+
   @Test
   void answersComeTrueAndPlansDoNoHarm() throws IOException {
     Map<Count, Integer> totals = new EnumMap<>(Count.class);

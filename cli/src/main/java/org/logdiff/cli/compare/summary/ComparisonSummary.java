@@ -97,7 +97,9 @@ public final class ComparisonSummary {
    */
   public LossRows rows(KeyLine keys) {
     return LossRows.of(
-        causes.hasTable() ? List.of() : causes.losses(),
+        causes.hasTable()
+            ? List.of()
+            : Stream.concat(causes.lostOnAll().stream(), causes.losses().stream()).toList(),
         namesPartitions || unwell.size() > 1,
         keys);
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.MissedKinds;
@@ -82,7 +83,8 @@ public record LossRows(List<OfReplica> lists, Optional<String> rest, boolean hid
           .computeIfAbsent(
               List.of(
                   placed.partition(),
-                  finding.replica(),
+                  // Each marker that all replicas lack has a row of its own.
+                  Objects.requireNonNullElse(finding.replica(), finding.fingerprint()),
                   finding.kind(),
                   FindingCertainty.of(finding),
                   Symptom.stuckAt(finding).isPresent(),

@@ -37,6 +37,9 @@ public final class LossWords {
 
   /** The same for all losses of one list, as in {@code Missing on broker 2}. */
   String heading() {
+    if (isOnAllReplicas()) {
+      return "Missing on all replicas";
+    }
     boolean isProbable = isProbable();
     return isBehind()
         ? (isProbable ? "Probably needed by " : "Still needed by ") + loss.replica()
@@ -50,6 +53,10 @@ public final class LossWords {
 
   /** Sentences. */
   String effect() {
+    if (isOnAllReplicas()) {
+      return Phrases.capital(loss.first().finding().effects().get(0).statement())
+          + (lostKeys.count() == 0 ? "." : " (" + keysInShort() + ").");
+    }
     boolean isConditional = isProbable() && loss.symptom() != Symptom.STUCK;
     String effect = loss.kind().isMarker() ? effectOfMarker() : effectOfTombstone();
     // The name of a directory keeps its case.
@@ -77,6 +84,10 @@ public final class LossWords {
 
   private boolean isProbable() {
     return FindingCertainty.of(loss.first().finding()) != FindingCertainty.PROVEN;
+  }
+
+  private boolean isOnAllReplicas() {
+    return loss.replica() == null;
   }
 
   private boolean isBehind() {
@@ -114,6 +125,9 @@ public final class LossWords {
   }
 
   private String place() {
+    if (isOnAllReplicas()) {
+      return ", after offset " + loss.records().orElseThrow().last();
+    }
     if (loss.offsets().isEmpty()) {
       return ", at an unknown offset";
     }

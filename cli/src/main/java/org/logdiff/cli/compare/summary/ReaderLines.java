@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.assess.FindingCertainty;
@@ -27,7 +28,8 @@ public final class ReaderLines {
     return switch (reader.standing()) {
           case AHEAD_OF_LOG -> "Has read records that are now lost";
           case HAS_READ -> "Has read from " + reader.replica();
-          case MAY_HAVE_READ -> "May have read from " + reader.replica();
+          case MAY_HAVE_READ ->
+              "May have read from " + Objects.requireNonNullElse(reader.replica(), "any replica");
           case HELD_UP -> "Stuck, if read_committed";
           case MAY_MISS_TOMBSTONE -> "May keep the deleted key";
           case NOT_YET -> "Has not reached these offsets";

@@ -6,7 +6,7 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** Findings that are told in one paragraph, however many partitions they are in. */
-sealed interface Cause permits MissedRecords, FindingsOfKind {
+sealed interface Cause permits MissedRecords, MarkersLostOnAll, FindingsOfKind {
   /** The order in which causes are told. */
   enum Urgency {
     START_DESTROYS_DATA,

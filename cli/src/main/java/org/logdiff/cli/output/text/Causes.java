@@ -56,6 +56,9 @@ public final class Causes {
     }
     Set<String> summaries = new HashSet<>();
     findings.forEach(placed -> summaries.add(placed.finding().summary()));
+    Optional.ofNullable(others.remove(FindingKind.MARKER_LOST_ON_ALL_REPLICAS))
+        .map(MarkersLostOnAll::new)
+        .ifPresent(causes::add);
     others.values().forEach(alike -> causes.add(new FindingsOfKind(alike, summaries)));
     causes.sort(Comparator.comparingInt(Cause::gravity));
     account = mayHaveAccount ? IncidentAccount.of(causes) : Optional.empty();
@@ -133,6 +136,14 @@ public final class Causes {
         .toList();
   }
 
+  /** The findings about markers that all replicas lack, the gravest first. */
+  public List<PlacedFinding> lostOnAll() {
+    return told().stream()
+        .filter(MarkersLostOnAll.class::isInstance)
+        .flatMap(cause -> cause.findings().stream())
+        .toList();
+  }
+
   /** As {@link #paragraphs}, below rows that identify the {@link #losses}. */
   public List<Paragraph> paragraphsBelowRows(boolean namesPartitions, boolean isConsequenceTold) {
     List<Paragraph> paragraphs = new ArrayList<>();
@@ -150,6 +161,8 @@ public final class Causes {
         }
         left.removeAll(alike);
         paragraphs.add(MissedRecords.paragraphBelowRows(alike, namesPartitions, isFirst));
+      } else if (cause instanceof MarkersLostOnAll lost) {
+        paragraphs.add(lost.paragraphBelowRows());
       } else {
         paragraphs.add(cause.paragraph(namesPartitions, isFirst));
       }

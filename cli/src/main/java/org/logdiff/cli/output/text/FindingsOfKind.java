@@ -92,6 +92,7 @@ final class FindingsOfKind implements Cause {
               "Consumer groups lose their offsets once the brokers have restarted.";
           case LOG_END_IS_UNREACHABLE -> "Consumers may never reach the log end.";
           case START_LOSES_RECORDS -> "The next start of " + who + " would lose records.";
+          case START_SKIPS_MARKER -> "An open transaction may lose its marker on all replicas.";
           case START_FAILS -> "The next start of " + who + " would fail.";
           case LOG_DIR_GOES_OFFLINE -> "A log dir would go offline at the next start.";
           case METADATA_IS_LOST -> "The cluster's metadata would be lost.";

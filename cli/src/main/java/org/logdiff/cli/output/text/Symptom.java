@@ -105,7 +105,10 @@ public enum Symptom {
 
   private static Stream<Effect.Seen> seen(Finding finding) {
     return finding.effects().stream()
-        .filter(effect -> effect.seen() != null && effect.replicas().contains(finding.replica()))
+        .filter(
+            effect ->
+                effect.seen() != null
+                    && (finding.replica() == null || effect.replicas().contains(finding.replica())))
         .map(Effect::seen);
   }
 

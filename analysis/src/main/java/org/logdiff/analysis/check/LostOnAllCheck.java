@@ -1,0 +1,119 @@
+package org.logdiff.analysis.check;
+
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.transaction.ProducerState;
+import org.logdiff.analysis.transaction.health.LostOnAllFindings;
+import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData;
+import org.logdiff.analysis.transaction.leaderless.InterruptionScan;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.format.batch.RecordBatchHeader;
+
+/**
+ * No transaction has lost its marker in a change of leader. {@code LostOnAllJudge} decides, as for
+ * the comparison. This check must end after those whose findings it explains better.
+ */
+final class LostOnAllCheck implements BatchCheck {
+  private static final Set<FindingKind> EXPLAINED =
+      EnumSet.of(
+          FindingKind.LATE_TRANSACTIONAL_DATA,
+          FindingKind.LOST_END_MARKER,
+          FindingKind.HANGING_TRANSACTION,
+          FindingKind.LONG_RUNNING_TRANSACTION);
+
+  private final ReplicaFindings findings;
+  private final Judge judge;
+
+  /** The producers that were open at a change of leader, and have had no batch since. */
+  private final Set<Long> interrupted = new HashSet<>();
+
+  /** Null before the first batch. */
+  private InterruptionScan scan;
+
+  interface Judge {
+    Judged of(List<InterruptedData> interrupted) throws IOException;
+  }
+
+  /**
+   * @param outlooks of the open transactions among the losses
+   */
+  record Judged(List<LostOnAll> losses, List<Outlook> outlooks) {}
+
+  LostOnAllCheck(ReplicaFindings findings, Judge judge) {
+    this.findings = findings;
+    this.judge = judge;
+  }
+
+  @Override
+  public void batch(WalkedBatch batch, WalkedLog before) {
+    if (scan == null) {
+      long start = batch.baseOffset();
+      scan =
+          new InterruptionScan(
+              (after, until) ->
+                  after + 1 < until
+                      && (after + 1 < start || before.gaps().intersects(after + 1, until - 1)),
+              before::hides);
+    }
+    RecordBatchHeader header = batch.header();
+    if (scan.leaderEpoch(batch.baseOffset(), header.partitionLeaderEpoch())) {
+      before.open().forEach(producer -> interrupted.add(producer.producerId()));
+    }
+    if (header.isTransactional() && header.hasProducerId()) {
+      catchUp(before.producer(header.producerId()));
+      interrupted.remove(header.producerId());
+      scan.batch(
+          batch.kind(),
+          header.producerId(),
+          header.producerEpoch(),
+          batch.baseOffset(),
+          batch.lastOffset(),
+          header.maxTimestamp());
+    }
+  }
+
+  /** Adds the ordinary batches of a producer, of which no check is told. */
+  private void catchUp(ProducerState producer) {
+    if (producer != null && producer.isOpen()) {
+      scan.extend(producer.producerId(), producer.openLastOffset(), producer.timestampMs());
+    }
+  }
+
+  @Override
+  public long wantedOffset() {
+    return interrupted.isEmpty() ? Long.MAX_VALUE : 0;
+  }
+
+  @Override
+  public void end(WalkedLog state) throws IOException {
+    if (scan == null) {
+      return;
+    }
+    CheckContext context = findings.context();
+    state.open().forEach(this::catchUp);
+    Judged judged = judge.of(scan.finish(context.replica()));
+    for (LostOnAll loss :
+        LostOnAllFindings.confirmed(judged.losses(), judged.outlooks()).toList()) {
+      findings.removeIf(finding -> isExplainedBy(loss, finding));
+    }
+    new LostOnAllFindings(context.partition(), context.topicId(), List.of(context.replica()))
+        .of(judged.losses(), judged.outlooks())
+        .forEach(findings::add);
+  }
+
+  private static boolean isExplainedBy(LostOnAll loss, Finding finding) {
+    return EXPLAINED.contains(finding.kind())
+        && Long.valueOf(loss.producerId()).equals(finding.producerId())
+        && finding.candidateOffsets().stream()
+            .anyMatch(
+                at ->
+                    at.first() >= loss.offsets().first()
+                        && (loss.isOpen() || at.first() < loss.nextMarker().offset()));
+  }
+}

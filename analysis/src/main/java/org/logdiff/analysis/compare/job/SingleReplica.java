@@ -1,0 +1,134 @@
+package org.logdiff.analysis.compare.job;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.compare.cluster.Witnesses;
+import org.logdiff.analysis.compare.coverage.PartitionCoverage;
+import org.logdiff.analysis.compare.evidence.ClusterWord;
+import org.logdiff.analysis.compare.evidence.TransactionUse;
+import org.logdiff.analysis.compare.finding.PartitionDraft;
+import org.logdiff.analysis.invariant.LogWitnesses;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.ReplicaOpener;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.replica.ReplicaSummaries;
+import org.logdiff.analysis.replica.request.GivenBrokers;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.TouchedTransactions;
+import org.logdiff.analysis.transaction.health.LostOnAllFindings;
+import org.logdiff.analysis.transaction.health.Outlook;
+import org.logdiff.analysis.transaction.health.ReplicaFacts;
+import org.logdiff.analysis.transaction.health.TransactionPass;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.MetaProperties;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.message.InternalTopic;
+
+/**
+ * Examines a partition of which only one replica was given. That replica is enough to show a marker
+ * that all replicas lack. Its log is read only if it has had transactions and a time without a
+ * leader.
+ */
+public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
+
+  /** Empty unless the replica shows such an error. Other faults are left to {@code check}. */
+  public Optional<PartitionDraft> examine(GivenBrokers given) {
+    return examine(given, (draft, replica) -> {});
+  }
+
+  /** Adds to the draft what needs the opened replica. */
+  interface Completion {
+    void addTo(PartitionDraft draft, Replica replica) throws IOException;
+  }
+
+  Optional<PartitionDraft> examine(GivenBrokers given, Completion completion) {
+    List<NotExamined> notes = new ArrayList<>();
+    try {
+      Optional<Replica> opened = ReplicaOpener.open(source, notes, new ArrayList<>());
+      if (opened.isEmpty()) {
+        return Optional.empty();
+      }
+      try (Replica replica = opened.get().untilNextStart()) {
+        Optional<PartitionDraft> draft =
+            mayLackMarker(replica) ? examine(replica, given, notes) : Optional.empty();
+        if (draft.isPresent()) {
+          completion.addTo(draft.get(), replica);
+        }
+        return draft;
+      }
+    } catch (IOException e) {
+      return Optional.empty(); // the report already says that the partition was not compared
+    }
+  }
+
+  private boolean mayLackMarker(Replica replica) {
+    return InternalTopic.of(source.partition().topic()).stream()
+            .allMatch(InternalTopic.CONSUMER_OFFSETS::equals)
+        && LeaderHistory.of(witnesses.metadata(), source.partition(), List.of(source))
+            .mayHaveLostMarker(replica.leaderEpochs())
+        && (replica.snapshots().isEmpty()
+            || replica.snapshots().stream()
+                .flatMap(snapshot -> snapshot.state().producerEntries().stream())
+                .anyMatch(entry -> entry.hasOpenTransaction() || entry.coordinatorEpoch() >= 0)
+            || witnesses.transactionUseIn(source.partition()) == TransactionUse.IN_PARTITION);
+  }
+
+  private Optional<PartitionDraft> examine(
+      Replica replica, GivenBrokers given, List<NotExamined> notes) throws IOException {
+    TopicPartition partition = source.partition();
+    List<Replica> one = List.of(replica);
+    ReplicaFacts facts = TransactionPass.over(replica, bytes -> {}).finish(-1, partition);
+    List<LostOnAll> losses =
+        witnesses.lostOnAll(partition, List.of(source), one, facts.interrupted());
+    if (losses.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Outlook> open =
+        facts.open().stream()
+            .map(
+                data ->
+                    witnesses
+                        .outlooksOf(partition)
+                        .of(one, facts.age().lastWriteMs(), data, losses)
+                        .outlook())
+            .toList();
+    String topicId =
+        LogWitnesses.topicIdOf(PartitionDirectory.list(source.view(), source.directory()))
+            .map(Object::toString)
+            .orElse(null);
+    List<Finding> findings =
+        new LostOnAllFindings(partition.toString(), topicId, one).of(losses, open);
+    if (findings.stream().noneMatch(each -> each.severity() == Severity.ERROR)) {
+      return Optional.empty();
+    }
+    long stableOffset = open.isEmpty() ? replica.logEndOffset() : open.get(0).data().stableOffset();
+    PartitionDraft draft =
+        new PartitionDraft(
+            partition.toString(),
+            topicId,
+            List.of(ReplicaSummaries.of(replica, stableOffset, 0, null)),
+            null,
+            TouchedTransactions.NONE);
+    ClusterWord cluster = witnesses.clusterOf(partition, topicId, List.of(source));
+    draft.setFindings(findings);
+    draft.setCoverage(PartitionCoverage.of(partition, cluster, one, given, notes));
+    draft.setCluster(
+        source.logDir().meta().flatMap(MetaProperties::clusterId).orElse(null),
+        cluster.placement(partition),
+        List.of());
+    notes.add(
+        new NotExamined(
+            null,
+            "other faults",
+            "one replica cannot be compared; logdiff check verifies its files",
+            true));
+    draft.addNotes(notes);
+    return Optional.of(draft);
+  }
+}

@@ -1,0 +1,144 @@
+package org.logdiff.analysis.plan.words;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.plan.Provision;
+import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.OffsetRange;
+
+/** The words for the steps about a marker that a change of leader costs all replicas. */
+record LostOnAllWords(Subject subject) {
+
+  Advice holdProducer() {
+    return new AdviceBuilder(
+            "Keep the transaction's producer from writing to "
+                + subject.partitions()
+                + " until the lost marker is written")
+        .say(
+            "The producer's next marker there would give the old records its own outcome, and that cannot be undone. Stop the application between two transactions, or do not start it yet. No rebuild helps, because no replica has the marker.")
+        .say(
+            "Only a leader takes a marker. If a partition has none, check its brokers with logdiff start, and start them first.")
+        .build();
+  }
+
+  Advice save() {
+    AdviceBuilder advice =
+        new AdviceBuilder(
+                "Save the affected records of "
+                    + subject.partitions()
+                    + " now, before compaction or retention removes them")
+            .say(
+                "Each command writes the records of one transaction into a new folder. The cleaner removes hidden records at its next pass. If a file lacks records, run the command on the other replicas, and on any earlier copy.",
+                exports(subject.targets(), any -> true, LostOnAllWords::ownRecords));
+    if (subject.has(Provision.SAVE_REPLACED_VALUES)) {
+      advice.say(
+          "In a compacted topic, the cleaner also removes the committed values that the served records have replaced. This saves the value that each key had before.",
+          exports(
+              subject.targets(Provision.SAVE_REPLACED_VALUES),
+              each -> each.detail().has(Fact.REPLACED_BY_COMMIT) && recordsOf(each).first() > 0,
+              LostOnAllWords::earlierValues));
+    }
+    return advice.build();
+  }
+
+  /** The check has the same finding on each replica. */
+  private List<Command> exports(
+      List<Target> targets, Predicate<Finding> which, Function<Finding, Selection> selection) {
+    Map<String, Command> commands = new LinkedHashMap<>();
+    for (Target target : targets) {
+      for (Finding finding : target.findings().stream().filter(which).toList()) {
+        Selection selected = selection.apply(finding);
+        commands.putIfAbsent(
+            finding.fingerprint(),
+            new TransactionWords(subject)
+                .export(target)
+                .and(selected.options())
+                .and(
+                    "--out "
+                        + BrokerFiles.newFolder(target.partition())
+                        + "/"
+                        + selected.fileName()
+                        + ".jsonl"));
+      }
+    }
+    return List.copyOf(commands.values());
+  }
+
+  private record Selection(List<String> options, String fileName) {}
+
+  private static Selection ownRecords(Finding finding) {
+    OffsetRange records = recordsOf(finding);
+    return new Selection(
+        List.of(
+            "--isolation read_uncommitted",
+            "--producer " + finding.producerId(),
+            "--offsets " + records.first() + ".." + records.last()),
+        finding.detail().has(Fact.REPLACED_BY_COMMIT) ? "served" : "hidden");
+  }
+
+  private static Selection earlierValues(Finding finding) {
+    return new Selection(
+        List.of("--latest", "--offsets .." + (recordsOf(finding).first() - 1)), "earlier");
+  }
+
+  private static OffsetRange recordsOf(Finding finding) {
+    return LossDetail.recordsOf(finding).orElseThrow();
+  }
+
+  Advice correct() {
+    boolean hasOrdinaryTopic =
+        subject.targets(Provision.CORRECT_COMMITTED_OFFSETS).size() < subject.targets().size();
+    return new AdviceBuilder(
+            "Have the applications' owners correct the saved records of "
+                + subject.partitions()
+                + "; no rebuild or marker helps")
+        .sayIf(
+            subject.findings().stream()
+                .anyMatch(each -> !KindTable.of(each).lack().isKnownMarker()),
+            "Where the outcome is not known, compare again with the log dirs of all brokers, or ask the owner. If the later marker has the right type, nothing is wrong.")
+        .sayIf(
+            hasOrdinaryTopic && isAny(Fact.REPLACED_BY_COMMIT),
+            "Consumers get the aborted records in served.jsonl. The producer has often sent them again, so look for duplicates downstream. In a compacted topic, write the earlier value or a tombstone for each key that was not written since.")
+        .sayIf(
+            hasOrdinaryTopic && isAny(Fact.REPLACED_BY_ABORT),
+            "No read_committed consumer gets the committed records in hidden.jsonl. Produce them again, except where a key has a newer value. logdiff export --as kcat or --as console-producer writes them in that form.")
+        .sayIf(
+            subject.has(Provision.CORRECT_COMMITTED_OFFSETS),
+            "Never produce to __consumer_offsets. Its records are offset commits, so a group may have skipped or repeated input. Check those groups, and reset their offsets with kafka-consumer-groups.sh if needed.")
+        .say(
+            "The finding stays as long as the log has those records. Give it to --known once the data is right.")
+        .build();
+  }
+
+  private boolean isAny(Fact fact) {
+    return subject.findings().stream().anyMatch(each -> each.detail().has(fact));
+  }
+
+  Advice startLeadersFirst() {
+    List<String> order =
+        subject.targets().get(0).shortIsrs().get(0).awaited().stream()
+            .map(node -> "broker " + node)
+            .toList();
+    return new AdviceBuilder(
+            order.isEmpty()
+                ? "Keep the transactional producers stopped until all brokers run and logdiff txns --open is clean; no order of starts is sure to keep all markers"
+                : "Bring up "
+                    + String.join(", then ", order)
+                    + " before any other broker, so that each open transaction's partition has a leader in time")
+        .say(
+            order.isEmpty()
+                ? "In each order that was tried, a coordinator returns before a partition of its transaction has a leader. The shorter that time is, the less likely is a loss."
+                : "Each of those brokers must have joined the cluster before the next one begins. If logdiff start says DO NOT START for one of them, that verdict and its plan come first.")
+        .say(
+            "Keep the transactional producers stopped until all partitions have leaders. Then list the open transactions. A skipped marker can be written as long as its producer has not ended another transaction there.",
+            ClusterWords.fromCluster("logdiff txns").and("--open", "--plan"))
+        .build();
+  }
+}

@@ -1,0 +1,236 @@
+package org.logdiff.analysis.readiness;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Election;
+import org.logdiff.analysis.assess.ShortIsr;
+import org.logdiff.analysis.config.DescribedPartition;
+import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
+import org.logdiff.analysis.witness.TopicHistory;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.internal.TransactionLogRecord;
+import org.logdiff.format.layout.LogFile;
+import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.privacy.Shown;
+
+/**
+ * Warns of a start that leaves a partition with an open transaction without a leader, because the
+ * coordinator would then skip the marker (see {@link LeaderHistory}).
+ *
+ * @param starting the node ids of the brokers that are to be started
+ */
+record SkippedMarkerRisk(
+    EvidenceView view, BrokerStart.Cluster cluster, StartRequest request, List<Integer> starting) {
+  private static final int PARTITIONS_NAMED = 3;
+
+  /** One finding for all partitions, by the name of the first of them. */
+  Optional<Map.Entry<String, Finding>> find() throws IOException {
+    if (!maySkipMarkers()) {
+      return Optional.empty();
+    }
+    Map<Integer, Election> coordinators = new TreeMap<>();
+    Map<TopicPartition, Election> offline = new TreeMap<>();
+    for (TopicHistory topic : cluster.metadata().topics()) {
+      for (int number : topic.partitions().keySet()) {
+        TopicPartition partition = new TopicPartition(topic.name(), number);
+        if (topic.name().equals(TransactionCoordinatorLog.TOPIC)) {
+          stateOf(partition).ifPresent(state -> coordinators.put(number, state));
+        } else if (mayBeOffline(partition, topic.partitions().get(number).last().leader())) {
+          stateOf(partition)
+              .filter(state -> !state.hasLeader())
+              .ifPresent(state -> offline.put(partition, state));
+        }
+      }
+    }
+    if (offline.values().stream().noneMatch(this::staysOffline)) {
+      return Optional.empty();
+    }
+    Map<TopicPartition, List<MarkerSafeOrder.Open>> open = openIn(offline, coordinators);
+    List<TopicPartition> left =
+        open.keySet().stream().filter(each -> staysOffline(offline.get(each))).toList();
+    return left.stream()
+        .findFirst()
+        .map(
+            first ->
+                Map.entry(
+                    first.toString(),
+                    finding(left, open.values().stream().flatMap(List::stream).toList())));
+  }
+
+  private boolean maySkipMarkers() {
+    return cluster.metadata().topic(TransactionCoordinatorLog.TOPIC).isPresent()
+        && (LeaderHistory.maySkipMarkers(cluster.metadata())
+            || (!request.release().equals(MetadataVersions.any())
+                && LeaderHistory.skipsMarkers(request.release().highest())));
+  }
+
+  private boolean mayBeOffline(TopicPartition partition, int leader) {
+    return leader < 0
+        || isStopped(leader)
+        || request.config().described(partition).filter(now -> now.leader() < 0).isPresent();
+  }
+
+  /** A running cluster is more recent than the metadata log of a stopped broker. */
+  private Optional<Election> stateOf(TopicPartition partition) {
+    Optional<DescribedPartition> running =
+        request.config().described(partition).filter(now -> now.atMs() != null);
+    return Election.of(partition, cluster.metadata(), request.config())
+        .map(
+            logged ->
+                running
+                    .map(
+                        now ->
+                            new Election(
+                                logged.rules(),
+                                now.leader(),
+                                Set.copyOf(now.isr()),
+                                Set.copyOf(now.elr()),
+                                Election.NOBODY,
+                                now.leader() < 0 ? Set.of() : Set.copyOf(now.isr()),
+                                logged.way()))
+                    .orElseGet(
+                        () ->
+                            logged.afterStops(
+                                logged.replicas().stream().filter(this::isStopped).toList())));
+  }
+
+  private Stream<BrokerLogDirs> given(int node) {
+    return cluster.nodes().stream().filter(each -> each.nodeId().equals(Optional.of(node)));
+  }
+
+  private boolean isStopped(int node) {
+    return starting.contains(node) || given(node).anyMatch(BrokerLogDirs::wasClean);
+  }
+
+  private boolean wasShutdownClean(int node) {
+    return given(node).allMatch(BrokerLogDirs::wasClean);
+  }
+
+  /** Of several brokers, any may come up first. */
+  private boolean staysOffline(Election state) {
+    return starting.stream()
+        .anyMatch(node -> !state.afterStart(node, wasShutdownClean(node)).hasLeader());
+  }
+
+  /** By the coordinators' logs, and by producer snapshots if some of those logs were not given. */
+  private Map<TopicPartition, List<MarkerSafeOrder.Open>> openIn(
+      Map<TopicPartition, Election> offline, Map<Integer, Election> coordinators)
+      throws IOException {
+    Map<Integer, Map<String, TransactionLogRecord.State>> latest = new TreeMap<>();
+    Set<Integer> read =
+        TransactionCoordinatorLog.read(
+                view,
+                cluster.nodes().stream().flatMap(node -> node.paths().stream()).toList(),
+                any -> false,
+                number ->
+                    state ->
+                        latest
+                            .computeIfAbsent(number, any -> new HashMap<>())
+                            .merge(state.transactionalId(), state, SkippedMarkerRisk::later),
+                1)
+            .coverage()
+            .keySet();
+    Map<TopicPartition, List<MarkerSafeOrder.Open>> open = new TreeMap<>();
+    Set<Long> known = new HashSet<>();
+    coordinators.forEach(
+        (number, coordinator) -> {
+          for (TransactionLogRecord.State state : latest.getOrDefault(number, Map.of()).values()) {
+            known.add(state.producerId());
+            state.partitions().stream()
+                .filter(offline::containsKey)
+                .forEach(
+                    partition ->
+                        open.computeIfAbsent(partition, any -> new ArrayList<>())
+                            .add(
+                                new MarkerSafeOrder.Open(
+                                    offline.get(partition),
+                                    List.of(coordinator),
+                                    state.status().isPrepare())));
+          }
+        });
+    List<Election> unread =
+        coordinators.keySet().stream()
+            .filter(number -> !read.contains(number))
+            .map(coordinators::get)
+            .distinct()
+            .toList();
+    for (TopicPartition partition : offline.keySet()) {
+      if (!unread.isEmpty() && !known.containsAll(openBySnapshots(partition))) {
+        open.computeIfAbsent(partition, any -> new ArrayList<>())
+            .add(new MarkerSafeOrder.Open(offline.get(partition), unread, false));
+      }
+    }
+    return open;
+  }
+
+  /** The copies are read one after the other. A Complete entry can have the time of its Prepare. */
+  private static TransactionLogRecord.State later(
+      TransactionLogRecord.State known, TransactionLogRecord.State next) {
+    boolean isOlder =
+        next.lastUpdateTimestampMs() < known.lastUpdateTimestampMs()
+            || (known.status().isComplete() && next.startTimestampMs() == known.startTimestampMs());
+    return isOlder ? known : next;
+  }
+
+  /** The producers with an open transaction in each given replica's latest snapshot. */
+  private Set<Long> openBySnapshots(TopicPartition partition) throws IOException {
+    Set<Long> open = new HashSet<>();
+    for (Path directory :
+        cluster.nodes().stream().flatMap(node -> node.inUse(partition).stream()).toList()) {
+      List<LogFile> snapshots =
+          PartitionDirectory.list(view, directory)
+              .map(PartitionDirectory::producerSnapshots)
+              .orElse(List.of());
+      if (!snapshots.isEmpty()) {
+        PartitionDirectory.readProducerSnapshot(view, snapshots.get(snapshots.size() - 1))
+            .value()
+            .stream()
+            .flatMap(snapshot -> snapshot.producerEntries().stream())
+            .filter(entry -> entry.hasOpenTransaction())
+            .forEach(entry -> open.add(entry.producerId()));
+      }
+    }
+    return open;
+  }
+
+  private Finding finding(List<TopicPartition> partitions, List<MarkerSafeOrder.Open> open) {
+    FindingKind kind = FindingKind.START_SKIPS_MARKER;
+    boolean isUrgent = open.stream().anyMatch(MarkerSafeOrder.Open::mayLoseMarker);
+    List<Integer> order = MarkerSafeOrder.of(open, this::wasShutdownClean).orElse(List.of());
+    return new FindingBuilder(
+            kind,
+            Fingerprint.of(kind, partitions.get(0).toString(), null, "", null, partitions.size()),
+            null,
+            "a transaction is open in %s, which can still be without a leader after this start; %s, and then skips its marker (KAFKA-20734)"
+                .formatted(
+                    Words.some(
+                        partitions.stream().map(Shown::partition).toList(), PARTITIONS_NAMED),
+                    isUrgent
+                        ? "its coordinator is running, so it ends the transaction at the timeout at the latest"
+                        : "a coordinator that returns before that leader ends the transaction at its timeout"))
+        .confidence(Confidence.INFERRED)
+        .assumptions(
+            List.of("the coordinator runs Kafka 4.3 or later, without a fix for KAFKA-20734"))
+        .detail(
+            Detail.NONE.withShortIsrs(List.of(new ShortIsr(null, List.of(), order, null, null))))
+        .build();
+  }
+}

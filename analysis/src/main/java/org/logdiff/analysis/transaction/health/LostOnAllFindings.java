@@ -1,0 +1,169 @@
+package org.logdiff.analysis.transaction.health;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Detail.Fact;
+import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.finding.Exhibits;
+import org.logdiff.analysis.replica.finding.Fingerprint;
+import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Effect;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.RecordCursor;
+
+/**
+ * Makes the findings about markers that all replicas lack, the same for every command.
+ *
+ * @param topicId null if unknown
+ * @param replicas those that were given
+ */
+public record LostOnAllFindings(String partition, String topicId, List<Replica> replicas) {
+  /** Of one transaction. Beyond so many keys, the count is a lower bound. */
+  private static final int MOST_KEYS = 100_000;
+
+  /**
+   * @param outlooks of the open transactions, which decide whether such a loss counts
+   */
+  public List<Finding> of(List<LostOnAll> losses, List<Outlook> outlooks) throws IOException {
+    List<Finding> findings = new ArrayList<>();
+    for (LostOnAll loss : losses) {
+      if (!loss.isOpen()) {
+        Fact replaced =
+            loss.nextMarker().isCommit() ? Fact.REPLACED_BY_COMMIT : Fact.REPLACED_BY_ABORT;
+        findings.add(finding(loss, loss.offsets().first(), Detail.of(replaced)));
+      }
+    }
+    for (Outlook outlook : outlooks) {
+      for (LostOnAll loss : outlook.lostOnAll()) {
+        findings.add(finding(loss, outlook.data().firstOffset(), outlook.detail(false, true)));
+      }
+    }
+    return findings;
+  }
+
+  /**
+   * @param startOffset where the broker takes the transaction to begin
+   */
+  private Finding finding(LostOnAll loss, long startOffset, Detail detail) throws IOException {
+    FindingKind kind =
+        loss.isHarmless()
+            ? FindingKind.HARMLESS_MARKER_LOSS
+            : FindingKind.MARKER_LOST_ON_ALL_REPLICAS;
+    Replica holder = replicas.get(0);
+    Set<Bytes> keys = Set.of();
+    for (Replica replica : replicas) {
+      Set<Bytes> own = keysOf(loss, replica);
+      if (own.size() > keys.size()) {
+        holder = replica;
+        keys = own;
+      }
+    }
+    Exhibits exhibits =
+        new Exhibits().batch(holder, loss.offsets().first(), "data of the transaction");
+    if (!loss.isOpen()) {
+      exhibits.batch(
+          holder, loss.nextMarker().offset(), "the marker that ends the transaction instead");
+    }
+    loss.proof().exhibits().forEach(exhibits::add);
+    return new FindingBuilder(
+            kind,
+            Fingerprint.of(kind, partition, topicId, "", null, loss.offsets().last()),
+            null,
+            loss.summary())
+        .confidence(
+            loss.isOpen() || !loss.proof().assumptions().isEmpty()
+                ? Confidence.INFERRED
+                : Confidence.DERIVED)
+        .at(startOffset)
+        .event(loss.event())
+        .records(List.of(loss.offsets()))
+        .producerId(loss.producerId())
+        .reasoning(
+            Stream.concat(
+                    loss.proof().steps().stream(),
+                    Stream.of(new Step(Confidence.INFERRED, loss.cause(), null)))
+                .toList())
+        .assumptions(
+            loss.isOpen() && loss.proof().assumptions().isEmpty()
+                ? List.of("the brokers' clocks differ by less than 45 s")
+                : loss.proof().assumptions())
+        .effects(List.of(effect(loss)))
+        .exhibits(exhibits.toList())
+        .detail(
+            detail
+                .with(Fact.LACKS_COMMIT, Boolean.TRUE.equals(loss.isCommit()))
+                .with(Fact.LACKS_ABORT, Boolean.FALSE.equals(loss.isCommit()))
+                .with(
+                    new LossDetail(
+                        null,
+                        null,
+                        loss.transactionalId(),
+                        LossDetail.Keys.of(keys.stream(), keys.size() < MOST_KEYS)))
+                .citing(loss.proof().citations()))
+        .build();
+  }
+
+  /** The losses that get a finding. */
+  public static Stream<LostOnAll> confirmed(List<LostOnAll> losses, List<Outlook> outlooks) {
+    return Stream.concat(
+        losses.stream().filter(each -> !each.isOpen()),
+        outlooks.stream().flatMap(each -> each.lostOnAll().stream()));
+  }
+
+  /** The sentence about the cause, of a finding that this class has made. */
+  public static String causeOf(Finding finding) {
+    return finding.reasoning().get(finding.reasoning().size() - 1).statement();
+  }
+
+  private Effect effect(LostOnAll loss) {
+    List<String> names = replicas.stream().map(Replica::name).toList();
+    return new Effect(
+        Words.and(names),
+        "read_committed",
+        loss.effect(),
+        names,
+        loss.isOpen()
+            ? new Effect.Seen(Effect.Kind.STUCK, loss.offsets().first())
+            : new Effect.Seen(
+                loss.nextMarker().isCommit() ? Effect.Kind.DATA_SERVED : Effect.Kind.DATA_HIDDEN,
+                -1,
+                loss.isCommit(),
+                null));
+  }
+
+  private static Set<Bytes> keysOf(LostOnAll loss, Replica replica) throws IOException {
+    Set<Bytes> keys = new LinkedHashSet<>();
+    BatchLocator locator = new BatchLocator();
+    RecordCursor records = new RecordCursor();
+    Optional<BatchLocator.Located> next =
+        locator.firstEndingAtOrAbove(replica, loss.offsets().first());
+    while (next.isPresent()
+        && next.get().header().baseOffset() <= loss.offsets().last()
+        && keys.size() < MOST_KEYS) {
+      BatchLocator.Located batch = next.get();
+      if (batch.header().producerId() == loss.producerId() && !batch.header().isControl()) {
+        byte[] bytes = new byte[batch.header().sizeBytes()];
+        batch.segment().log().readFully(bytes, 0, bytes.length, batch.position());
+        for (boolean isOpen = records.open(bytes, 0); isOpen && records.next(); ) {
+          records.key().ifPresent(keys::add);
+        }
+      }
+      next = locator.after(replica, batch);
+    }
+    return keys;
+  }
+}

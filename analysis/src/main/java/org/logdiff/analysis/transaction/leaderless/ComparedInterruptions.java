@@ -1,0 +1,104 @@
+package org.logdiff.analysis.transaction.leaderless;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.transaction.EventsByProducer;
+import org.logdiff.analysis.transaction.ProducerEvent;
+
+/** Finds the {@link InterruptedData} in the batches that a comparison has collected. */
+public final class ComparedInterruptions {
+  private ComparedInterruptions() {}
+
+  /**
+   * A marker counts on any replica, even in a diverged tail. Data counts only in the shared log.
+   *
+   * @param nobody the offsets at which no replica has a batch
+   */
+  public static List<InterruptedData> of(
+      List<Replica> replicas,
+      List<ReplicaRange> ranges,
+      EventsByProducer events,
+      OffsetRanges nobody)
+      throws IOException {
+    Replica longest =
+        replicas.get(
+            IntStream.range(0, replicas.size())
+                .boxed()
+                .max(
+                    Comparator.comparingLong((Integer r) -> ranges.get(r).end())
+                        .thenComparingInt(r -> replicas.get(r).leaderEpochs().latest().orElse(-1)))
+                .orElseThrow());
+    long start = ranges.stream().mapToLong(ReplicaRange::start).min().orElseThrow();
+    InterruptionScan scan =
+        new InterruptionScan(
+            (after, before) ->
+                after + 1 < before
+                    && (after + 1 < start || nobody.intersects(after + 1, before - 1)),
+            (after, before) ->
+                ranges.stream()
+                    .allMatch(range -> !range.covers(before - 1) || range.mayHide(after, before)));
+    addLeaderEpochs(longest, scan);
+    events.forEachOpenAt(
+        scan::nextChangeAbove,
+        event -> {
+          if (event.kind() != ProducerEvent.Kind.DATA || isInSharedLog(event, ranges)) {
+            scan.batch(
+                event.kind(),
+                event.producerId(),
+                event.producerEpoch(),
+                event.firstOffset(),
+                event.lastOffset(),
+                event.lastTimestamp());
+          }
+        });
+    return scan.finish(longest);
+  }
+
+  private static boolean isInSharedLog(ProducerEvent event, List<ReplicaRange> ranges) {
+    for (int r = 0; r < ranges.size(); r++) {
+      if ((event.mask() & 1 << r) != 0 && ranges.get(r).covers(event.lastOffset())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Without a leader-epoch-checkpoint, a bisection finds where each epoch begins. */
+  private static void addLeaderEpochs(Replica replica, InterruptionScan scan) throws IOException {
+    if (!replica.leaderEpochs().entries().isEmpty()) {
+      replica
+          .leaderEpochs()
+          .entries()
+          .forEach(entry -> scan.leaderEpoch(entry.startOffset(), entry.epoch()));
+      return;
+    }
+    BatchLocator locator = new BatchLocator();
+    long low = replica.logStartOffset();
+    while (low < replica.logEndOffset()) {
+      int epoch = epochFrom(replica, low, locator);
+      scan.leaderEpoch(low++, epoch);
+      for (long high = replica.logEndOffset(); low < high; ) {
+        long middle = (low + high) >>> 1;
+        if (epochFrom(replica, middle, locator) > epoch) {
+          high = middle;
+        } else {
+          low = middle + 1;
+        }
+      }
+    }
+  }
+
+  private static int epochFrom(Replica replica, long offset, BatchLocator locator)
+      throws IOException {
+    return locator
+        .firstEndingAtOrAbove(replica, offset)
+        .map(batch -> batch.header().partitionLeaderEpoch())
+        .orElse(-1);
+  }
+}

@@ -1,0 +1,87 @@
+package org.logdiff.analysis.transaction.leaderless;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.logdiff.analysis.report.OffsetRange;
+
+/**
+ * Transactional data of one producer epoch that was open when the leader changed, or that is open
+ * at the log end. Most such data belongs to healthy transactions.
+ *
+ * @param stretches the data, split at each change of leader; not empty
+ * @param markerBefore the producer's last marker before the data; null if the log has none
+ * @param nextMarker the marker whose outcome the data is served with; null while the data is open
+ * @param isEpochRaised whether the producer's next batch has an epoch that the data's own marker
+ *     cannot have
+ * @param showsProtocol2 whether the markers around the data show transaction.version=2
+ * @param isLogWholeBefore whether no marker can have been removed between the marker before, or
+ *     else offset 0, and the data
+ */
+public record InterruptedData(
+    long producerId,
+    short epoch,
+    List<Stretch> stretches,
+    Marker markerBefore,
+    Marker nextMarker,
+    boolean isEpochRaised,
+    boolean showsProtocol2,
+    boolean isLogWholeBefore) {
+
+  /** A COMMIT or an ABORT. */
+  public record Marker(long offset, short epoch, long timestampMs, boolean isCommit) {}
+
+  /**
+   * The data that one leader has appended, and what follows up to the producer's next batch.
+   *
+   * @param previousOffset the last offset of the producer's open data before; -1 if there is none
+   * @param laterLeaderEpoch the leader epoch of the producer's next batch, or of the log end
+   * @param skipsLeaderEpoch whether a leader epoch in between has no batch, as one without a leader
+   * @param isAtLogEnd whether the producer has no later batch
+   * @param hasGapAfter whether compaction may have removed a marker in between
+   */
+  public record Stretch(
+      long previousOffset,
+      OffsetRange offsets,
+      long lastTimestampMs,
+      int leaderEpoch,
+      int laterLeaderEpoch,
+      boolean skipsLeaderEpoch,
+      boolean isAtLogEnd,
+      boolean hasGapAfter) {}
+
+  public boolean isOpen() {
+    return nextMarker == null;
+  }
+
+  Stretch last() {
+    return stretches.get(stretches.size() - 1);
+  }
+
+  /** The same data, in a log whose end is known to lie in a leader epoch that has no batch yet. */
+  InterruptedData until(int presentEpoch) {
+    Stretch last = last();
+    if (!last.isAtLogEnd || presentEpoch <= last.laterLeaderEpoch) {
+      return this;
+    }
+    List<Stretch> all = new ArrayList<>(stretches.subList(0, stretches.size() - 1));
+    all.add(
+        new Stretch(
+            last.previousOffset,
+            last.offsets,
+            last.lastTimestampMs,
+            last.leaderEpoch,
+            presentEpoch,
+            last.skipsLeaderEpoch || presentEpoch > last.laterLeaderEpoch + 1,
+            true,
+            last.hasGapAfter));
+    return new InterruptedData(
+        producerId,
+        epoch,
+        all,
+        markerBefore,
+        nextMarker,
+        isEpochRaised,
+        showsProtocol2,
+        isLogWholeBefore);
+  }
+}

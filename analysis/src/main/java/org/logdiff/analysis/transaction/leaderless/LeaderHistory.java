@@ -1,0 +1,169 @@
+package org.logdiff.analysis.transaction.leaderless;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.invariant.LogWitnesses;
+import org.logdiff.analysis.replica.LeaderEpochs;
+import org.logdiff.analysis.replica.ReplicaSource;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * What the metadata log and the brokers' text logs show of a partition's times without a leader.
+ *
+ * <p>From Kafka 4.3.0 on, {@code KRaftMetadataCache.getPartitionLeaderEndpoint} returns nothing for
+ * a partition without a leader. {@code TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue}
+ * takes such a partition for deleted, and completes the transaction without its marker
+ * (KAFKA-20734). Up to Kafka 4.2, the coordinator waits for a leader.
+ *
+ * @param events empty without the metadata log
+ * @param untilMs the time of the metadata log's last record
+ * @param maySkipMarkers false if the brokers are known to run a release without that bug
+ * @param presentEpoch the leader epoch in which an in-sync replica was fetched; -1 without one
+ * @param skips the lines in which a coordinator has skipped a marker of the partition
+ */
+public record LeaderHistory(
+    List<PartitionEvent> events,
+    long untilMs,
+    boolean maySkipMarkers,
+    int presentEpoch,
+    List<LogLine> skips) {
+
+  /** The highest metadata.version of Kafka 4.3, which a broker registers. */
+  private static final int METADATA_VERSION_OF_4_3 = 30;
+
+  /**
+   * A time without a leader, or an unclean election, or both.
+   *
+   * @param lastLeader the node that led before; -1 if unknown
+   * @param from the same as the election if one leader followed the other at once
+   * @param election null while the partition has no leader
+   */
+  record Outage(int lastLeader, PartitionEvent from, PartitionEvent election) {
+    long fromMs() {
+      return from.timestampMs();
+    }
+
+    long untilMs() {
+      return election == null ? Long.MAX_VALUE : election.timestampMs();
+    }
+
+    boolean isUnclean() {
+      return election != null && election.isUnclean();
+    }
+
+    boolean hadNoLeaderAt(long ms, long toleranceMs) {
+      return from.leader() < 0 && fromMs() <= ms + toleranceMs && ms - toleranceMs <= untilMs();
+    }
+  }
+
+  /**
+   * @param replicas those of the partition that were given
+   */
+  public static LeaderHistory of(
+      ClusterMetadataLog metadata, TopicPartition partition, List<ReplicaSource> replicas) {
+    int presentEpoch = -1;
+    boolean isOnZooKeeper = false;
+    for (ReplicaSource replica : replicas) {
+      FetchManifest fetched = replica.logDir().fetched().orElse(null);
+      FetchManifest.Partition now =
+          fetched == null ? null : fetched.partitions().get(partition.toString());
+      if (now != null && now.isr().contains(fetched.nodeId())) {
+        presentEpoch = Math.max(presentEpoch, now.leaderEpoch());
+      }
+      isOnZooKeeper |=
+          fetched == null
+              ? metadata.isOnZooKeeper(replica.logDir().meta())
+              : !fetched.features().containsKey("metadata.version");
+    }
+    List<PartitionEvent> events = LogWitnesses.historyOf(metadata, partition, Optional.empty());
+
+    return new LeaderHistory(
+        events,
+        metadata.lastRecordMs(),
+        !isOnZooKeeper && maySkipMarkers(metadata),
+        presentEpoch,
+        List.of());
+  }
+
+  /** Any broker can be a coordinator. False if all have last registered with an older release. */
+  public static boolean maySkipMarkers(ClusterMetadataLog metadata) {
+    return metadata.highestBrokerMetadataVersion().map(LeaderHistory::skipsMarkers).orElse(true);
+  }
+
+  /** Of the release whose highest metadata.version is given. */
+  public static boolean skipsMarkers(int metadataVersion) {
+    return metadataVersion >= METADATA_VERSION_OF_4_3;
+  }
+
+  public LeaderHistory withSkips(List<LogLine> lines) {
+    return new LeaderHistory(events, untilMs, maySkipMarkers, presentEpoch, lines);
+  }
+
+  /** Whether any change of leader in a log can have cost a marker. */
+  public boolean mayHaveLostMarker(LeaderEpochs epochs) {
+    List<LeaderEpochs.Entry> all = epochs.entries();
+    return all.isEmpty()
+        || Math.max(presentEpoch - 1, epochs.latest().orElseThrow()) - all.get(0).epoch()
+            >= all.size()
+        || events.stream()
+            .anyMatch(event -> event.isUnclean() || (maySkipMarkers && event.leader() < 0));
+  }
+
+  /** Whether the leader has changed after some data in a way that can cost a marker. */
+  boolean mayLoseMarkerAfter(Stretch data) {
+    boolean isKnown =
+        !events.isEmpty()
+            && events.get(0).leaderEpoch() <= data.leaderEpoch()
+            && events.get(events.size() - 1).leaderEpoch() >= data.laterLeaderEpoch();
+    return !outagesAfter(data).isEmpty() || (!isKnown && data.skipsLeaderEpoch());
+  }
+
+  /** The outages between some data and its producer's next batch. */
+  List<Outage> outagesAfter(Stretch data) {
+    List<Outage> outages = new ArrayList<>();
+    PartitionEvent from = null;
+    int leader = -1;
+    for (PartitionEvent event : events) {
+      if (!data.isAtLogEnd() && event.leaderEpoch() > data.laterLeaderEpoch()) {
+        break;
+      }
+      boolean isLater = event.leaderEpoch() > data.leaderEpoch();
+      if (event.leader() >= 0) {
+        if (from != null || (isLater && event.isUnclean() && event.leader() != leader)) {
+          outages.add(new Outage(leader, from == null ? event : from, event));
+        }
+        from = null;
+        leader = event.leader();
+      } else if (isLater && from == null) {
+        from = event;
+      }
+    }
+    if (from != null) {
+      outages.add(new Outage(leader, from, null));
+    }
+    return outages;
+  }
+
+  /** When a leader epoch began; -1 if that is unknown. */
+  long startMsOf(int leaderEpoch) {
+    return events.stream()
+        .filter(event -> event.leaderEpoch() == leaderEpoch)
+        .findFirst()
+        .filter(event -> event.kind() != PartitionEvent.Kind.SNAPSHOT)
+        .map(PartitionEvent::timestampMs)
+        .orElse(-1L);
+  }
+
+  Optional<LogLine> skipBetween(long fromMs, long toMs) {
+    return skips.stream()
+        .filter(
+            line -> line.time() != null && fromMs <= line.time().ms() && line.time().ms() <= toMs)
+        .findFirst();
+  }
+}

@@ -1,0 +1,128 @@
+package org.logdiff.analysis.transaction.leaderless;
+
+import java.util.List;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.transaction.Outcomes;
+
+/**
+ * A transaction whose marker is in no replica's log, because the coordinator has skipped it or a
+ * new leader has lacked it.
+ *
+ * @param transactionalId null if unknown
+ * @param previousOffset the last offset of the producer's open data before; -1 if there is none
+ * @param offsets from the transaction's first record to its last
+ * @param isCommit the transaction's true outcome; null if unknown
+ * @param completedMs when the coordinator completed the transaction; null if unknown
+ * @param nextMarker the later marker that has decided the records; null while they are open
+ * @param cause a sentence
+ */
+public record LostOnAll(
+    long producerId,
+    String transactionalId,
+    long previousOffset,
+    OffsetRange offsets,
+    Boolean isCommit,
+    Long completedMs,
+    InterruptedData.Marker nextMarker,
+    Doubt doubt,
+    LifeEvent event,
+    String cause,
+    Proof proof) {
+
+  /** What remains to be shown of open data. {@code OutlookJudge} has the evidence for that. */
+  public enum Doubt {
+    NONE,
+    /** The marker may lie beyond the end of the copy. */
+    MAY_STILL_COME,
+    /** The entries are gone that would distinguish the loss from an older client's late data. */
+    MAY_BE_LATE_DATA,
+    /** The marker is lost only if the coordinator's log shows that one was due. */
+    NO_SIGN_OF_LOSS
+  }
+
+  /** How the loss is known. */
+  public record Proof(
+      List<Step> steps,
+      List<String> assumptions,
+      List<Exhibit> exhibits,
+      List<Detail.Citation> citations) {}
+
+  public boolean isProven() {
+    return doubt == Doubt.NONE;
+  }
+
+  public LostOnAll withOutcome(Boolean outcome) {
+    return new LostOnAll(
+        producerId,
+        transactionalId,
+        previousOffset,
+        offsets,
+        outcome,
+        completedMs,
+        nextMarker,
+        doubt,
+        event,
+        cause,
+        proof);
+  }
+
+  public boolean isOpen() {
+    return nextMarker == null;
+  }
+
+  /** Whether the later marker has the type of the lost one. */
+  public boolean isHarmless() {
+    return !isOpen() && Boolean.valueOf(nextMarker.isCommit()).equals(isCommit);
+  }
+
+  /** The outcome by which every replica serves the records, and compacts them. */
+  public Outcomes.Outcome served() {
+    return isOpen()
+        ? Outcomes.Outcome.OPEN
+        : nextMarker.isCommit() ? Outcomes.Outcome.COMMITTED : Outcomes.Outcome.ABORTED;
+  }
+
+  /** The missing marker, as a clause. */
+  public String summary() {
+    return "all replicas lack the %s marker for %s, producer %d"
+        .formatted(
+            isCommit == null ? "COMMIT or ABORT" : type(isCommit), offsetsInWords(), producerId);
+  }
+
+  /** What read_committed consumers get, as a clause. */
+  public String effect() {
+    String records =
+        "the "
+            + (isCommit == null ? "" : isCommit ? "committed " : "aborted ")
+            + (offsets.count() == 1 ? "record at " : "records at ")
+            + offsetsInWords();
+    if (isOpen()) {
+      return "the last stable offset is stuck, and the producer's next "
+          + (isCommit == null
+              ? "marker would decide "
+              : isCommit ? "ABORT would hide " : "COMMIT would expose ")
+          + records;
+    }
+    return "a later %s at offset %d%s %s %s"
+        .formatted(
+            type(nextMarker.isCommit()),
+            nextMarker.offset(),
+            isCommit == null ? ", which may be the wrong type," : "",
+            nextMarker.isCommit() ? "gives consumers" : "hides",
+            records);
+  }
+
+  private String offsetsInWords() {
+    return offsets.count() == 1
+        ? "offset " + offsets.first()
+        : "offsets " + offsets.first() + "-" + offsets.last();
+  }
+
+  private static String type(boolean isCommit) {
+    return isCommit ? "COMMIT" : "ABORT";
+  }
+}

@@ -1,0 +1,50 @@
+package org.logdiff.analysis.readiness;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.assess.Election;
+
+class MarkerSafeOrderTest {
+  private static Election waitingFor(int minIsr, Integer... eligible) {
+    return new Election(
+        new Election.Rules(List.of(1, 2, 3), true, minIsr, false),
+        Election.NOBODY,
+        Set.of(),
+        Set.of(eligible),
+        eligible[0],
+        Set.of(),
+        Election.Way.FROM_ISR_OR_ELR);
+  }
+
+  private static Optional<List<Integer>> order(Election coordinator, boolean isDecided) {
+    return MarkerSafeOrder.of(
+        Stream.of(2, 3)
+            .map(
+                leader ->
+                    new MarkerSafeOrder.Open(
+                        waitingFor(1, leader), List.of(coordinator), isDecided))
+            .toList(),
+        node -> true);
+  }
+
+  @Test
+  void theCoordinatorsBrokerComesLast() {
+    assertEquals(Optional.of(List.of(3, 2)), order(waitingFor(1, 2), false));
+  }
+
+  @Test
+  void noOrderHelpsIfEachLeaderBringsBackTheCoordinator() {
+    assertEquals(Optional.empty(), order(waitingFor(1, 2, 3), false));
+  }
+
+  @Test
+  void aCoordinatorBelowItsMinimumIsrSendsOnlyMarkersThatAreDecided() {
+    assertEquals(Optional.of(List.of(2, 3)), order(waitingFor(2, 2, 3), false));
+    assertEquals(Optional.empty(), order(waitingFor(2, 2, 3), true));
+  }
+}

@@ -1,0 +1,96 @@
+package org.logdiff.cli.output.text;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.transaction.health.LostOnAllFindings;
+import org.logdiff.cli.console.Paint;
+import org.logdiff.cli.output.text.Summary.Paragraph;
+
+/** The markers that all replicas have lost in a change of leader. */
+record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
+  private static final int SHOWN = 3;
+
+  MarkersLostOnAll {
+    findings = findings.stream().sorted(Comparator.comparing(Symptom::of)).toList();
+  }
+
+  @Override
+  public Urgency urgency() {
+    return Urgency.AFFECTS_CONSUMERS_NOW;
+  }
+
+  @Override
+  public Optional<String> consequence() {
+    return Optional.of("Whichever broker leads, " + Symptom.of(findings.get(0)).words() + ".");
+  }
+
+  @Override
+  public Paragraph paragraph(boolean namesPartitions, boolean isFirst) {
+    List<String> partitions = PlacedFinding.partitions(findings);
+    // The check has the same finding on each replica.
+    List<String> all =
+        findings.stream().map(each -> point(each, partitions.size() > 1)).distinct().toList();
+    List<String> points = new ArrayList<>(all.subList(0, Math.min(SHOWN, all.size())));
+    if (all.size() > SHOWN) {
+      points.add("--verbose has " + (all.size() - SHOWN) + " more.");
+    }
+    points.add(cause());
+    return new Paragraph(
+        Paint.Style.BAD,
+        "error: "
+            + findings.get(0).finding().kind().id()
+            + (namesPartitions && !partitions.isEmpty()
+                ? " in " + Phrases.partitions(partitions)
+                : ""),
+        points);
+  }
+
+  /** Below rows that identify the markers. */
+  Paragraph paragraphBelowRows() {
+    return new Paragraph(
+        cause()
+            + " No rebuild restores "
+            + (findings.size() == 1 ? "that marker." : "those markers."));
+  }
+
+  private static String point(PlacedFinding placed, boolean namesPartition) {
+    Finding finding = placed.finding();
+    String id = finding.detail().loss().transactionalId();
+    return (namesPartition ? placed.partition() + ": " : "")
+        + placed.sentence()
+        + (id == null ? "" : " The transactional id is " + id + ".")
+        + " "
+        + Phrases.capital(finding.effects().get(0).statement())
+        + ".";
+  }
+
+  /** One example of each kind of cause. */
+  private String cause() {
+    Map<LifeEvent, List<PlacedFinding>> byEvent = new LinkedHashMap<>();
+    findings.forEach(
+        each ->
+            byEvent
+                .computeIfAbsent(each.finding().fault().event(), any -> new ArrayList<>())
+                .add(each));
+    List<String> sentences = new ArrayList<>();
+    for (List<PlacedFinding> alike : byEvent.values()) {
+      List<String> partitions = PlacedFinding.partitions(alike);
+      sentences.add(
+          (PlacedFinding.partitions(findings).size() > 1 ? partitions.get(0) + ": " : "")
+              + LostOnAllFindings.causeOf(alike.get(0).finding())
+              + (partitions.size() > 1
+                  ? " The same happened in "
+                      + Words.some(partitions.subList(1, partitions.size()), SHOWN)
+                      + "."
+                  : ""));
+    }
+    return String.join(" ", sentences);
+  }
+}

@@ -1,0 +1,243 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.samples.Sample;
+import org.logdiff.samples.Samples;
+
+/**
+ * The sample in which Kafka 4.4.0 has skipped five markers. {@code SkippedMarkerTrial} runs its
+ * plan.
+ */
+class SkippedMarkersTest {
+  private static final Sample SAMPLE = Samples.named("skipped-markers");
+  private static final String ID = "marker-lost-on-all-replicas";
+  private static final String METADATA = "__cluster_metadata-0";
+  private static final String STATE = "__transaction_state-0";
+  private static final String SEGMENT = "00000000000000000000.log";
+
+  @TempDir Path folder;
+
+  private static Object[] words(String command, List<Path> brokers, Object... options) {
+    return Stream.<List<?>>of(List.of(command), brokers, List.of(options))
+        .flatMap(List::stream)
+        .toArray();
+  }
+
+  private static String text(String command, List<Path> brokers, Object... options) {
+    TestConsole test = new TestConsole();
+    Program.run(
+        test.console,
+        Stream.of(words(command, brokers, options)).map(Object::toString).toArray(String[]::new));
+    return (test.out() + test.err()).replaceAll("\\s+", " ");
+  }
+
+  private static void assertSays(String text, String... phrases) {
+    for (String phrase : phrases) {
+      assertTrue(text.contains(phrase), () -> phrase + " is not in: " + text);
+    }
+  }
+
+  private static List<String> ids(String command, List<Path> brokers, String partition)
+      throws IOException {
+    return JsonRun.of(words(command, brokers, "-p", partition)).findValues("findings").stream()
+        .flatMap(JsonNode::valueStream)
+        .filter(JsonNode::isObject)
+        .map(each -> each.path("id").asText())
+        .distinct()
+        .toList();
+  }
+
+  private List<Path> without(String paths) throws IOException {
+    List<Path> brokers = SAMPLE.copyTo(folder.resolve("copy")).brokers();
+    for (Path broker : brokers) {
+      Omissions.remove(broker, paths);
+    }
+    return brokers;
+  }
+
+  @Test
+  void allCommandsNameTheMarkerItsCauseAndItsEffectFromOneReplicaOrAll() {
+    Map<String, String> effects =
+        Map.of(
+            "foo-0", "COMMIT at offset 5 gives consumers the aborted records at offsets 2-3",
+            "foo-1", "next COMMIT would expose the aborted records at offsets 2-3",
+            "foo-2", "next ABORT would hide the committed records at offsets 2-3",
+            "foo-3", "COMMIT at offset 5 gives consumers the aborted records at offsets 2-3",
+            "table-0", "ABORT at offset 5 hides the committed records at offsets 2-3");
+    for (String command : List.of("compare", "check", "txns")) {
+      for (List<Path> brokers : List.of(SAMPLE.brokers(), SAMPLE.brokers().subList(0, 1))) {
+        effects.forEach(
+            (partition, effect) -> {
+              String text = text(command, brokers, "-p", partition);
+              assertSays(text, effect, "(KAFKA-20734), because the partition had no leader from");
+              assertFalse(
+                  text.matches(
+                      ".*(late-transactional|hanging-transaction|Rebuild |cannot have missed).*"),
+                  text);
+            });
+      }
+    }
+    assertSays(
+        text("compare", SAMPLE.brokers(), "-p", "foo-0", "-k"),
+        "foo-0: INCONSISTENT",
+        "the ABORT marker of transaction \"payments\"",
+        "\"order-2\" and \"order-3\"");
+    assertSays(
+        text("txns", SAMPLE.brokers(), "--transactional-id", "payments"),
+        "all replicas lack 1 transaction marker");
+  }
+
+  @Test
+  void thePlanWritesTheMarkersOfOpenTransactionsAndSavesTheOtherRecords() throws IOException {
+    JsonNode plan = JsonRun.of(words("compare", SAMPLE.brokers())).path("plan");
+    assertEquals(
+        List.of(
+            "hold-producer",
+            "save-wrong-outcomes",
+            "keep-committed-transaction",
+            "abort-transaction",
+            "commit-transaction",
+            "correct-wrong-outcomes"),
+        plan.findValues("actions").stream()
+            .flatMap(JsonNode::valueStream)
+            .map(each -> each.path("type").asText())
+            .toList());
+    assertSays(
+        plan.toString(),
+        "abort --topic foo --partition 1 --start-offset 2",
+        " foo 2 2",
+        "-p table-0 --isolation read_uncommitted --producer 4 --offsets 2..3");
+  }
+
+  @Test
+  void withoutTheMetadataLogOnlyTheTextLogsShowTheCause() throws IOException {
+    List<Path> brokers = without(METADATA + "|.*/leader-epoch-checkpoint");
+    assertSays(
+        text("compare", brokers),
+        "INCONSISTENT in 5 of",
+        "Either the coordinator skipped the marker",
+        "Abort the open transaction in foo-1");
+    assertSays(
+        text(
+            "compare",
+            brokers,
+            "-p",
+            "foo-0",
+            "-v",
+            "--broker-logs",
+            SAMPLE.directory().resolve("stages/logs")),
+        "as its broker has logged");
+  }
+
+  @Test
+  void withoutTheCoordinatorsLogTheOutcomeIsUnknownAndNoMarkerIsWritten() throws IOException {
+    List<Path> brokers = without(STATE);
+    String text = text("compare", brokers, "-t", "foo");
+    assertSays(
+        text, "COMMIT or ABORT marker of producer 0", "may be the wrong type", "probably skipped");
+    assertFalse(text.matches(".*(Abort the open|Write the lost).*"), text);
+  }
+
+  @Test
+  void thePartitionAloneDistinguishesTheLossFromLateData() throws IOException {
+    List<Path> brokers = without(STATE + "|" + METADATA);
+    assertEquals(List.of(ID), ids("check", brokers, "foo-0"));
+    assertEquals(List.of(ID), ids("compare", brokers, "table-0"));
+  }
+
+  /** The edit turns the last marker of table-0 into a COMMIT. */
+  @Test
+  void aLaterMarkerOfTheSameTypeIsNoError() throws IOException {
+    List<Path> brokers = without("table-0/.*txnindex");
+    for (Path broker : brokers) {
+      Path segment = broker.resolve("table-0").resolve(SEGMENT);
+      byte[] log = Files.readAllBytes(segment);
+      int marker = log.length - 78;
+      log[marker + RecordBatchHeader.SIZE_BYTES + 8] = 1;
+      CRC32C crc = new CRC32C();
+      crc.update(
+          log,
+          marker + RecordBatchHeader.ATTRIBUTES_POSITION,
+          78 - RecordBatchHeader.ATTRIBUTES_POSITION);
+      Files.write(
+          segment,
+          ByteBuffer.wrap(log)
+              .putInt(marker + RecordBatchHeader.CRC_POSITION, (int) crc.getValue())
+              .array());
+    }
+    assertEquals(List.of("harmless-marker-loss"), ids("check", brokers, "table-0"));
+    assertSays(text("compare", brokers, "-p", "table-0"), "table-0: consistent");
+  }
+
+  /** The edit removes the aborted batch at offset 4 everywhere, and offsets 2 and 3 on broker 1. */
+  @Test
+  void compactionBlamesNoReplica() throws IOException {
+    List<Path> brokers = without("table-0/.*\\.(time)?index");
+    for (Path broker : brokers) {
+      Path segment = broker.resolve("table-0").resolve(SEGMENT);
+      ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(segment));
+      try (OutputStream kept = Files.newOutputStream(segment)) {
+        for (int at = 0, size; at < log.limit(); at += size) {
+          size = RecordBatchHeader.read(log.array(), at).sizeBytes();
+          if (log.getLong(at) > 4 || log.getLong(at) < (broker.endsWith("kafka1") ? 2 : 4)) {
+            kept.write(log.array(), at, size);
+          }
+        }
+      }
+    }
+    assertEquals(List.of(ID), ids("compare", brokers, "table-0"));
+  }
+
+  @Test
+  void aCopyFromBeforeTheEndOfTheTransactionsHasNoLoss() {
+    assertSays(
+        text("compare", List.of(stopped(1), stopped(2), stopped(3), stopped(100))),
+        "Verdict: consistent");
+  }
+
+  @Test
+  void startWarnsUnlessTheOnlyEligibleLeaderComesFirst() throws IOException {
+    JsonNode warned =
+        JsonRun.of("start", stopped(2), "--beside", stopped(1), stopped(3), stopped(100));
+    assertEquals("undetermined", warned.path("answer").asText());
+    assertSays(
+        warned.toString(), "start-skips-marker", "Bring up broker 3 before any other broker");
+    assertEquals(
+        "safe",
+        JsonRun.of("start", stopped(3), "--beside", stopped(1), stopped(2), stopped(100))
+            .path("answer")
+            .asText());
+  }
+
+  @Test
+  void aLossThatHasHappenedForbidsNoStart() {
+    assertSays(
+        text(
+            "start",
+            SAMPLE.brokers().subList(0, 1),
+            "--beside",
+            SAMPLE.broker("kafka2"),
+            SAMPLE.broker("kafka3")),
+        "The start itself does no harm");
+  }
+
+  private static Path stopped(int node) {
+    return SAMPLE.directory().resolve("stages/all-stopped/kafka" + node);
+  }
+}
