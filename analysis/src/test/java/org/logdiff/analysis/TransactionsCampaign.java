@@ -15,7 +15,7 @@ import org.logdiff.analysis.transaction.model.TransactionLife.Count;
  * Judges the answers about open transactions on many random histories.
  *
  * <pre>
- * tools/campaign TransactionsCampaign FIRST_SEED COUNT [STEP]   from seed 2 with step 3, all lose leaders
+ * tools/campaign TransactionsCampaign FIRST_SEED COUNT
  * tools/campaign TransactionsCampaign lay DIR SEED...   writes the files and the events of histories
  * </pre>
  */
@@ -34,9 +34,7 @@ public final class TransactionsCampaign {
     long first = Long.parseLong(arguments[0]);
     Map<Count, Integer> totals = new TreeMap<>();
     boolean isAnyWrong = false;
-    for (long seed = first;
-        seed < first + Long.parseLong(arguments[1]);
-        seed += arguments.length > 2 ? Long.parseLong(arguments[2]) : 1) {
+    for (long seed = first; seed < first + Long.parseLong(arguments[1]); seed++) {
       Path work = Files.createTempDirectory("transactions");
       TransactionLife life = TransactionLife.of(seed, work);
       life.counts().forEach((count, times) -> totals.merge(count, times, Integer::sum));

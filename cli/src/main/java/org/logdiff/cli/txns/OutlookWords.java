@@ -200,6 +200,11 @@ final class OutlookWords {
   }
 
   private static String afterIsr(Outlook outlook) {
+    if (outlook.shortIsrs().stream()
+        .anyMatch(each -> each.statePartition() == null && each.isr().isEmpty())) {
+      return "Up to Kafka 4.2, the marker follows when a leader is back. Kafka 4.3 and 4.4 skip the marker if the transaction ends before that (KAFKA-20734)."
+          + (outlook.isMarkerPending() ? outcome(outlook) : "");
+    }
     return outlook.isMarkerPending()
         ? "The coordinator writes the marker by itself as soon as enough replicas are in sync."
             + outcome(outlook)

@@ -9,6 +9,7 @@ import org.logdiff.analysis.compare.coverage.PartitionCoverage;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.TransactionUse;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
+import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.invariant.LogWitnesses;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
@@ -117,7 +118,8 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
             TouchedTransactions.NONE);
     ClusterWord cluster = witnesses.clusterOf(partition, topicId, List.of(source));
     draft.setFindings(findings);
-    draft.setCoverage(PartitionCoverage.of(partition, cluster, one, given, notes));
+    draft.setCoverage(
+        PartitionCoverage.of(partition, cluster, one, given, OperatorStatement.NONE, notes));
     draft.setCluster(
         source.logDir().meta().flatMap(MetaProperties::clusterId).orElse(null),
         cluster.placement(partition),

@@ -71,6 +71,9 @@ public final class OutlookJudge {
   private final PossibleEnds ends;
   private final List<MissingState> missing;
 
+  /** The parts of the data that a change of leader may have left without their markers. */
+  private final List<LostOnAll> suspected;
+
   /** What the replica's broker has answered after the coordinators' logs were read. */
   public enum Recheck {
     NOT_ASKED,
@@ -106,6 +109,15 @@ public final class OutlookJudge {
     this.evidence = evidence;
     this.data = data;
     log = evidence.log();
+    suspected =
+        evidence.lostOnAll().stream()
+            .filter(
+                each ->
+                    each.producerId() == data.producerId()
+                        && each.isOpen()
+                        && evidence.recheck() != Recheck.ENDED)
+            .toList();
+
     entry = log.presentEntryOf(data.producerId()).orElse(null);
     ends = new PossibleEnds(log, evidence.partition(), data);
     missing = evidence.coordinators().missing(log, evidence.partition(), data, evidence.age());
@@ -119,14 +131,6 @@ public final class OutlookJudge {
   /** With what another partition of the transaction proves of its end. */
   public Outlook judge(Optional<End> end) {
     Reason reason = reason(end);
-    List<LostOnAll> suspected =
-        evidence.lostOnAll().stream()
-            .filter(
-                each ->
-                    each.producerId() == data.producerId()
-                        && each.isOpen()
-                        && evidence.recheck() != Recheck.ENDED)
-            .toList();
     Boolean onlyOutcome =
         reason == Reason.FINISHED && ends.haveOneOutcome() ? ends.isCommit().orElse(null) : null;
     List<LostOnAll> lost =
@@ -321,7 +325,7 @@ public final class OutlookJudge {
     if (ends.areNone() || ends.isLastMarkerSurelyBeforeData()) {
       return outsideAnyTransaction();
     }
-    boolean mayBeLost = data.has(Sign.MARKER_MAY_BE_LOST);
+    boolean mayBeLost = data.has(Sign.MARKER_MAY_BE_LOST) || !suspected.isEmpty();
     boolean isNewer =
         ends.isAnyAfterMarker() && !mayBeLost
             ? isSurelyNewerThan(ends.completedMs())

@@ -108,7 +108,11 @@ public record LostOnAllJudge(
                   data.isOpen() ? Long.MAX_VALUE : data.nextMarker().timestampMs());
     }
 
+    /** The clocks alone lead to no marker that is written by hand. */
     private Optional<CoordinatorTransaction> ownerByTime() {
+      if (data.isOpen() && !history.mayLoseMarkerAfter(last)) {
+        return Optional.empty();
+      }
       return owners
           .afterMarker(first, outages.stream().anyMatch(Outage::isUnclean))
           .or(

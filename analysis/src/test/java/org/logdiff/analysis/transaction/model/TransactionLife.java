@@ -132,12 +132,14 @@ public final class TransactionLife {
   private record Abort(String partition, long startOffset) {}
 
   private TransactionLife(long seed, Path work) {
-    random = new Random(seed * 0x9E3779B97F4A7C15L);
-    cluster = new ModelCluster(random, seed % 3 == 2, seed % 3 == 2 && seed % 12 != 11);
+    random = new Random(Math.abs(seed) * 0x9E3779B97F4A7C15L);
+    cluster = new ModelCluster(random, seed < 0, seed < 0 && seed % 4 != -3);
     this.work = work;
   }
 
   /**
+   * @param seed negative for a history in which partitions lose their leaders; three in four of
+   *     those skip markers
    * @param work an empty directory
    */
   public static TransactionLife of(long seed, Path work) throws IOException {

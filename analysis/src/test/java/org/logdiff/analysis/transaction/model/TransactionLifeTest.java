@@ -41,7 +41,7 @@ class TransactionLifeTest {
    * compacted away, and before a transaction that still runs.
    */
   @ParameterizedTest
-  @ValueSource(ints = {44, 50, 56, 200})
+  @ValueSource(ints = {-44, -50, -56, -200})
   void skippedMarkersAreNamedAndNeverAbortedWrongly(int seed) throws IOException {
     TransactionLife life = TransactionLife.of(seed, work);
     assertEquals(List.of(), life.wrongs(), life.story());
