@@ -32,7 +32,7 @@ final class DifferenceTable {
     boolean isOneBroker =
         brokers.size() == 1
             && others.isEmpty()
-            && partitions.stream().noneMatch(each -> each.partition().unseen().areLikely());
+            && partitions.stream().noneMatch(PartitionDifference::mayHaveOtherReplicas);
     List<List<PartitionDifference>> rows =
         grouped(partitions, each -> List.of(each.kind(), each.brokers()));
     if (rows.size() > MOST_ROWS) {

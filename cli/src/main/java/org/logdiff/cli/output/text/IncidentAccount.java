@@ -138,7 +138,7 @@ public final class IncidentAccount {
             + (isOne ? " has" : " have")
             + " a value only on "
             + Words.or(only.brokers())
-            + (only.partition().unseen().areLikely() ? ", among the compared replicas." : ".")
+            + (only.mayHaveOtherReplicas() ? ", among the compared replicas." : ".")
         : keys + (isOne ? " differs" : " differ") + " between the replicas.";
   }
 

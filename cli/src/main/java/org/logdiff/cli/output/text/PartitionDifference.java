@@ -13,6 +13,7 @@ import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.FollowerReads;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
 
 /**
  * How the replicas of one partition differ. The kind and the count follow from the records, and so
@@ -110,6 +111,10 @@ record PartitionDifference(
     return partition.facts().comparison().differingKeys().notListed() == 0;
   }
 
+  boolean mayHaveOtherReplicas() {
+    return partition.unseen().exist() || partition.unseen().areLikely();
+  }
+
   List<String> otherBrokers() {
     return partition.replicas().stream()
         .map(AssessedReplica::name)
@@ -136,15 +141,23 @@ record PartitionDifference(
       return Present.NOT_AFFECTED;
     }
     if (placed.isServedNow()) {
-      return isStuck(placed)
-          ? Present.STUCK
-          : kind == Kind.NO_KEY_YET && Symptom.of(placed) == Symptom.WRONG_OUTCOME
-              ? Present.PERHAPS_AFFECTED
-              : placed.isEffectOnlyProbable() ? Present.PROBABLY_AFFECTED : Present.AFFECTED;
+      return isStuck(placed) ? Present.STUCK : whileServed(placed);
     }
     return isLeaderCompared() && placed.isReadAsFollower() == FollowerReads.Answer.NO
         ? Present.NOT_AFFECTED
         : Present.PERHAPS_AFFECTED;
+  }
+
+  /** A marker can be missing for certain, and the replica still have the right outcome. */
+  private Present whileServed(PlacedFinding placed) {
+    if (kind == Kind.NO_KEY_YET && Symptom.of(placed) == Symptom.WRONG_OUTCOME) {
+      return Present.PERHAPS_AFFECTED;
+    }
+    boolean isOutcomeOpen =
+        KindTable.of(placed.finding()).lack().isMarker() && partition.correct().isEmpty();
+    return isOutcomeOpen || placed.isEffectOnlyProbable()
+        ? Present.PROBABLY_AFFECTED
+        : Present.AFFECTED;
   }
 
   /** The end of the sentence that calls consumers perhaps affected. */
