@@ -17,8 +17,8 @@ import org.logdiff.brokers.server.KafkaRelease;
 import org.logdiff.brokers.server.Server;
 
 /**
- * One controller, or ZooKeeper, and three brokers on the loopback interface, each a process of its
- * own.
+ * One controller, or ZooKeeper, and usually three brokers on the loopback interface, each a process
+ * of its own.
  */
 public final class Cluster implements AutoCloseable {
   public static final int CONTROLLER = 100;
@@ -34,12 +34,17 @@ public final class Cluster implements AutoCloseable {
   private final Map<Integer, Server> nodes = new TreeMap<>();
 
   public Cluster(Path workDirectory, ClusterSettings settings) throws IOException {
+    this(workDirectory, settings, BROKERS, new ClassArchives(null));
+  }
+
+  public Cluster(
+      Path workDirectory, ClusterSettings settings, List<Integer> brokers, ClassArchives archives)
+      throws IOException {
     this.workDirectory = workDirectory;
     this.settings = settings;
     release = settings.release();
     writeLog4j();
-    ClassArchives archives = new ClassArchives(null);
-    for (int id : Stream.concat(BROKERS.stream(), Stream.of(CONTROLLER)).toList()) {
+    for (int id : Stream.concat(brokers.stream(), Stream.of(CONTROLLER)).toList()) {
       boolean isZooKeeper = release.needsZooKeeper() && id == CONTROLLER;
       String name = isZooKeeper ? Server.ZOOKEEPER : "kafka" + id;
       nodes.put(id, new Server(id, name, workDirectory, release, archives));
@@ -85,7 +90,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   public List<Server> brokers() {
-    return BROKERS.stream().map(nodes::get).toList();
+    return nodes.values().stream().filter(node -> node.id != CONTROLLER).toList();
   }
 
   public List<Server> allNodes() {
@@ -101,7 +106,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   public String bootstrapServers() {
-    return BROKERS.stream().map(this::address).collect(Collectors.joining(","));
+    return brokers().stream().map(broker -> broker.address).collect(Collectors.joining(","));
   }
 
   public void formatAndStart() throws IOException, InterruptedException {
@@ -111,6 +116,10 @@ public final class Cluster implements AutoCloseable {
             formattedId, "--feature", "transaction.version=" + settings.transactionVersion());
       }
     }
+    start();
+  }
+
+  public void start() throws IOException {
     // A broker gives up if ZooKeeper does not answer.
     nodes.get(CONTROLLER).start();
     for (Server broker : brokers()) {

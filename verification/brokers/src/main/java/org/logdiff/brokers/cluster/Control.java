@@ -2,6 +2,7 @@ package org.logdiff.brokers.cluster;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -59,8 +61,12 @@ public final class Control {
   }
 
   public boolean allBrokersUp() throws InterruptedException {
+    return hasBrokers(Cluster.BROKERS.size());
+  }
+
+  public boolean hasBrokers(int count) throws InterruptedException {
     try {
-      return admin.describeCluster().nodes().get().size() == Cluster.BROKERS.size();
+      return admin.describeCluster().nodes().get().size() == count;
     } catch (ExecutionException e) {
       return false;
     }
@@ -84,6 +90,12 @@ public final class Control {
     for (int partition = 0; partition < partitions; partition++) {
       assignment.put(partition, Cluster.BROKERS);
     }
+    createTopic(topic, assignment, config);
+  }
+
+  public void createTopic(
+      String topic, Map<Integer, List<Integer>> assignment, Map<String, String> config)
+      throws Exception {
     admin.createTopics(List.of(new NewTopic(topic, assignment).configs(config))).all().get();
   }
 
@@ -196,6 +208,10 @@ public final class Control {
         .get();
   }
 
+  public void deleteGroups(List<String> groups) throws Exception {
+    admin.deleteConsumerGroups(groups).all().get();
+  }
+
   /** Has the coordinator write a record of a transactional id, as the start of a producer does. */
   public void fence(String transactionalId) throws Exception {
     admin.fenceProducers(List.of(transactionalId)).all().get();
@@ -235,6 +251,22 @@ public final class Control {
   /** The node ids, the preferred leader first. */
   public List<Integer> replicas(TopicPartition partition) throws Exception {
     return describe(partition).replicas().stream().map(Node::id).toList();
+  }
+
+  /** All partitions, also those of internal topics. */
+  public Map<TopicPartition, TopicPartitionInfo> partitions() throws Exception {
+    Set<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+    Map<TopicPartition, TopicPartitionInfo> all = new HashMap<>();
+    admin
+        .describeTopics(topics)
+        .allTopicNames()
+        .get()
+        .forEach(
+            (name, topic) ->
+                topic
+                    .partitions()
+                    .forEach(each -> all.put(new TopicPartition(name, each.partition()), each)));
+    return all;
   }
 
   private TopicPartitionInfo describe(TopicPartition partition) throws Exception {
@@ -296,6 +328,11 @@ public final class Control {
     admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).partitions().get();
     Waiting.until(
         "broker " + broker + " leads " + partition, WAIT_MS, () -> leader(partition) == broker);
+  }
+
+  /** Asks for the election in all partitions, and does not wait for the new leaders. */
+  public void electPreferredLeaders() throws Exception {
+    admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
   }
 
   public void close() {

@@ -93,6 +93,28 @@ public final class KafkaTools {
     writeScripts("-Xlog:disable '-XX:SharedArchiveFile=" + archive + "'");
   }
 
+  /**
+   * From here on, a {@link ToolHost} runs the tools other than the console clients. They must be of
+   * this program's release. The caller kills the host.
+   */
+  public Running hostInOneJvm() throws IOException, InterruptedException {
+    Path calls = directory.resolve("calls");
+    run("mkfifo '" + calls + "'");
+    for (Map.Entry<String, String> tool : MAIN_CLASSES.entrySet()) {
+      if (!tool.getKey().startsWith("kafka-console-")) {
+        writeScript(
+            directory.resolve(tool.getKey()),
+            ToolHost.SCRIPT.formatted(mainClass(tool.getValue()), calls));
+      }
+    }
+    return start(
+        "CLASSPATH='%s' exec kafka-run-class.sh %s <>'%s'"
+            .formatted(
+                ToolHost.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
+                ToolHost.class.getName(),
+                calls));
+  }
+
   private void writeScripts(String options) throws IOException {
     String jars =
         Stream.of(release.classPath().split(File.pathSeparator))

@@ -2,6 +2,7 @@ package org.logdiff.brokers.cluster;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -82,9 +83,14 @@ public record ReplicaLog(List<Batch> batches) {
    * while we read; then it is read again.
    */
   public static ReplicaLog read(Path partitionDirectory) throws IOException {
+    return read(partitionDirectory, StandardCharsets.UTF_8);
+  }
+
+  /** The same with another charset for keys and values. ISO 8859-1 keeps binary keys apart. */
+  public static ReplicaLog read(Path partitionDirectory, Charset charset) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
-        return readOnce(partitionDirectory);
+        return readOnce(partitionDirectory, charset);
       } catch (NoSuchFileException e) {
         if (attempt == ATTEMPTS) {
           throw e;
@@ -93,13 +99,13 @@ public record ReplicaLog(List<Batch> batches) {
     }
   }
 
-  private static ReplicaLog readOnce(Path partitionDirectory) throws IOException {
+  private static ReplicaLog readOnce(Path partitionDirectory, Charset charset) throws IOException {
     List<Path> before = segments(partitionDirectory);
     List<Batch> batches = new ArrayList<>();
     for (Path segment : before) {
       try (FileRecords records = FileRecords.open(segment.toFile(), false)) {
         for (RecordBatch batch : records.batches()) {
-          batches.add(toBatch(segment.getFileName().toString(), batch));
+          batches.add(toBatch(segment.getFileName().toString(), batch, charset));
         }
       }
     }
@@ -115,14 +121,15 @@ public record ReplicaLog(List<Batch> batches) {
     }
   }
 
-  private static Batch toBatch(String segment, RecordBatch batch) {
+  private static Batch toBatch(String segment, RecordBatch batch, Charset charset) {
     List<Entry> entries = new ArrayList<>();
     String control = batch.isControlBatch() ? "EMPTY" : null;
     for (Record entry : batch) {
       if (batch.isControlBatch()) {
         control = ControlRecordType.parse(entry.key()).name();
       } else {
-        entries.add(new Entry(entry.offset(), text(entry.key()), text(entry.value())));
+        entries.add(
+            new Entry(entry.offset(), text(entry.key(), charset), text(entry.value(), charset)));
       }
     }
     return new Batch(
@@ -139,8 +146,8 @@ public record ReplicaLog(List<Batch> batches) {
         List.copyOf(entries));
   }
 
-  private static String text(ByteBuffer bytes) {
-    return bytes == null ? null : StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
+  private static String text(ByteBuffer bytes, Charset charset) {
+    return bytes == null ? null : charset.decode(bytes.duplicate()).toString();
   }
 
   /** The offset after the last batch; 0 if there is none. */

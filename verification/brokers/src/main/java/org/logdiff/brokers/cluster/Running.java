@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /** A command in a shell, as somebody at a terminal follows it. What it says is shown. */
 public final class Running {
+  /** After a proven loss, a script offers to write the keys again. */
+  public static final String OFFER = "Answer yes to write these keys";
+
   private static final long TIMEOUT_MINUTES = 40;
 
   private final String command;
@@ -26,7 +29,8 @@ public final class Running {
   }
 
   /**
-   * Follows it up to a line with one of these texts.
+   * Follows it up to a line with one of these texts. An {@link #OFFER} on the way is declined, so
+   * that a trial judges the rebuild alone.
    *
    * @return what it said on the way; null if it ended first
    */
@@ -37,6 +41,9 @@ public final class Running {
       said.append(line).append('\n');
       if (Stream.of(texts).anyMatch(line::contains)) {
         return said.substring(from);
+      }
+      if (line.contains(OFFER)) {
+        type("no");
       }
     }
     return null;

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,13 +44,6 @@ final class PlanFollower {
 
   void follow(List<Step> steps) throws Exception {
     for (Step step : steps) {
-      if (step.type().equals("ask-about-keys") && shouldSavedKeyExist()) {
-        scene.terminal.note("a key should exist, so the question about the past is answered");
-        scene.expect(
-            !step.alternatives().isEmpty(), "a replica with a living key is to be rebuilt");
-        follow(step.alternatives());
-        return;
-      }
       if (!operator.isDone(step)) {
         scene.terminal.note("step: " + step.title());
         follow(step);
@@ -60,14 +52,24 @@ final class PlanFollower {
     }
   }
 
-  /** The owner's true answer. The JSON has only hashes of the asked keys, so all are looked up. */
-  private boolean shouldSavedKeyExist() throws IOException {
-    Set<String> saved = new HashSet<>();
+  /** The owner's true answer for each key that the files do not decide. */
+  private void decideKeys(Step step) throws IOException {
+    Set<String> hidden =
+        scene.ledger.entries().stream()
+            .filter(entry -> entry.fate() == Ledger.Fate.HIDDEN)
+            .map(Ledger.Entry::key)
+            .collect(Collectors.toSet());
+    List<String> rows = new ArrayList<>(List.of("id,decision"));
     for (String line : Files.readAllLines(cluster.directory.resolve("disputed-values.jsonl"))) {
-      saved.add(new ObjectMapper().readTree(line).at("/key/text").asText());
+      JsonNode key = new ObjectMapper().readTree(line);
+      if (step.partitions().contains(key.path("topic").asText() + "-" + key.path("partition"))
+          && !key.at("/proposal/proven").asBoolean()) {
+        rows.add(
+            key.path("id").asText()
+                + (hidden.contains(key.at("/key/text").asText()) ? ",delete" : ",keep"));
+      }
     }
-    return scene.ledger.entries().stream()
-        .anyMatch(entry -> entry.fate() == Ledger.Fate.SERVED && saved.contains(entry.key()));
+    Files.write(cluster.directory.resolve("decisions.csv"), rows);
   }
 
   private void follow(Step step) throws Exception {
@@ -89,6 +91,9 @@ final class PlanFollower {
           i < instructions.size() ? instructions.get(i).commands() : List.<String>of()) {
         run(step, instructions.get(i), operations, command);
       }
+    }
+    if (step.type().equals("decide-keys")) {
+      decideKeys(step);
     }
     decideLast(step);
   }
@@ -392,8 +397,9 @@ final class PlanFollower {
             : printed;
     operator.forgetAnswers();
     Terminal.Result result = scene.terminal.run(command, variables);
-    // The exit statuses 1 and 3 of logdiff are verdicts.
-    if (result.status() != 0 && (result.answers().isEmpty() || result.status() == 2)) {
+    // The exit statuses 1 and 3 of logdiff are verdicts, but those of its scripts are failures.
+    if (result.status() != 0
+        && (result.answers().isEmpty() || command.startsWith("bash ") || result.status() == 2)) {
       throw new IllegalStateException(
           "a command of the plan fails: " + command + "\n" + result.firstLine());
     }
@@ -411,7 +417,7 @@ final class PlanFollower {
           || answer.isOf("export")
           || answer.isOf("topic-export")
           // An abort asks the running cluster only to confirm itself.
-          || (command.contains(" --plan")
+          || ((command + " ").contains(" --plan ")
               && !answer.isOf("survey")
               && !answer.isOf("transactions"))) {
         operator.follow(answer);

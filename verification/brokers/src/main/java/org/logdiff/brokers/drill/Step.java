@@ -4,20 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * One action of a plan, or one step of {@code export} or {@code salvage}. It has no sentences.
- *
- * @param alternatives the actions that the plan offers in its place
- */
-record Step(JsonNode json, List<Step> alternatives) {
-  Step(JsonNode json) {
-    this(json, List.of());
-  }
-
+/** One action of a plan, or one step of {@code export} or {@code salvage}. It has no sentences. */
+record Step(JsonNode json) {
   /** The actions of one step of a plan. */
   static Stream<Step> ofPlan(JsonNode step) {
-    List<Step> alternatives = step.path("alternatives").valueStream().map(Step::new).toList();
-    return step.path("actions").valueStream().map(action -> new Step(action, alternatives));
+    return step.path("actions").valueStream().map(Step::new);
   }
 
   /**

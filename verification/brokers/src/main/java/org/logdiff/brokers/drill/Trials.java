@@ -8,7 +8,6 @@ import org.logdiff.brokers.trial.AlarmTrial;
 import org.logdiff.brokers.trial.ApplicationTrial;
 import org.logdiff.brokers.trial.BrokerLogsTrial;
 import org.logdiff.brokers.trial.CommitTrial;
-import org.logdiff.brokers.trial.DisputedValuesTrial;
 import org.logdiff.brokers.trial.FullDisk;
 import org.logdiff.brokers.trial.LargeClusterTrial;
 import org.logdiff.brokers.trial.LargeOutageTrial;
@@ -17,6 +16,7 @@ import org.logdiff.brokers.trial.ManyMarkersTrial;
 import org.logdiff.brokers.trial.ManyPartitionsTrial;
 import org.logdiff.brokers.trial.OversizedBatch;
 import org.logdiff.brokers.trial.PodTrial;
+import org.logdiff.brokers.trial.ProductionTrial;
 import org.logdiff.brokers.trial.RepairTrial;
 import org.logdiff.brokers.trial.SecuredRepairTrial;
 import org.logdiff.brokers.trial.SkippedMarkerTrial;
@@ -58,10 +58,10 @@ final class Trials {
               "decides a copied fault from the brokers' text logs alone, and repairs it",
               BrokerLogsTrial::main),
           new Trial(
-              "disputed-values",
-              "",
-              "repairs missed tombstones, an unclean election and both, where the files do not prove the cause",
-              DisputedValuesTrial::main),
+              "production",
+              "[markers] [two-outages] [two-causes]",
+              "repairs old outages beside producers, and compares all replicas and a consumer's store with the application's model",
+              ProductionTrial::main),
           new Trial(
               "state",
               "[4.4.0] [3.9.1]",

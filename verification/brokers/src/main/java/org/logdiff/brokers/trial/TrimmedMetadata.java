@@ -20,8 +20,12 @@ final class TrimmedMetadata {
 
   /** The controller keeps its whole metadata log. */
   static ClusterSettings settings() {
+    return settings(Cluster.BROKERS);
+  }
+
+  static ClusterSettings settings(List<Integer> brokers) {
     ClusterSettings settings = ClusterSettings.standard().forApplications();
-    for (int broker : Cluster.BROKERS) {
+    for (int broker : brokers) {
       settings =
           settings
               .withBroker(broker, "metadata.log.segment.ms", "5000")
