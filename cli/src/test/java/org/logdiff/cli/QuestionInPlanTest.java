@@ -87,14 +87,13 @@ class QuestionInPlanTest {
     copy(VANISHED_ABORT);
     String screen = run("compare", "-k");
 
-    assertTrue(
-        screen.matches(
-            "(?s).*1 key has a value only on .*should exist today:\\s+\"[a-z]+\" in topic foo.*"),
-        screen);
+    assertTrue(screen.matches("(?s).*1 key has a value only on .*owners decide the key.*"), screen);
+    String plan = run("compare", "-k", "--plan");
+    assertTrue(plan.matches("(?s).*should exist today:\\s+\"[a-z]+\" in topic foo.*"), plan);
     assertFalse(
         screen.contains("--away") || screen.contains("--broker-logs") || screen.contains("correct"),
         screen);
-    assertFalse(run("compare").contains("\" in topic foo"));
+    assertFalse(run("compare", "--plan").contains("\" in topic foo"));
   }
 
   @Test
