@@ -226,6 +226,20 @@ class SkippedMarkersTest {
   }
 
   @Test
+  void twoTransactionsOfOneEpochAreToldApart() {
+    assertSays(
+        text("txns", SAMPLE.brokers(), "--transactional-id", "legacy"),
+        "In foo-3, the lost marker belongs after offset 3.");
+  }
+
+  @Test
+  void anExportOfTheComparedTableWarns() {
+    assertSays(
+        text("export", SAMPLE.brokers(), "-p", "table-0"),
+        "all replicas lack a transaction's marker");
+  }
+
+  @Test
   void aLossThatHasHappenedForbidsNoStart() {
     assertSays(
         text(

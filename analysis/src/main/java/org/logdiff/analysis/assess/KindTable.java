@@ -487,6 +487,18 @@ public record KindTable(
     };
   }
 
+  /** Whether a marker that all replicas lack would explain the finding, and so replace it. */
+  public static boolean isAboutUnendedData(Finding finding) {
+    return switch (finding.kind()) {
+      case LATE_TRANSACTIONAL_DATA,
+          LOST_END_MARKER,
+          HANGING_TRANSACTION,
+          LONG_RUNNING_TRANSACTION ->
+          true;
+      default -> false;
+    };
+  }
+
   /** Whether the replica lacks a record that it can no longer get by fetching from the leader. */
   public boolean isLoss() {
     return lack != Lack.NONE && meaning != KindMeaning.AT_RISK;

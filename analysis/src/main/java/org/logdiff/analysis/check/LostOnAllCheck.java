@@ -1,12 +1,11 @@
 package org.logdiff.analysis.check;
 
 import java.io.IOException;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.analysis.transaction.health.LostOnAllFindings;
 import org.logdiff.analysis.transaction.health.Outlook;
@@ -20,12 +19,6 @@ import org.logdiff.format.batch.RecordBatchHeader;
  * the comparison. This check must end after those whose findings it explains better.
  */
 final class LostOnAllCheck implements BatchCheck {
-  private static final Set<FindingKind> EXPLAINED =
-      EnumSet.of(
-          FindingKind.LATE_TRANSACTIONAL_DATA,
-          FindingKind.LOST_END_MARKER,
-          FindingKind.HANGING_TRANSACTION,
-          FindingKind.LONG_RUNNING_TRANSACTION);
 
   private final ReplicaFindings findings;
   private final Judge judge;
@@ -108,7 +101,7 @@ final class LostOnAllCheck implements BatchCheck {
   }
 
   private static boolean isExplainedBy(LostOnAll loss, Finding finding) {
-    return EXPLAINED.contains(finding.kind())
+    return KindTable.isAboutUnendedData(finding)
         && Long.valueOf(loss.producerId()).equals(finding.producerId())
         && finding.candidateOffsets().stream()
             .anyMatch(

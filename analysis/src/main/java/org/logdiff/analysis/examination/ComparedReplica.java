@@ -38,6 +38,7 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
    */
   public Optional<Finding> wrongRecords(boolean isCompacted) {
     return findings()
+        .filter(finding -> finding.kind() != FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
         .filter(
             finding ->
                 (isCompacted && KindTable.of(finding).isLoss())
@@ -55,6 +56,12 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
         .filter(finding -> finding.kind() == FindingKind.CONFLICTING_RECORD)
         .filter(finding -> countsTail || finding.replica() == null)
         .findFirst();
+  }
+
+  /** Such a loss is no reason to prefer another replica. */
+  public boolean lacksMarkerLikeAllOthers() {
+    return findings()
+        .anyMatch(finding -> finding.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS);
   }
 
   /** The findings that others have records which compaction has removed from this replica. */

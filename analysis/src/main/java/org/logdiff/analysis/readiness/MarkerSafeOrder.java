@@ -41,6 +41,26 @@ final class MarkerSafeOrder {
                           && (isDecided || each.running().size() >= each.rules().minIsr()));
     }
 
+    /** Whether the brokers that give the partition no leader suffice for the coordinator. */
+    boolean mayLoseMarkerInSomeOrder(IntPredicate wasShutdownClean) {
+      // Unclean starts can end a partition's wait together, so each broker is left out in turn.
+      return partition.stopped().stream()
+              .anyMatch(last -> mayLoseMarkerWithout(last, wasShutdownClean))
+          || mayLoseMarker();
+    }
+
+    private boolean mayLoseMarkerWithout(int last, IntPredicate wasShutdownClean) {
+      Open worst = this;
+      for (int node :
+          coordinators.stream().flatMap(each -> each.stopped().stream()).distinct().toList()) {
+        Open next = worst.afterStart(node, wasShutdownClean.test(node));
+        if (node != last && !next.partition.hasLeader()) {
+          worst = next;
+        }
+      }
+      return worst.mayLoseMarker();
+    }
+
     Open afterStart(int node, boolean wasClean) {
       return new Open(
           after(partition, node, wasClean),

@@ -65,7 +65,13 @@ record SkippedMarkerRisk(
     }
     Map<TopicPartition, List<MarkerSafeOrder.Open>> open = openIn(offline, coordinators);
     List<TopicPartition> left =
-        open.keySet().stream().filter(each -> staysOffline(offline.get(each))).toList();
+        open.keySet().stream()
+            .filter(each -> staysOffline(offline.get(each)))
+            .filter(
+                each ->
+                    open.get(each).stream()
+                        .anyMatch(one -> one.mayLoseMarkerInSomeOrder(this::wasShutdownClean)))
+            .toList();
     return left.stream()
         .findFirst()
         .map(

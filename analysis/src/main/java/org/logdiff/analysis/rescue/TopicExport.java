@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.examination.ComparedReplica;
 import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
@@ -211,6 +212,15 @@ public final class TopicExport {
             .compare(progress);
     for (Opened each : bestFirst) {
       each.given().consider(comparison);
+      if (each.given().compared().filter(ComparedReplica::lacksMarkerLikeAllOthers).isPresent()) {
+        each.notes()
+            .add(
+                new NotExamined(
+                    null,
+                    "which records were committed",
+                    "all replicas lack a transaction's marker. Compare the replicas with logdiff before you produce the records",
+                    true));
+      }
     }
   }
 

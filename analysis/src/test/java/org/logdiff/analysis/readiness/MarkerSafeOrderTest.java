@@ -38,6 +38,19 @@ class MarkerSafeOrderTest {
   }
 
   @Test
+  void everyOrderIsSafeIfTheCoordinatorWaitsForThePartitionsLeader() {
+    assertEquals(
+        List.of(true, false),
+        Stream.of(2, 3)
+            .map(
+                coordinator ->
+                    new MarkerSafeOrder.Open(
+                            waitingFor(1, 3), List.of(waitingFor(1, coordinator)), false)
+                        .mayLoseMarkerInSomeOrder(node -> true))
+            .toList());
+  }
+
+  @Test
   void noOrderHelpsIfEachLeaderBringsBackTheCoordinator() {
     assertEquals(Optional.empty(), order(waitingFor(1, 2, 3), false));
   }

@@ -167,6 +167,9 @@ public record WholeTransactionsRenderer(
               + ": "
               + content(alike.get(0), lacksMarker(transaction, alike.get(0), fates)));
     }
+    for (String sentence : joinedParts(transaction, fates)) {
+      page.paragraph(2, sentence);
+    }
     Map<String, Set<String>> partitionsByWords = new LinkedHashMap<>();
     for (Part part : transaction.parts()) {
       if (part.outcome() == Outcome.OPEN && part.data() != null) {
@@ -187,6 +190,22 @@ public record WholeTransactionsRenderer(
                   : "")
               + each.getKey());
     }
+  }
+
+  /** Within one producer epoch, only a marker separates a transaction from the next. */
+  private static List<String> joinedParts(WholeTransaction transaction, WholeFates fates) {
+    return transaction.parts().stream()
+        .flatMap(
+            part ->
+                fates
+                    .lostMarkersOf(transaction.producerId(), part.partition(), part.data())
+                    .filter(lost -> lost.data().last() < part.data().last())
+                    .map(
+                        lost ->
+                            "In %s, the lost marker belongs after offset %d. The rest is a later transaction."
+                                .formatted(part.partition(), lost.data().last())))
+        .distinct()
+        .toList();
   }
 
   private static String inPart(WholeTransaction transaction) {

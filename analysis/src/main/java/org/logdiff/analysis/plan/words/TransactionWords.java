@@ -236,7 +236,9 @@ record TransactionWords(Subject subject) {
             "Save its records, and ask the application's owner whether they belong to a transaction that was committed.",
             exports())
         .say(
-            "If they do, commit the transaction, and otherwise abort it. logdiff explain open-on-all-replicas has both commands.").say("Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and otherwise kill the producer first.")
+            "If they do, commit the transaction, and otherwise abort it. logdiff explain open-on-all-replicas has both commands.")
+        .say(
+            "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and otherwise kill the producer first.")
         .build();
   }
 

@@ -87,7 +87,8 @@ public final class TransactionLife {
     HANGING_IN_CLUSTER,
     HANGING_IN_CLUSTER_UNDECIDED,
     LATE_DATA_TAKEN_FOR_RUNNING,
-    DELETED_AND_LEFT_TO_THE_COMPARISON, OUTCOMES_LEFT_TO_THE_OWNER,
+    DELETED_AND_LEFT_TO_THE_COMPARISON,
+    OUTCOMES_LEFT_TO_THE_OWNER,
     ABORTS_CARRIED_OUT
   }
 
@@ -648,21 +649,26 @@ public final class TransactionLife {
         if (!cluster.owesMarker(log, data.get(0).producerId())) {
           abortedByHand.addAll(data);
           cluster.endByHand(log, offset, data.stream().anyMatch(TransactionLife::isCommitted));
-        } else if (data.stream().noneMatch(TransactionLife::isCommitted)) { cluster.stopProducer(data.get(0).producerId()); }
+        } else if (data.stream().noneMatch(TransactionLife::isCommitted)) {
+          cluster.stopProducer(data.get(0).producerId());
+        }
       }
     }
-    // Without the offsets after the data, the leader cannot show that its followers lack the marker too.
- for (Target target : targets(plan, ClusterAction.COMPARE_FIRST)) {
-   ModelLog log = cluster.log(target.partition());
-   for (List<Batch> data : log.view().open().values()) {
-     Batch last = data.get(data.size() - 1);
-     if (cluster.skipped.contains(last) && last.offset() < log.startOffset && !cluster.owesMarker(log, last.producerId())) {
-       count(Count.DELETED_AND_LEFT_TO_THE_COMPARISON, true);
-       cluster.endByHand(log, data.get(0).offset(), isCommitted(last));
-     }
-   }
- }
- for (Target target : targets(plan, ClusterAction.COMMIT_TRANSACTION)) {
+    // Without the offsets after the data, the leader cannot show that its followers lack the marker
+    // too.
+    for (Target target : targets(plan, ClusterAction.COMPARE_FIRST)) {
+      ModelLog log = cluster.log(target.partition());
+      for (List<Batch> data : log.view().open().values()) {
+        Batch last = data.get(data.size() - 1);
+        if (cluster.skipped.contains(last)
+            && last.offset() < log.startOffset
+            && !cluster.owesMarker(log, last.producerId())) {
+          count(Count.DELETED_AND_LEFT_TO_THE_COMPARISON, true);
+          cluster.endByHand(log, data.get(0).offset(), isCommitted(last));
+        }
+      }
+    }
+    for (Target target : targets(plan, ClusterAction.COMMIT_TRANSACTION)) {
       ModelLog log = cluster.log(target.partition());
       for (long offset : target.startOffsets()) {
         count(
