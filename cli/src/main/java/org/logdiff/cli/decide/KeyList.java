@@ -61,12 +61,15 @@ final class KeyList {
   }
 
   private void forEachKey(BiConsumer<SavedKey, KnownKey> into) throws IOException {
-    decisions.forEach(
-        key -> {
-          if (key.topic().equals(topic)) {
-            into.accept(key, KnownKey.of(decoder, topic, key.key(), key.newestHeaders()));
-          }
-        });
+    decisions
+        .saved()
+        .forEachOf(
+            topic,
+            key -> {
+              if (decisions.scope().containsKey(key.partitionName())) {
+                into.accept(key, KnownKey.of(decoder, topic, key.key(), key.newestHeaders()));
+              }
+            });
   }
 
   private void decide(SavedKey key, KnownKey known) {
@@ -96,7 +99,7 @@ final class KeyList {
     return switch (answer) {
       case LISTED -> "for which several values compete.";
       case BEHIND_THE_END ->
-          "that would follow the last key of this sorted list. If the list is whole, add a last line END.";
+          "that a cut at its end could have removed. If the list is whole, add a last line END.";
       default -> "that it may have in another spelling.";
     };
   }

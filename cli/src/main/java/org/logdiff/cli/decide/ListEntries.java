@@ -42,6 +42,7 @@ final class ListEntries {
 
   private final ListColumn column;
   private final Digests exact = new Digests();
+  private final Digests undisputedKeys = new Digests();
   private final Digests rough = new Digests();
   private final BitSet listed = new BitSet();
   private final BitSet roughlyListed = new BitSet();
@@ -54,7 +55,14 @@ final class ListEntries {
     this.column = column;
     order = new ListOrder(column.layout().file());
     for (KnownKey key : undisputed) {
-      column.spelling().of(key).ifPresent(exact::add);
+      column
+          .spelling()
+          .of(key)
+          .ifPresent(
+              text -> {
+                exact.add(text);
+                undisputedKeys.add(text);
+              });
       shapes.add(column.spelling().shapeOf(key));
       isEncodingChecked |= column.spelling().of(key).filter(NOT_ASCII.asPredicate()).isPresent();
     }
@@ -78,7 +86,7 @@ final class ListEntries {
           int index = exact.indexOf(entry);
           if (index >= 0) {
             listed.set(index);
-            order.add(entry);
+            order.add(entry, undisputedKeys.indexOf(entry) < 0);
             return;
           }
           hasConvertedEntries |= CONVERTED.matcher(entry).matches();

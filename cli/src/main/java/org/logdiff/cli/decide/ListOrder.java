@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Notices that a list is sorted. Such a list can be cut short behind its last undisputed key
- * without any sign, so it says nothing about the keys that would follow its last entry.
+ * Says which keys a list may have lost behind its last undisputed key, where a cut leaves no sign.
+ * A sorted list may have lost those that would follow its last entry. Any other list is doubted if
+ * it ends with a disputed key. A last line that marks the end removes these doubts.
  */
 final class ListOrder {
   /** A line of the owner's, or the footer of psql, sqlcmd or SQL*Plus. */
@@ -20,12 +21,15 @@ final class ListOrder {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,20}");
 
   private final List<Comparator<String>> orders = new ArrayList<>();
+  private final boolean hasEnd;
   private String last;
+  private boolean endsWithDisputedKey;
 
   ListOrder(TextFile file) throws IOException {
     AtomicReference<String> lastLine = new AtomicReference<>("");
     file.readLines((line, number) -> lastLine.set(line.get(0)));
-    if (!END.matcher(lastLine.get().strip()).matches()) {
+    hasEnd = END.matcher(lastLine.get().strip()).matches();
+    if (!hasEnd) {
       Stream.of(
               Comparator.<String>naturalOrder(),
               String.CASE_INSENSITIVE_ORDER,
@@ -41,7 +45,8 @@ final class ListOrder {
   }
 
   /** Takes the entries that are known as keys, which leaves out a head and half a last line. */
-  void add(String entry) {
+  void add(String entry, boolean isDisputed) {
+    endsWithDisputedKey = isDisputed;
     if (last != null) {
       orders.removeIf(order -> order.compare(last, entry) > 0);
     }
@@ -49,6 +54,9 @@ final class ListOrder {
   }
 
   boolean mayBeCutBefore(String key) {
+    if (orders.isEmpty()) {
+      return !hasEnd && endsWithDisputedKey;
+    }
     return last != null && orders.stream().anyMatch(order -> order.compare(last, key) < 0);
   }
 }

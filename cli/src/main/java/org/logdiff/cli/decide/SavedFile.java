@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.logdiff.cli.decide.SavedKey.Version;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.cli.writer.Message;
@@ -58,13 +59,35 @@ final class SavedFile {
   }
 
   void forEach(Listener listener) throws IOException {
+    read(line -> true, listener);
+  }
+
+  /**
+   * Parses no line that cannot be of the topic, so that a list for each topic costs little more
+   * than one.
+   */
+  void forEachOf(String topic, Listener listener) throws IOException {
+    String quoted = '"' + topic + '"';
+    read(
+        line -> line.contains(quoted),
+        key -> {
+          if (key.topic().equals(topic)) {
+            listener.accept(key);
+          }
+        });
+  }
+
+  private void read(Predicate<String> isWanted, Listener listener) throws IOException {
     try (BufferedReader lines = file.open()) {
       int number = 0;
       long lineNumber = 0;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         lineNumber++;
         if (!line.isBlank()) {
-          listener.accept(parse(line, lineNumber, number++));
+          if (isWanted.test(line)) {
+            listener.accept(parse(line, lineNumber, number));
+          }
+          number++;
         }
       }
     }

@@ -28,19 +28,22 @@ final class UndisputedKeys {
   static List<KnownKey> of(String topic, Decisions decisions, Copies copies, RecordDecoder decoder)
       throws IOException {
     UndisputedKeys keys = new UndisputedKeys();
-    try (SavedIndex disputed = SavedIndex.byBytes(decisions.saved())) {
-      for (ScopedPartition partition : decisions.scope().values()) {
-        if (partition.topic().equals(topic)) {
-          List<Integer> brokers = copies.brokersOf(partition.name());
-          copies.read(
-              partition.name(),
-              brokers.contains(partition.leader()) ? partition.leader() : brokers.get(0),
-              (record, isCommitted) -> {
-                if (disputed.numberOf(partition.name(), record.key().orElseThrow()) < 0) {
-                  keys.note(partition, record, isCommitted, decoder);
-                }
-              });
-        }
+    Digests disputed = new Digests();
+    decisions
+        .saved()
+        .forEachOf(topic, key -> disputed.add(SavedIndex.name(key.partitionName(), key.key())));
+    for (ScopedPartition partition : decisions.scope().values()) {
+      if (partition.topic().equals(topic)) {
+        List<Integer> brokers = copies.brokersOf(partition.name());
+        copies.read(
+            partition.name(),
+            brokers.contains(partition.leader()) ? partition.leader() : brokers.get(0),
+            (record, isCommitted) -> {
+              if (disputed.indexOf(SavedIndex.name(partition.name(), record.key().orElseThrow()))
+                  < 0) {
+                keys.note(partition, record, isCommitted, decoder);
+              }
+            });
       }
     }
     return List.copyOf(keys.sample.values());

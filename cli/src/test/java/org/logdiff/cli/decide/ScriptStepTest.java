@@ -89,11 +89,11 @@ class ScriptStepTest {
     topic.fetch();
     for (String list :
         List.of(
-            "\uFEFFa\r\nz\r\n\r\nm\r\n007",
-            "name;id\nx;\"a\"\ngone;z\n\"two\nlines\";m\nx;007\n",
+            "\uFEFFa\r\nz\r\n\r\nm\r\n007\r\nEND",
+            "name;id\nx;\"a\"\ngone;z\n\"two\nlines\";m\nx;007\nEND;\n",
             " id\n----\n 007\n a\n m\n z\n(4 rows)\n",
-            "0x61\n0x7A\n0x6d\n0x303037\n",
-            "topic,key\nfoo,a\nfoo,z\nbaz,gone\nfoo,m\nfoo,007\n")) {
+            "0x61\n0x7A\n0x303037\n0x6d\n",
+            "topic,key\nfoo,a\nfoo,z\nbaz,gone\nfoo,007\nfoo,m\n")) {
       assertSays(topic.answer(0, list), "checked against 3 undisputed keys");
       assertEquals(DECIDED, topic.decided(), list);
     }
@@ -117,9 +117,10 @@ class ScriptStepTest {
         List.of("a", "m"),
         List.of("007", "Case", "größe", " padded", "1234567890123456789", "gone", "zebra"));
     String list = "7\n1.23457E+18\na\ncase\ngr??e\nm\n";
-    assertSays(
-        topic.answer(0, list), "5 keys that it may have in another", "1 key that would follow");
+    assertSays(topic.answer(0, list), "5 keys that it may have in another", "1 key that a cut");
     assertEquals(Map.of("gone", "delete"), topic.decided());
+    topic.answer(0, "m\na\ngone\nzeb");
+    assertEquals(Map.of("gone", VALUE), topic.decided());
     topic.answer(0, list + "END\n");
     assertEquals(Map.of("gone", "delete", "zebra", "delete"), topic.decided());
   }
@@ -165,7 +166,7 @@ class ScriptStepTest {
   @Test
   void theVerificationReadsEveryReplica() throws IOException {
     save();
-    topic.answer(0, "a\nz\nm\n007\n");
+    topic.answer(0, "a\nz\n007\nm\n");
     topic.log.append("007", VALUE, 1, 2);
     topic.log.appendInTransaction(7, "gone", null);
     topic.log.appendMarker(7, false);

@@ -66,7 +66,7 @@ explain_answers() {
   cat <<'END-OF:TEXT'
 The owners look in the system that the data comes from, and not in the topic. They give one of these:
   - The table, with keep, delete or accept in the column "decision". A proposal counts only with accept.
-  - For each topic, a list of all keys that exist today, with one key on each line.
+  - For each topic, a list of all keys that exist today, with one key on each line and a last line END.
 END-OF:TEXT
 }
 

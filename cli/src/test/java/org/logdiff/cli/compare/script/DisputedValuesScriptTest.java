@@ -421,6 +421,46 @@ class DisputedValuesScriptTest {
     assertEquals(before, cluster.state());
   }
 
+  @Test
+  void anInternalTopicIsRebuiltOnlyIfNoGroupNeedsItsEntriesAndIsNeverWritten() throws Exception {
+    brokers.deleteTopic("foo");
+    ProtocolMock.Topic offsets = brokers.createTopic("__consumer_offsets", 1);
+    cluster.topic("__consumer_offsets").id = offsets.id().toString();
+    ProtocolMock.Partition entries = offsets.partitions().get(0);
+    entries.reassign(foo.replicas);
+    entries.elect(2);
+    String key = "\0\1\0\7%s\0\3foo\0\0\0\0";
+    String commit = "\0\3" + "\0".repeat(22);
+    entries.append(key.formatted("billing"), commit, 2);
+    entries.skipOffset();
+    entries.append(key.formatted("another"), commit);
+    writeScript();
+    execute("some\n")
+        .ends(
+            1, "    group billing", "Left out: the repair of __consumer_offsets-0", "still paused");
+    assertFalse(cluster.changes.contains(REBUILD));
+    execute("none\n").ends(0, "is carried out");
+    assertTrue(cluster.changes.contains(REBUILD));
+    assertEquals(0, calls("kafka-run-class"));
+  }
+
+  @Test
+  void avroKeysAreDecodedWithTheSchemasOfTheCluster() throws Exception {
+    brokers
+        .createTopic("_schemas", 1)
+        .partitions()
+        .get(0)
+        .append(
+            "{\"keytype\":\"SCHEMA\",\"subject\":\"foo-key\",\"version\":1,\"magic\":1}",
+            "{\"subject\":\"foo-key\",\"version\":1,\"id\":1,\"schema\":\"\\\"string\\\"\"}");
+    log.append("\0\0\0\0\1\4eu", "value", 2);
+    log.skipOffset();
+    log.append("last", "kept");
+    writeScript();
+    execute("").ends(1, "    foo-0: \"eu\" (0x0000000001046575)");
+    assertTrue(Files.readString(files(".*\\.csv").get(0)).contains("'\"\"eu\"\""));
+  }
+
   private void writeScript() throws IOException {
     writeScript("--bootstrap-server=" + SERVER);
   }
