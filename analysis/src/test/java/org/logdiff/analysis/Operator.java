@@ -261,7 +261,9 @@ final class Operator {
     require(
         target,
         Precondition.REPLICAS_AS_LISTED,
-        () -> Set.copyOf(listed(target)).equals(Set.copyOf(cluster.replicas())));
+        () ->
+            Set.copyOf(listed(target)).equals(Set.copyOf(cluster.replicas()))
+                && cluster.replicas().containsAll(target.leaders().knownReplicas()));
     require(target, Precondition.ALL_REPLICAS_IN_ISR, this::bringAllBack);
     switch (type) {
       case KEEP_STOPPED -> keptStopped.add(node(target));

@@ -45,7 +45,15 @@ class UnseenReplicaLawTest {
 
       Path script = folder.resolve(unseen + ".sh");
       String text =
-          without(Samples.named(sample), unseen, "-p", "foo-0", "--plan", "--plan-script", script);
+          without(
+              Samples.named(sample),
+              unseen,
+              "-p",
+              "foo-0",
+              "--plan",
+              "--verbose",
+              "--plan-script",
+              script);
 
       String verdict = text.lines().findFirst().orElseThrow();
       assertTrue(
@@ -54,7 +62,9 @@ class UnseenReplicaLawTest {
           text);
       assertFalse(
           text.matches("(?is).*(broker|and) " + unseen + " (is|are) (correct|wrong).*"), text);
-      assertFalse(text.contains("No other replica has") || text.contains("Not affected:"), text);
+      assertFalse(
+          text.matches("(?s).*(only it has|a value only on broker \\d[^,.]*\\.|Not affected:).*"),
+          text);
       if (verdict.contains("not compared, and is the leader")) {
         assertFalse(text.contains("Not happening now"), text);
       }

@@ -2,6 +2,7 @@ package org.logdiff.analysis.plan;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
@@ -131,6 +132,20 @@ public record Leaders(Assessment assessment) {
    */
   public List<Integer> assigned() {
     return assessment.placement().replicas();
+  }
+
+  /**
+   * The node ids that the assignment had when the files were read: all of them, or else those of
+   * the compared replicas.
+   */
+  public List<Integer> knownReplicas() {
+    return assessment.placement().isKnown() || !assessment.isCompared()
+        ? assigned()
+        : assessment.replicas().stream()
+            .map(replica -> replica.broker().nodeId())
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList();
   }
 
   /** The assigned node ids during the repair: the first is to lead, the wrong ones come last. */

@@ -29,7 +29,12 @@ final class PreconditionWords {
                       && subject.targets().get(0).assessment().topicId() != null
                   ? ", where the TopicId is " + subject.targets().get(0).assessment().topicId()
                   : ", and that no topic was created again since");
-      case REPLICAS_AS_LISTED -> "the replicas are just " + subject.ofEach(PreconditionWords::ids);
+      case REPLICAS_AS_LISTED ->
+          "the replicas are "
+              + (subject.targets().stream().anyMatch(PreconditionWords::isPartlyKnown)
+                  ? "at least "
+                  : "just ")
+              + subject.ofEach(PreconditionWords::ids);
       case NEW_LEADER_IN_ISR ->
           "the ISR has " + subject.ofEach(target -> any(target.leaders().candidates()));
       case ALL_REPLICAS_IN_ISR -> "all replicas are in the ISR";
@@ -69,8 +74,12 @@ final class PreconditionWords {
     };
   }
 
+  private static boolean isPartlyKnown(Target target) {
+    return !target.leaders().knownReplicas().equals(target.leaders().assigned());
+  }
+
   private static String ids(Target target) {
-    List<Integer> assigned = target.leaders().assigned();
+    List<Integer> assigned = target.leaders().knownReplicas();
     return assigned.isEmpty()
         ? "those that you write into the file"
         : assigned.stream().sorted().map(Object::toString).collect(Collectors.joining(","));
