@@ -40,7 +40,7 @@ class PageOptionsTest {
     assertTrue(page.contains("<h1>foo-0: INCONSISTENT. "));
     assertTrue(page.contains("<figure>"));
     assertFalse(page.contains("user-17"), "a key that was not asked for");
-    assertTrue(Files.readString(script).contains("\tuser-17\n"));
+    assertTrue(Files.readString(script).contains("\tuser-17\tdelete\n"));
     assertEquals(
         PosixFilePermissions.fromString("rw-------"), Files.getPosixFilePermissions(script));
   }

@@ -26,6 +26,9 @@ final class ListEntries {
   private static final Pattern FRAGILE =
       Pattern.compile("\\.0+$|(?<!\\d)0+|[^\\p{L}\\p{N}](?!\\d)|(?<!\\d)[^\\p{L}\\p{N}]|,");
 
+  /** The colour codes of a terminal, and the tags of a web page. */
+  private static final Pattern MARKUP = Pattern.compile("\\e\\[[\\d;]*[mK]|</?[a-z]+>");
+
   private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
   private static final Pattern ENDS = Pattern.compile("^[0'\"]+|[='\",]+$");
 
@@ -97,7 +100,8 @@ final class ListEntries {
         });
   }
 
-  private String roughly(String text) {
+  private String roughly(String entry) {
+    String text = MARKUP.matcher(entry).replaceAll("");
     if (column.spelling().isOfBytes()) {
       return ENDS.matcher(text).replaceAll("");
     }

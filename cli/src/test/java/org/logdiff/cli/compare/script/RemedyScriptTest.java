@@ -223,6 +223,25 @@ class RemedyScriptTest {
     tools.run("script", "").ends(2, "usage");
   }
 
+  /**
+   * The writer that starts here is the script's own jar. It ends at the settings, before it
+   * connects.
+   */
+  @Test
+  void ifKafkasJavaCannotRunTheWriterThenLogdiffsJavaDoes() throws Exception {
+    prepare(keys("user-17"));
+    cluster.refusals.put("kafka-run-class", Answer.failed("UnsupportedClassVersionError"));
+    Path settings = Files.writeString(tools.file("client.properties"), "security.protocol=unknown");
+    tools
+        .run("script", "", StandIns.SERVER, settings.toString())
+        .ends(1, "The writer has stopped", "security.protocol");
+    Path script = tools.file("script");
+    Files.writeString(
+        script,
+        Files.readString(script).replaceFirst("(?m)^LOGDIFF_JAVA=.*", "LOGDIFF_JAVA=absent"));
+    run().ends(1, "UnsupportedClassVersionError", "Java 17 or later");
+  }
+
   @Test
   void aDotInATopicIsNoWildcard() throws Exception {
     prepare("f.o", 0, keys("user-17"));
