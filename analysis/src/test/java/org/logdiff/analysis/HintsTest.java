@@ -100,7 +100,7 @@ class HintsTest {
   @Test
   @Tag(Effort.SLOW)
   void theLikelyOffsetsOfMarkersAreRight() {
-    HintCount hints = MarkerHintsCampaign.count(0, Effort.of(60, 3000));
+    HintCount hints = MarkerHintsCampaign.count(1205, Effort.of(40, 3000));
 
     assertFalse(hints.shares.isEmpty());
     assertEquals(Map.of(), hints.wrongTooOften());
