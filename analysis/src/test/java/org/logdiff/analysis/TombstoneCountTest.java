@@ -55,7 +55,9 @@ class TombstoneCountTest {
           keys > 2 * offsets,
           partition.findings().get(0).detail().has(Detail.Fact.PROBABLY_NOT_DELETED));
       assertEquals(
-          statement.isEmpty() ? List.of() : List.of(proof(report)),
+          statement.isEmpty()
+              ? List.of()
+              : List.of("too few offsets are empty for missed tombstones to explain the keys"),
           partition.background().premises().contradictions());
       assertEquals(List.of(), Trust.of(partition).right());
       assertLeaderStays(report);

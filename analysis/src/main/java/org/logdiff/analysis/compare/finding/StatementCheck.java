@@ -147,7 +147,7 @@ public final class StatementCheck {
   public List<String> withoutCause(PartitionEvidence stated, PartitionDraft aided) {
     if (TooFewOffsets.lackKnownCause(aided.findings())
         && !TooFewOffsets.lackKnownCause(unaided.findings())) {
-      return TooFewOffsets.proof(aided.findings()).stream().toList();
+      return List.of("too few offsets are empty for missed tombstones to explain the keys");
     }
     Set<String> known = FurtherKeys.alsoIn(aided.findings(), unaided.findings());
     List<String> names = aided.replicas().stream().map(ReplicaSummary::name).toList();
