@@ -61,6 +61,17 @@ class CapturedChecksTest {
     JsonNode truth = new ObjectMapper().readTree(sample.truthJson().toFile());
     List<String> expected = new ArrayList<>();
     for (JsonNode finding : truth.required("findings")) {
+      if (finding.required("kind").asText().equals("marker-lost-on-all-replicas")) {
+        for (Path broker : sample.brokers()) {
+          expected.add(
+              "%s %s marker-lost-on-all-replicas %d of %d"
+                  .formatted(
+                      broker.getFileName(),
+                      finding.required("partition").asText(),
+                      finding.required("firstOffset").asLong(),
+                      producerId(truth, finding)));
+        }
+      }
       String kind = shownBy(sample.name());
       if (kind != null && finding.required("kind").asText().endsWith("-marker")) {
         boolean isHanging = kind.equals("hanging-transaction");
@@ -79,7 +90,8 @@ class CapturedChecksTest {
 
   private static long producerId(JsonNode truth, JsonNode finding) {
     for (JsonNode transaction : truth.required("transactions")) {
-      if (transaction.required("firstOffset").equals(finding.required("firstOffset"))) {
+      if (transaction.required("firstOffset").equals(finding.required("firstOffset"))
+          && transaction.required("partition").equals(finding.required("partition"))) {
         return transaction.required("producerId").asLong();
       }
     }

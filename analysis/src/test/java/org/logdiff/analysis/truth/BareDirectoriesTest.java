@@ -57,7 +57,8 @@ class BareDirectoriesTest {
         SampleTruth.read(sample.truthJson()).stream()
             .filter(expected -> expected.partition().equals(PARTITION))
             .toList();
-    Set<String> wrong = replicas(truth.stream().map(ExpectedFinding::replica));
+    Set<String> wrong =
+        replicas(truth.stream().map(ExpectedFinding::replica).filter(Objects::nonNull));
     Set<String> blamed = replicas(findings.stream().map(Finding::replica).filter(Objects::nonNull));
     if (sample.name().startsWith(TOLD_BY_METADATA_ALONE)) {
       assertEquals(Set.of(), blamed);

@@ -47,7 +47,8 @@ class CapturedTransactionsTest {
       } else if (isProtocol2 && !isCompacted(sample)) {
         // An older client keeps its epoch, whatever the brokers offer.
         boolean sharesEpoch = txn.get("markerEpoch").equals(txn.get("producerEpoch"));
-        if (!sharesEpoch) {
+        // Without a marker, the truth does not show whether the epoch was raised.
+        if (!sharesEpoch && txn.get("markerOffset").asLong() >= 0) {
           assertEquals(Basis.ONLY_TRANSACTION, said.orElseThrow().basis(), txn::toString);
         }
       }
