@@ -68,7 +68,7 @@ class CapturedChecksTest {
                   .formatted(
                       broker.getFileName(),
                       finding.required("partition").asText(),
-                      finding.required("firstOffset").asLong(),
+                      finding.required("offset").asLong(),
                       producerId(truth, finding)));
         }
       }
@@ -89,8 +89,9 @@ class CapturedChecksTest {
   }
 
   private static long producerId(JsonNode truth, JsonNode finding) {
+    JsonNode firstOffset = finding.required(finding.has("firstOffset") ? "firstOffset" : "offset");
     for (JsonNode transaction : truth.required("transactions")) {
-      if (transaction.required("firstOffset").equals(finding.required("firstOffset"))
+      if (transaction.required("firstOffset").equals(firstOffset)
           && transaction.required("partition").equals(finding.required("partition"))) {
         return transaction.required("producerId").asLong();
       }

@@ -22,6 +22,8 @@ final class LineProducer {
             "bootstrap.servers", arguments[0],
             "transactional.id", arguments[1],
             "transaction.timeout.ms", arguments[2],
+            // The default since 4.0. Without it, a client waits for the broker that stopped last.
+            "metadata.recovery.strategy", "rebootstrap",
             "max.block.ms", 240_000);
     try (KafkaProducer<String, String> producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
