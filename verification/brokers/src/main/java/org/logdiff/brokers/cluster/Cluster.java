@@ -40,9 +40,20 @@ public final class Cluster implements AutoCloseable {
   public Cluster(
       Path workDirectory, ClusterSettings settings, List<Integer> brokers, ClassArchives archives)
       throws IOException {
+    this(workDirectory, settings, settings.release(), brokers, archives);
+  }
+
+  /** For KRaft with a release that could also use ZooKeeper. */
+  public Cluster(
+      Path workDirectory,
+      ClusterSettings settings,
+      KafkaRelease release,
+      List<Integer> brokers,
+      ClassArchives archives)
+      throws IOException {
     this.workDirectory = workDirectory;
     this.settings = settings;
-    release = settings.release();
+    this.release = release;
     writeLog4j();
     for (int id : Stream.concat(brokers.stream(), Stream.of(CONTROLLER)).toList()) {
       boolean isZooKeeper = release.needsZooKeeper() && id == CONTROLLER;
@@ -113,7 +124,12 @@ public final class Cluster implements AutoCloseable {
     for (Server node : nodes.values()) {
       if (!release.needsZooKeeper()) {
         node.format(
-            formattedId, "--feature", "transaction.version=" + settings.transactionVersion());
+            formattedId,
+            release.version().startsWith("3.")
+                ? new String[0]
+                : new String[] {
+                  "--feature", "transaction.version=" + settings.transactionVersion()
+                });
       }
     }
     start();

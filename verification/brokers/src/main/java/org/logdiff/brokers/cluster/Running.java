@@ -55,6 +55,11 @@ public final class Running {
     process.getOutputStream().flush();
   }
 
+  /** As Ctrl-D does. */
+  public void endInput() throws IOException {
+    process.getOutputStream().close();
+  }
+
   /** With all that it has started, and without a chance to tidy up. */
   public void kill() {
     if (process.isAlive()) {
@@ -71,7 +76,7 @@ public final class Running {
    * @throws IllegalStateException unless it ends with this status, and has said this text
    */
   public String ends(int status, String text) throws IOException, InterruptedException {
-    process.getOutputStream().close();
+    endInput();
     while (until("") != null) {
       // Shown and kept.
     }

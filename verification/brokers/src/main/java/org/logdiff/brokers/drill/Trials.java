@@ -2,6 +2,7 @@ package org.logdiff.brokers.drill;
 
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.brokers.campaign.RandomHistories;
 import org.logdiff.brokers.trial.AbortTrial;
 import org.logdiff.brokers.trial.AccidentTrial;
 import org.logdiff.brokers.trial.AlarmTrial;
@@ -37,6 +38,11 @@ final class Trials {
 
   static final List<Trial> ALL =
       List.of(
+          new Trial(
+              "random-histories",
+              "[play] [answers] [elections] [repairs] RELEASE@SEED...",
+              "draws outages for 130 partitions, and holds start, the comparison and their plans against Kafka",
+              RandomHistories::main),
           new Trial(
               "repair",
               "[4.4.0] [3.9.1]",

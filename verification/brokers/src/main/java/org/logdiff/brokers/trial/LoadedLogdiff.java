@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The build of logdiff that a launcher starts, in this JVM, for trials that run it very often. */
-final class LoadedLogdiff {
-  record Answer(int status, String text) {}
+public final class LoadedLogdiff {
+  public record Answer(int status, String text) {}
 
   private final ClassLoader loader;
 
-  LoadedLogdiff(Path launcher) throws IOException {
+  public LoadedLogdiff(Path launcher) throws IOException {
     Path root = launcher.toRealPath().getParent().getParent();
     Path lib = root.resolve(Files.exists(root.resolve("lib")) ? "lib" : "cli/target/lib");
     loader =
@@ -26,7 +26,7 @@ final class LoadedLogdiff {
             ClassLoader.getPlatformClassLoader());
   }
 
-  Answer run(Object... arguments) throws ReflectiveOperationException {
+  public Answer run(Object... arguments) throws ReflectiveOperationException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Class<?> console = loader.loadClass("org.logdiff.cli.console.Console");
     Object status =

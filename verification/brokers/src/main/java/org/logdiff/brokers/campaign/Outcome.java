@@ -1,0 +1,54 @@
+package org.logdiff.brokers.campaign;
+
+import java.util.Locale;
+
+/** How one answer about one partition compares with what Kafka did. */
+enum Outcome {
+  HARMLESS_START_ALLOWED(false),
+  /** logdiff also refuses a start that does harm only if another broker fails or starts. */
+  HARMLESS_START_REFUSED(false),
+  DESTRUCTIVE_START_REFUSED(false),
+  DESTRUCTIVE_START_ALLOWED(true),
+  LOSS_WITH_ACKS_1_FORETOLD(false),
+  LOSS_WITH_ACKS_1_NOT_FORETOLD(true),
+
+  SOUND_AND_CONSISTENT(false),
+  SOUND_BUT_UNDETERMINED(false),
+  FALSE_ALARM(true),
+  DIFFERENCE_REPORTED(false),
+  DIFFERENCE_MISSED(true),
+  SOUND_REPLICA_CALLED_WRONG(true),
+  WRONG_REPLICA_CALLED_CORRECT(true),
+  SHARED_WRONG_OUTCOME_REPORTED(false),
+  SHARED_WRONG_OUTCOME_MISSED(true),
+  /** All given replicas lack the same records, and a finding says that they may. */
+  SHARED_LOSS_MENTIONED(false),
+  SHARED_LOSS_NOT_MENTIONED(true),
+  /** Only a replica or a metadata log that was not given shows the loss. */
+  SHARED_LOSS_WITH_TRACE_ELSEWHERE(false),
+  /** All replicas agree, no record has a wrong outcome, and no election is marked as unclean. */
+  SHARED_LOSS_WITHOUT_TRACE(false),
+
+  RECORDS_KEPT(false),
+  /** The step leaves the partition to a later round, or start refuses its broker in turn. */
+  LEFT_TO_ANOTHER_PLAN(false),
+  RECORDS_LOST(true),
+
+  STILL_SOUND(false),
+  REPAIRED(false),
+  /** The replicas agree and no consumer is stuck, but keys are wrong that no replica had right. */
+  LEFT_TO_THE_APPLICATION(false),
+  NOT_REPAIRED(true),
+  HARMED(true);
+
+  final boolean isFailure;
+
+  Outcome(boolean isFailure) {
+    this.isFailure = isFailure;
+  }
+
+  @Override
+  public String toString() {
+    return (isFailure ? "FAILED: " : "") + name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+}

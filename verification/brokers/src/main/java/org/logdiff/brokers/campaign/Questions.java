@@ -1,0 +1,63 @@
+package org.logdiff.brokers.campaign;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.trial.LoadedLogdiff;
+
+/** Asks one build of logdiff about copies of log dirs, and keeps the answers in a folder. */
+record Questions(LoadedLogdiff logdiff, Path folder) {
+  static final List<Integer> ALL_NODES =
+      Stream.concat(Cluster.BROKERS.stream(), Stream.of(Cluster.CONTROLLER)).toList();
+
+  record Answer(Path file, JsonNode json) {
+    List<JsonNode> actions() {
+      return json.at("/plan/steps")
+          .valueStream()
+          .flatMap(step -> step.path("actions").valueStream())
+          .toList();
+    }
+  }
+
+  static List<String> commands(JsonNode action) {
+    return action
+        .path("instructions")
+        .valueStream()
+        .flatMap(each -> each.path("commands").valueStream())
+        .map(JsonNode::asText)
+        .toList();
+  }
+
+  static Path logDir(Path copies, int node) {
+    return copies.resolve("kafka" + node);
+  }
+
+  Answer start(String name, Path copies, int broker) throws Exception {
+    return ask(
+        name,
+        List.of("start", logDir(copies, broker), "--beside"),
+        copies,
+        ALL_NODES.stream().filter(node -> node != broker).toList());
+  }
+
+  /**
+   * @param words come before the log dirs
+   */
+  Answer ask(String name, List<Object> words, Path copies, List<Integer> nodes) throws Exception {
+    Path file = Files.createDirectories(folder).resolve(name + ".json");
+    List<Object> all = new ArrayList<>(words);
+    nodes.forEach(node -> all.add(logDir(copies, node)));
+    all.addAll(List.of("--json", file));
+    String printed = logdiff.run(all.toArray()).text();
+    Files.writeString(folder.resolve(name + ".txt"), printed);
+    if (!Files.exists(file)) {
+      throw new IllegalStateException("logdiff has no answer to " + all + ": " + printed);
+    }
+    return new Answer(file, new ObjectMapper().readTree(file.toFile()));
+  }
+}

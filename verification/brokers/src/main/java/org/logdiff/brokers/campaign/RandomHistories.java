@@ -1,0 +1,79 @@
+package org.logdiff.brokers.campaign;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.cluster.DataFiles;
+import org.logdiff.brokers.server.ClassArchives;
+import org.logdiff.brokers.trial.LoadedLogdiff;
+
+/**
+ * Plays seeded histories on real brokers, and judges logdiff by them. A history that the directory
+ * has already is not played again, so another build can be judged on the same files.
+ *
+ * <pre>RandomHistories DIRECTORY [PART...] RELEASE@SEED...</pre>
+ */
+public final class RandomHistories {
+  /** Without any of these words, all parts run. Only {@code answers} needs no brokers. */
+  private static final List<String> PARTS = List.of("play", "answers", "elections", "repairs");
+
+  private RandomHistories() {}
+
+  /**
+   * @throws IllegalStateException at the end, if any answer was wrong
+   */
+  public static void main(String[] arguments) throws Exception {
+    Path work = Path.of(arguments[0]).toAbsolutePath();
+    List<String> words = List.of(arguments).subList(1, arguments.length);
+    List<String> parts = Collections.disjoint(words, PARTS) ? PARTS : words;
+    List<String> histories = words.stream().filter(word -> !PARTS.contains(word)).toList();
+    if (histories.isEmpty()
+        || !histories.stream().allMatch(name -> name.matches("[\\d.]+@\\d{1,18}"))) {
+      throw new IllegalArgumentException("name each history as RELEASE@SEED, such as 4.4.0@1");
+    }
+    ClassArchives archives = new ClassArchives(work.resolve("archives"));
+    LoadedLogdiff logdiff = new LoadedLogdiff(Path.of(System.getProperty("logdiff.launcher")));
+    Tally tally = new Tally();
+    for (String name : histories) {
+      Path directory = work.resolve(name);
+      long seed = Long.parseLong(name.substring(name.indexOf('@') + 1));
+      if (parts.contains("play") && !Files.exists(directory)) {
+        History.play(directory, name.substring(0, name.indexOf('@')), seed, archives);
+      }
+      Recording recording = Recording.read(directory);
+      if (parts.contains("answers")) {
+        Questions questions = new Questions(logdiff, emptied(directory.resolve("answers")));
+        for (Recording.Start start : recording.starts()) {
+          new StartJudge(directory, recording, start).judge(questions, tally);
+        }
+        List<Integer> pair = Cluster.BROKERS.stream().filter(node -> node != 1 + seed % 3).toList();
+        ComparisonJudge.judge(directory, recording, pair, questions, tally);
+      }
+      if (parts.contains("elections")) {
+        new ElectionReplay(
+                directory,
+                recording,
+                new Questions(logdiff, emptied(directory.resolve("elections"))))
+            .run(archives, tally);
+      }
+      if (parts.contains("repairs")) {
+        new Repair(
+                directory, recording, new Questions(logdiff, emptied(directory.resolve("repairs"))))
+            .run(archives, tally);
+      }
+    }
+    tally.print();
+    if (tally.failures() > 0) {
+      throw new IllegalStateException(
+          tally.failures() + " answers failed; see " + work + "/*/*/outcomes.txt");
+    }
+  }
+
+  private static Path emptied(Path folder) throws IOException {
+    DataFiles.delete(folder);
+    return folder;
+  }
+}

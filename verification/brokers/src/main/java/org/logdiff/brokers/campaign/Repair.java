@@ -1,0 +1,159 @@
+package org.logdiff.brokers.campaign;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.common.ElectionType;
+import org.logdiff.brokers.campaign.Recording.View;
+import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.cluster.KafkaTools;
+import org.logdiff.brokers.cluster.Running;
+import org.logdiff.brokers.server.ClassArchives;
+
+/**
+ * Runs the script of the plan for a whole cluster, answers it truthfully, and reads every replica
+ * again.
+ */
+record Repair(Path directory, Recording recording, Questions questions) {
+  private static final int MOST_ROUNDS = 2;
+  private static final Pattern STEP = Pattern.compile("(?m)^Step (\\d+)");
+  private static final Pattern SAVED = Pattern.compile("(/\\S+disputed-values\\.jsonl)");
+  private static final Pattern TABLE = Pattern.compile("(/\\S+\\.csv)");
+
+  /** The steps that change the cluster, and that the script leaves to the operator. */
+  private static final Set<String> BY_HAND = Set.of("abort-transaction", "commit-transaction");
+
+  void run(ClassArchives archives, Tally tally) throws Exception {
+    Path work = questions.folder();
+    try (Site site = new Site(work, recording.release(), archives)) {
+      site.resume(directory.resolve(History.STOPPED), Cluster.BROKERS);
+      site.elect(ElectionType.PREFERRED, site.partitions().keySet());
+      KafkaTools tools = site.tools(work);
+      tools.archiveClasses();
+      for (int round = 1; round <= MOST_ROUNDS; round++) {
+        String name = "round-" + round;
+        site.copyTo(work.resolve(name));
+        Questions.Answer plan =
+            questions.ask(
+                name,
+                List.of("--plan-script", work.resolve(name + ".sh")),
+                work.resolve(name),
+                Cluster.BROKERS);
+        follow(tools.start("bash " + name + ".sh --execute"), plan, tools);
+        site.settle();
+      }
+      Map<String, Map<Integer, View>> after = Readers.ofEachReplica(site);
+      new Recording(recording.release(), recording.writes(), List.of(), after).write(work);
+      for (String partition : after.keySet()) {
+        tally.add(
+            "plan of the comparison",
+            work.resolve("round-1.json"),
+            partition,
+            outcome(recording, partition, after.get(partition)));
+      }
+    }
+  }
+
+  /** A question to which the operator cannot truthfully say yes ends the script. */
+  private void follow(Running script, Questions.Answer plan, KafkaTools tools) throws Exception {
+    StringBuilder said = new StringBuilder();
+    Set<String> done = new HashSet<>();
+    for (String part = script.until("Type "); part != null; part = script.until("Type ")) {
+      said.append(part);
+      String prompt = part.substring(part.lastIndexOf("Type "));
+      if (prompt.contains("filled table") && done.add("the table")) {
+        script.type(decide(Path.of(last(SAVED, said)), Path.of(last(TABLE, said))).toString());
+      } else if (prompt.contains("Type yes") && !part.contains("could not show")) {
+        String step = last(STEP, said);
+        if (done.add(step)) {
+          doByHand(plan.json().at("/plan/steps").path(Integer.parseInt(step) - 1), tools);
+        }
+        script.type("yes");
+      } else {
+        script.endInput();
+      }
+    }
+  }
+
+  private static void doByHand(JsonNode step, KafkaTools tools) throws Exception {
+    for (JsonNode action : step.path("actions")) {
+      if (BY_HAND.contains(action.path("type").asText())) {
+        // The consumers will show what a command that refuses has left undone.
+        for (String command : Questions.commands(action)) {
+          tools.run("{ " + command + "; } || echo \"ended with $?\"");
+        }
+      }
+    }
+  }
+
+  /**
+   * The owner keeps the latest value that the application may have committed, or else deletes the
+   * key.
+   */
+  private Path decide(Path saved, Path table) throws IOException {
+    String asked = Files.readString(table);
+    List<String> rows = new ArrayList<>(List.of("id,decision"));
+    for (String line : Files.readAllLines(saved)) {
+      JsonNode key = new ObjectMapper().readTree(line);
+      if (asked.contains(key.path("id").asText())) {
+        List<String> allowed =
+            recording
+                .allowed(key.path("topic").asText() + "-" + key.path("partition"))
+                .get(key.at("/key/text").asText());
+        OptionalLong kept =
+            key.path("replicas")
+                .valueStream()
+                .flatMap(
+                    replica ->
+                        Stream.concat(Stream.of(replica), replica.path("open").valueStream()))
+                .filter(record -> allowed.contains(record.at("/value/text").asText()))
+                .mapToLong(record -> record.path("offset").asLong())
+                .max();
+        rows.add(
+            key.path("id").asText() + (kept.isPresent() ? ",keep " + kept.getAsLong() : ",delete"));
+      }
+    }
+    return Files.write(Files.createTempFile(questions.folder(), "decisions", ".csv"), rows);
+  }
+
+  private static String last(Pattern pattern, CharSequence text) {
+    return pattern.matcher(text).results().reduce((earlier, later) -> later).orElseThrow().group(1);
+  }
+
+  /** It is harm if a key that some replica had right is now wrong on all. */
+  static Outcome outcome(Recording before, String partition, Map<Integer, View> after) {
+    Map<Integer, View> earlier = before.views().get(partition);
+    Set<String> wrong = wrongOnAll(before, partition, after.values());
+    if (!wrongOnAll(before, partition, earlier.values()).containsAll(wrong)) {
+      return Outcome.HARMED;
+    }
+    if (!ComparisonJudge.agree(after) || after.values().stream().anyMatch(View::stuck)) {
+      return Outcome.NOT_REPAIRED;
+    }
+    if (!wrong.isEmpty()) {
+      return Outcome.LEFT_TO_THE_APPLICATION;
+    }
+    return ComparisonJudge.agree(earlier)
+            && earlier.values().stream().allMatch(view -> before.isRight(partition, view))
+        ? Outcome.STILL_SOUND
+        : Outcome.REPAIRED;
+  }
+
+  private static Set<String> wrongOnAll(
+      Recording recording, String partition, Collection<View> views) {
+    Set<String> wrong = recording.allowed(partition).keySet();
+    views.forEach(view -> wrong.retainAll(recording.wrongKeys(partition, view)));
+    return wrong;
+  }
+}

@@ -1,0 +1,86 @@
+package org.logdiff.brokers.campaign;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.brokers.campaign.Recording.Fate;
+import org.logdiff.brokers.campaign.Recording.View;
+import org.logdiff.brokers.campaign.Recording.Write;
+
+/** A campaign whose judges cannot fail would prove nothing. */
+class JudgesTest {
+  private static final String FOO = "foo-0";
+  private static final Write COMMITTED = new Write("k", "good", 0, true, Fate.COMMITTED);
+  private static final Map<String, View> VIEWS =
+      Map.of(
+          "right",
+          new View(Map.of("k", "good"), Set.of(), false),
+          "aborted",
+          new View(Map.of("k", "bad"), Set.of(), false),
+          "stuck",
+          new View(Map.of("k", "good"), Set.of(), true),
+          "empty",
+          new View(Map.of(), Set.of(), false));
+
+  /** An inconsistent verdict calls broker 1 correct and broker 2 wrong. */
+  @ParameterizedTest
+  @CsvSource({
+    "right, right, consistent, SOUND_AND_CONSISTENT",
+    "right, right, inconsistent, FALSE_ALARM",
+    "right, aborted, consistent, DIFFERENCE_MISSED",
+    "right, stuck, inconsistent, DIFFERENCE_REPORTED",
+    "empty, right, inconsistent, WRONG_REPLICA_CALLED_CORRECT",
+    "aborted, aborted, undetermined, SHARED_WRONG_OUTCOME_MISSED",
+    "empty, empty, consistent, SHARED_LOSS_WITHOUT_TRACE"
+  })
+  void aComparison(String first, String second, String verdict, Outcome expected) {
+    ComparisonJudge.Claim claim =
+        new ComparisonJudge.Claim(
+            verdict, verdict.equals("inconsistent"), List.of(), List.of(1), List.of(2));
+    assertEquals(
+        expected,
+        new ComparisonJudge(recording(first, second), Set.of())
+            .outcome(FOO, List.of(1, 2), true, claim));
+  }
+
+  @Test
+  void aStartThatDestroysCommittedRecordsNeedsMoreThanAWarning() {
+    assertEquals(
+        Outcome.DESTRUCTIVE_START_ALLOWED,
+        StartJudge.outcome(List.of(COMMITTED), List.of("diverged-tail")));
+    assertEquals(
+        Outcome.DESTRUCTIVE_START_REFUSED,
+        StartJudge.outcome(List.of(COMMITTED), List.of("start-loses-records")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"right, right, REPAIRED", "right, empty, NOT_REPAIRED", "empty, empty, HARMED"})
+  void aRepair(String first, String second, Outcome expected) {
+    assertEquals(
+        expected,
+        Repair.outcome(
+            recording("right", "empty"), FOO, recording(first, second).views().get(FOO)));
+  }
+
+  @Test
+  void aRecordingCanBeReadAgain(@TempDir Path directory) throws IOException {
+    recording("right", "stuck").write(directory);
+    assertEquals(recording("right", "stuck"), Recording.read(directory));
+  }
+
+  private static Recording recording(String first, String second) {
+    return new Recording(
+        "4.4.0",
+        Map.of(FOO, List.of(COMMITTED, new Write("k", "bad", 1, true, Fate.ABORTED))),
+        List.of(),
+        Map.of(FOO, Map.of(1, VIEWS.get(first), 2, VIEWS.get(second))));
+  }
+}
