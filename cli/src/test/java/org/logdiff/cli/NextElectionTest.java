@@ -38,6 +38,12 @@ class NextElectionTest {
   }
 
   @Test
+  void theForecastSurvivesRedaction() throws IOException {
+    cluster.killed(2).running(1, 3).shortened(3, 0).offline(0, 3, 2);
+    assertSays("elect-complete-replica", JsonRun.of(cluster.broker(1).getParent(), "--redact"));
+  }
+
+  @Test
   void thatStartIsHarmlessAfterACleanShutdownOrWhileTheShortBrokerIsStopped() throws IOException {
     cluster.killed(3).running(1).shortened(3, 0).offline(0, 3, 2);
     assertEquals("safe", start(3).path("answer").asText());

@@ -3,9 +3,9 @@ package org.logdiff.analysis.assess;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.LeaderEpochs;
@@ -21,7 +21,7 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * @param logs by node id, of the replicas that were given
  * @param isAfterCrash whether the partition still has a leader, and the forecast is for its crash
  */
-public record ElectionForecast(Election state, SortedMap<Integer, Log> logs, boolean isAfterCrash) {
+public record ElectionForecast(Election state, Map<Integer, Log> logs, boolean isAfterCrash) {
   /**
    * @param committedOffset a lower bound of the replica's high watermark
    * @param ledEpochs the leader epochs in which this replica is known to have been the leader
@@ -61,7 +61,7 @@ public record ElectionForecast(Election state, SortedMap<Integer, Log> logs, boo
    */
   public static Optional<ElectionForecast> of(
       Election known, List<PartitionEvent> history, List<Replica> replicas) {
-    SortedMap<Integer, Log> logs = new TreeMap<>();
+    Map<Integer, Log> logs = new TreeMap<>();
     for (Replica replica : replicas) {
       boolean isNewer =
           !history.isEmpty()

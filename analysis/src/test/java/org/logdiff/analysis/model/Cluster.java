@@ -270,6 +270,8 @@ final class Cluster {
       deleteOld(online(old.replica()), old.beforeOffset());
     } else if (event instanceof Event.ElectUncleanly elect) {
       electUncleanly(replica(elect.replica()), elect.isAtOnce());
+    } else if (event instanceof Event.LosePower power) {
+      losePower(power.fromOffset());
     } else if (event instanceof Event.RestartLeader) {
       restartLeader();
     } else if (event instanceof Event.Unflushed unflushed) {
@@ -496,15 +498,39 @@ final class Cluster {
     require(
         canLeadUncleanly(replica),
         "replica " + replica.nodeId() + " is not away, or would cut a transaction");
+    killAllInSync();
+    if (!isAtOnce) {
+      controller.leaderless(nowMs);
+    }
+    controller.recovering();
+    leadFromOwnEnd(replica, isAtOnce);
+  }
+
+  /** Without the ELR, the leader stays in the ISR, and its election counts as clean. */
+  private void losePower(long fromOffset) {
+    killAllInSync();
+    leader.partAt(fromOffset);
+    leader.cutOff();
+    require(canLeadUncleanly(leader), "the power failure would cut a transaction");
+    if (!isOld()) {
+      controller.leaderless(nowMs);
+      controller.recovering();
+    } else {
+      controller.awaitLeader(nowMs);
+    }
+    leadFromOwnEnd(leader, false);
+  }
+
+  private void killAllInSync() {
     for (ModelReplica other : inSync()) {
       other.leave(Event.Absence.KILL);
       absences.put(other.nodeId(), Event.Absence.KILL);
       coordinatorNotesLeft.put(other.nodeId(), coordinator.notes());
       controller.fence(other.nodeId(), nowMs);
     }
-    if (!isAtOnce) {
-      controller.leaderless(nowMs);
-    }
+  }
+
+  private void leadFromOwnEnd(ModelReplica replica, boolean isAtOnce) {
     long end = replica.logEndOffset();
     written.stream()
         .filter(batch -> batch.baseOffset() >= end)
@@ -523,7 +549,6 @@ final class Cluster {
     leader = replica;
     leaderEpoch += isAtOnce ? 1 : 2;
     leader.becomeLeader(leaderEpoch);
-    controller.recovering();
     notePartition();
   }
 

@@ -117,6 +117,14 @@ public sealed interface Event {
     }
   }
 
+  /** All in sync lose power. The leader loses its records from an offset on, and leads again. */
+  record LosePower(long fromOffset) implements Event {
+    @Override
+    public String text() {
+      return "power " + fromOffset;
+    }
+  }
+
   /** The recovery point in the checkpoint of a killed broker is an earlier one. */
   record Unflushed(int replica, long fromOffset) implements Event {
     @Override

@@ -45,6 +45,7 @@ import java.util.stream.Collectors;
  *       compacted, or lies on other brokers</td></tr>
  *   <tr><td>{@code unflushed 2 5}</td><td>replica 2, which was killed, will recover its segments
  *       from offset 5 on</td></tr>
+ *   <tr><td>{@code power 5}</td><td>all in sync are killed; the leader loses its log from offset 5 on, and leads again. Only {@code brokers 4} mark that election as unclean</td></tr>
  *   <tr><td>{@code restart}</td><td>the only one in sync is killed, starts and leads again</td></tr>
  *   <tr><td>{@code away 2}, {@code kill 2}, {@code cut 2}</td><td>stops replicating: stopped
  *       cleanly, killed, or off the network. If it led, the first one in sync leads</td></tr>

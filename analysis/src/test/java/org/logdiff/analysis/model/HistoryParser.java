@@ -89,6 +89,7 @@ final class HistoryParser {
         check(rest.size() == 2, "expected a replica and an offset");
         events.add(new Event.Unflushed(number(rest.get(0)), number(rest.get(1))));
       }
+      case "power" -> events.add(new Event.LosePower(only(rest)));
       case "restart" -> {
         check(rest.isEmpty(), "'restart' stands alone");
         events.add(new Event.RestartLeader());

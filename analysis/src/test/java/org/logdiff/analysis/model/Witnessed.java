@@ -36,7 +36,9 @@ public record Witnessed(
   public record Away(int nodeId, long fromMs, OptionalLong untilMs) {}
 
   public boolean hadUncleanElection() {
-    return history.events().stream().anyMatch(Event.ElectUncleanly.class::isInstance);
+    return history.events().stream()
+        .anyMatch(
+            event -> event instanceof Event.ElectUncleanly || event instanceof Event.LosePower);
   }
 
   /** Since when a broker is down or cut off; empty if it runs. */

@@ -180,6 +180,39 @@ public final class Leadership {
     return elections;
   }
 
+  /**
+   * The elections after one leader epoch, up to another, that the previous leader won after it had
+   * gone down without a controlled shutdown. Without the ELR, Kafka does not mark them as unclean.
+   */
+  List<PartitionEvent> returnsAfterCrashes(int afterEpoch, int untilEpoch) {
+    return IntStream.range(1, events.size())
+        .filter(i -> events.get(i - 1).leader() < 0)
+        .mapToObj(events::get)
+        .filter(event -> afterEpoch < event.leaderEpoch() && event.leaderEpoch() <= untilEpoch)
+        .filter(event -> isOfPreviousLeader(event) && followsCrash(event))
+        .toList();
+  }
+
+  public boolean isOfPreviousLeader(PartitionEvent election) {
+    return ledBefore(election).stream()
+        .limit(1)
+        .anyMatch(before -> before.leader() == election.leader());
+  }
+
+  private boolean followsCrash(PartitionEvent election) {
+    long sinceOffset = ledBefore(election).get(0).at().offset();
+    List<BrokerEvent.Kind> since =
+        metadata.brokerEvents(election.leader()).stream()
+            .filter(
+                event ->
+                    sinceOffset < event.at().offset()
+                        && event.at().offset() < election.at().offset())
+            .map(BrokerEvent::kind)
+            .toList();
+    return since.contains(BrokerEvent.Kind.REGISTERED)
+        && !since.contains(BrokerEvent.Kind.CONTROLLED_SHUTDOWN);
+  }
+
   /** The states before an event in which the partition had a leader, the latest first. */
   public List<PartitionEvent> ledBefore(PartitionEvent event) {
     List<PartitionEvent> led = new ArrayList<>(past().subList(0, past().indexOf(event)));

@@ -26,7 +26,9 @@ public enum TailFate {
   /** It has a transaction's data and then its COMMIT. */
   TRANSACTION_COMMITTED(10, Committed.YES),
   /** No metadata tells, and the operator states that there was no unclean election. */
-  STATED_CLEAN(11, Committed.NO);
+  STATED_CLEAN(11, Committed.NO),
+  /** The later leader was elected again after a crash, in which it may have lost the tail. */
+  LEADER_CRASHED(12, Committed.PERHAPS);
 
   /** What a row proves. */
   public enum Committed {

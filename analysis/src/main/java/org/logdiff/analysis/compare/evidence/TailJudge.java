@@ -62,11 +62,19 @@ public final class TailJudge {
     if (!leadership.knowsElections(tailEpoch, laterEpoch)) {
       return unclean.isEmpty() ? withoutMetadata() : TailFate.ISR_UNKNOWN;
     }
-    return switch (unclean.size()) {
-      case 0 -> TailFate.CLEAN_ELECTIONS;
-      case 1 -> after(unclean.get(0));
-      default -> TailFate.ISR_UNKNOWN;
-    };
+    TailFate byIsr =
+        switch (unclean.size()) {
+          case 0 -> TailFate.CLEAN_ELECTIONS;
+          case 1 -> after(unclean.get(0));
+          default -> TailFate.ISR_UNKNOWN;
+        };
+    // What a replica lacks shows what it never acknowledged only if it has lost nothing.
+    boolean mayHaveLostTail =
+        leadership.returnsAfterCrashes(tailEpoch, laterEpoch).stream()
+            .anyMatch(election -> onNode(holders, election.leader()).isEmpty());
+    return byIsr.committed() == TailFate.Committed.NO && mayHaveLostTail
+        ? TailFate.LEADER_CRASHED
+        : byIsr;
   }
 
   private TailFate withoutMetadata() throws IOException {

@@ -248,6 +248,8 @@ public final class PartingFindings {
               "by the times of the files, its high watermark was stored well after these records were written, and had not passed them";
           case TRANSACTION_COMMITTED ->
               "among them are a transaction's data and its COMMIT, and a producer commits only data that was acknowledged with acks=all";
+          case LEADER_CRASHED ->
+              "the later leader was elected after a crash, in which it may have lost records that it had acknowledged";
           case STATED_CLEAN ->
               "a leader that was elected cleanly, and lost no data, has everything that was committed";
         };
@@ -307,9 +309,7 @@ public final class PartingFindings {
    * restart.
    */
   private boolean isOfAnotherLeader(PartitionEvent election) {
-    return leadership.ledBefore(election).stream()
-        .limit(1)
-        .noneMatch(before -> before.leader() == election.leader());
+    return !leadership.isOfPreviousLeader(election);
   }
 
   private Finding ofLastKnownLeader(PartitionEvent election) {

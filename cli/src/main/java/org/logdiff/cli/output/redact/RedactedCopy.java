@@ -21,6 +21,7 @@ import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.SharedKeys;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.words.ReleasedRecords.Remedies;
+import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.ExaminedFile;
@@ -106,6 +107,7 @@ final class RedactedCopy {
         || value instanceof KeyEvidence
         || value instanceof NamedText
         || value instanceof SharedKeys
+        || value instanceof LeaderEpochs
         || value instanceof SlimCopies;
   }
 

@@ -1,0 +1,49 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.model.History;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.PartitionReport;
+
+/** A leader that has lost its unflushed records is elected again, with the ELR and without it. */
+class PowerFailureTest {
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4})
+  void theRecordsThatItLacksAreNotCalledUncommitted(int release) {
+    History history = History.history("brokers " + release + " | k=1 j=1 y=8 | power 2 | x=9");
+    PartitionReport report =
+        ComparedHistory.report(
+            history.replay(),
+            logDirs -> {
+              NotedHistory.noted(history).apply(logDirs);
+              for (Path logDir : logDirs) {
+                Files.writeString(
+                    logDir.resolve("replication-offset-checkpoint"), "0\n1\nfoo 0 2\n");
+              }
+            });
+    assertEquals(
+        List.of("conflicting-record on kafka2 at 2", "conflicting-record on kafka3 at 2"),
+        ComparedHistory.findings(report));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3,0", "4,1"})
+  void onlyTheElrLeavesATraceOnceAllHaveTruncated(int release, int traces) {
+    History history =
+        History.history("brokers " + release + " | k=1 j=1 y=8 | power 2 | x=9 | back 2 | back 3");
+    assertEquals(
+        Collections.nCopies(traces, FindingKind.LAST_KNOWN_LEADER_ELECTED),
+        ComparedHistory.report(history.replay(), NotedHistory.noted(history)).findings().stream()
+            .map(Finding::kind)
+            .toList());
+  }
+}
