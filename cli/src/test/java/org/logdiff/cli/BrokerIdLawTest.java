@@ -71,8 +71,12 @@ class BrokerIdLawTest {
       String what = evidence + command + ": ";
       List<Field> neutral = fields(command, NEUTRAL);
       for (Field field : neutral) {
-        // A plan can start a broker whose directory was not given, and so has no name.
-        boolean isNotGiven = command.equals("0 1") && field.text().equals("broker 3");
+        // A plan can start a broker whose directory was not given or has no id, and so has no name.
+        boolean isNotGiven =
+            (command.equals("0 1") && field.text().equals("broker 3"))
+                || (field.pointer().contains("/nodes/listed/")
+                    && withoutId.stream()
+                        .anyMatch(index -> field.text().equals("broker " + (index + 1))));
         assertFalse(
             !isNotGiven && field.text().matches("broker \\d+"),
             () -> what + field + " was not named");

@@ -167,7 +167,7 @@ class LossRowsTest {
   void theScreenCountsTheReplicasOnceAndLeavesTheRestToTheProof() {
     String broker = "samples/captured/lost-tombstone/kafka";
     String screen = run(List.of(broker + 1, broker + 2, "-p", "foo-0"));
-    assertEquals(1, Pattern.compile("2 of 3").matcher(screen).results().count(), screen);
+    assertEquals(1, Pattern.compile("not compared").matcher(screen).results().count(), screen);
     assertFalse(screen.contains("Fingerprint") || screen.contains("Tip:"), screen);
     String proof = run("lost-tombstone", "--verbose");
     assertTrue(proof.matches("(?s).*Reasoning.*Fingerprint.*What to do.*Tip:.*"), proof);

@@ -51,9 +51,19 @@ class ManyPartitionsTest {
             "100",
             "--records-per-batch",
             "1"));
+    Path description =
+        Files.write(
+            results.resolve("topics.txt"),
+            IntStream.range(0, PARTITIONS)
+                .mapToObj(
+                    "\tTopic: foo\tPartition: %d\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3"
+                        ::formatted)
+                .toList());
     plan =
         run(
             "--plan",
+            "--config",
+            description.toString(),
             "--no-unclean-election",
             "--away",
             "2",

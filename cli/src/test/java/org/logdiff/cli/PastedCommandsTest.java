@@ -45,7 +45,14 @@ class PastedCommandsTest {
     assertFalse(printed.isEmpty(), text);
     for (String each : printed) {
       TestConsole pasted = TestConsole.pipe();
-      assertNotEquals(2, Program.run(pasted.console, split(each)), () -> each + pasted.err());
+      // The files that a command writes must not land in the checkout.
+      String[] arguments =
+          Stream.of(split(each))
+              .map(
+                  word ->
+                      word.matches("[\\w-]+\\.(jsonl|sh)") ? folder.resolve(word).toString() : word)
+              .toArray(String[]::new);
+      assertNotEquals(2, Program.run(pasted.console, arguments), () -> each + pasted.err());
       assertFalse(pasted.out().isEmpty(), each);
     }
   }
@@ -93,10 +100,10 @@ class PastedCommandsTest {
     List<String> printed = commandsWithInputs(run(TestConsole.pipe(), words).out());
 
     assertEquals(
-        List.of(true, false),
+        List.of(true, true, false),
         printed.stream().map(each -> each.contains(" --config cleanup.policy=compact ")).toList(),
         printed::toString);
-    assertTrue(printed.get(1).startsWith("logdiff txns "), printed::toString);
+    assertTrue(printed.get(2).startsWith("logdiff txns "), printed::toString);
   }
 
   @Test

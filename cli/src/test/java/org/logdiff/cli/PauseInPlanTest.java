@@ -64,7 +64,14 @@ class PauseInPlanTest {
   void aPauseOfSomebodyElseIsLeftAlone() throws IOException {
     copy("lost-tombstone");
     describe("min.compaction.lag.ms=" + Long.MAX_VALUE, "1,2,3");
-    assertEquals(List.of("save-copies", "rebuild-by-reassignment", "compare"), types());
+    assertEquals(
+        List.of(
+            "save-copies",
+            "save-disputed-values",
+            "rebuild-by-reassignment",
+            "write-keys",
+            "compare"),
+        types());
   }
 
   @Test

@@ -35,16 +35,16 @@ class QuestionInPlanTest {
     copy(VANISHED_ABORT);
     String json = run(command, "--json", "-");
     List<JsonNode> asking = actions(json);
-    int question = types(asking).indexOf("ask-about-keys");
+    int question = types(asking).indexOf("decide-keys");
     JsonNode aboutThePast =
         new ObjectMapper()
             .readTree(json).at("/plan/steps").findValues("alternatives").stream()
-                .map(each -> each.path(0))
+                .map(each -> each.path(each.size() - 1))
                 .filter(each -> each.at("/type").asText().equals("decide"))
                 .findFirst()
                 .orElseThrow();
 
-    assertEquals(1, asking.get(question).at("/targets/0/keys").size());
+    assertTrue(question < types(asking).indexOf("write-keys"));
     assertTrue(
         asking.subList(0, question).stream()
             .noneMatch(each -> each.at("/effect").asText().equals("destroys")));
@@ -59,7 +59,7 @@ class QuestionInPlanTest {
     assertTrue(last.startsWith("logdiff " + command) && last.endsWith(" --away BROKERS"), last);
     List<String> answer = List.of(last.replace("BROKERS", "2").split(" "));
     List<JsonNode> answered = actions(run(answer.subList(1, answer.size())));
-    assertFalse(types(answered).contains("decide") || types(answered).contains("ask-about-keys"));
+    assertFalse(types(answered).contains("decide") || types(answered).contains("decide-keys"));
     assertEquals(
         List.of("kafka2"),
         answered.stream()
@@ -143,10 +143,10 @@ class QuestionInPlanTest {
   }
 
   @Test
-  void stepsThatLoseDataComeOnceTheUserCannotAnswer() throws IOException {
+  void theOwnersStillDecideTheKeysIfNobodyKnowsThePast() throws IOException {
     copy(VANISHED_ABORT);
     List<String> types = types(actions(run("compare", "--cannot-answer", "--json", "-")));
-    assertTrue(types.contains("choose-values"), types::toString);
+    assertTrue(types.containsAll(List.of("decide-keys", "write-keys")), types::toString);
 
     assertFalse(types.contains("decide"), types::toString);
   }
@@ -197,8 +197,8 @@ class QuestionInPlanTest {
     List<String> asking = types(actions(run("start", "--json", "-")));
     assertTrue(asking.contains("save-discarded-directories"), asking::toString);
     assertTrue(
-        asking.contains("ask-about-keys")
-            && asking.indexOf("ask-about-keys") < asking.indexOf("recreate-topics"),
+        asking.contains("decide-keys")
+            && asking.indexOf("decide-keys") < asking.indexOf("recreate-topics"),
         asking::toString);
     List<String> answered = types(actions(run("start", "--away", "2", "--json", "-")));
     assertTrue(answered.contains("recreate-topics"), answered::toString);

@@ -77,7 +77,7 @@ final class KeySteps {
       assessment.replicas().stream()
           .filter(
               each ->
-                  assessment.placement().isOutOfIsr(each.broker())
+                  (assessment.placement().isOutOfIsr(each.broker()) || assessment.isStopped(each))
                       && !actions.has(ClusterAction.REBUILD_BY_REASSIGNMENT, each))
           .filter(
               each ->
