@@ -85,7 +85,8 @@ final class Owner {
                     .addAll(values.keySet()));
     Path lists = Files.createDirectory(directory.resolve("lists"));
     for (Map.Entry<String, Set<String>> topic : byTopic.entrySet()) {
-      Files.write(lists.resolve(topic.getKey() + ".txt"), topic.getValue());
+      Files.writeString(
+          lists.resolve(topic.getKey() + ".txt"), String.join("\n", topic.getValue()) + "\nEND\n");
     }
     return lists;
   }
