@@ -262,6 +262,12 @@ public final class Salvage {
     given
         .objection()
         .or(() -> differences.values().stream().findFirst())
+        .or(
+            () ->
+                given
+                    .compared()
+                    .filter(ComparedReplica::lacksMarkerLikeAllOthers)
+                    .map(any -> "all replicas lack a transaction's marker"))
         .ifPresent(
             why ->
                 notes.add(

@@ -53,7 +53,11 @@ record LostOnAllWords(Subject subject) {
       List<Target> targets, Predicate<Finding> which, Function<Finding, Selection> selection) {
     Map<String, Command> commands = new LinkedHashMap<>();
     for (Target target : targets) {
-      for (Finding finding : target.findings().stream().filter(which).toList()) {
+      for (Finding finding :
+          target.findings().stream()
+              .filter(each -> LossDetail.recordsOf(each).isPresent())
+              .filter(which)
+              .toList()) {
         Selection selected = selection.apply(finding);
         commands.putIfAbsent(
             finding.fingerprint(),
@@ -123,7 +127,8 @@ record LostOnAllWords(Subject subject) {
 
   Advice startLeadersFirst() {
     List<String> order =
-        subject.targets().get(0).shortIsrs().get(0).awaited().stream()
+        subject.targets().get(0).shortIsrs().stream()
+            .flatMap(each -> each.awaited().stream())
             .map(node -> "broker " + node)
             .toList();
     return new AdviceBuilder(

@@ -144,13 +144,17 @@ public final class OutlookJudge {
     boolean isInDoubt =
         OVER.contains(reason)
             && suspected.stream()
-                .anyMatch(each -> each.doubt() == LostOnAll.Doubt.MAY_BE_LATE_DATA);
+                .anyMatch(
+                    each ->
+                        each.doubt() == LostOnAll.Doubt.MAY_BE_LATE_DATA
+                            || each.doubt() == LostOnAll.Doubt.MAY_HAVE_GONE_ON);
     return outlook(isInDoubt ? unclear() : reason, end, List.of()); // s
   }
 
   private boolean isConfirmed(LostOnAll loss, Reason otherwise) {
     return switch (loss.doubt()) {
       case NONE -> true;
+      case MAY_HAVE_GONE_ON -> false;
       case MAY_STILL_COME ->
           OVER.contains(otherwise)
               || (loss.completedMs() != null && isSurelyNewerThan(loss.completedMs()));

@@ -38,6 +38,8 @@ public record LostOnAll(
     NONE,
     /** The marker may lie beyond the end of the copy. */
     MAY_STILL_COME,
+    /** The producer has more open data of the same epoch, which may be of the same transaction. */
+    MAY_HAVE_GONE_ON,
     /** The entries are gone that would distinguish the loss from an older client's late data. */
     MAY_BE_LATE_DATA,
     /** The marker is lost only if the coordinator's log shows that one was due. */

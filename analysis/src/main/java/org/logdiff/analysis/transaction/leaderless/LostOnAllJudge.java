@@ -63,16 +63,23 @@ public record LostOnAllJudge(
     for (InterruptedData data : suspects) {
       OwningTransactions owners = new OwningTransactions(log, partition, data);
       Stretch first = null;
+      LostOnAll unmatched = null;
       for (Stretch last : data.stretches()) {
         first = first == null ? last : first;
         if (isSuspect(data, last, history)
             && (last.equals(data.last()) || !owners.isOfProtocol2())) {
           Candidate candidate = new Candidate(data, owners, first, last);
           if (candidate.isLost()) {
-            losses.add(candidate.loss());
+            losses.add(candidate.loss(candidate.doubt()));
             first = null;
+            unmatched = null;
+          } else if (candidate.isUnmatched()) {
+            unmatched = candidate.loss(LostOnAll.Doubt.MAY_HAVE_GONE_ON);
           }
         }
+      }
+      if (unmatched != null) {
+        losses.add(unmatched);
       }
     }
     return losses;
@@ -118,9 +125,17 @@ public record LostOnAllJudge(
           .or(
               () ->
                   outages.stream()
-                      .filter(any -> history.maySkipMarkers())
+                      .filter(each -> history.maySkipMarkers() && reaches(each))
                       .flatMap(each -> owners.endedDuring(each).stream())
                       .findFirst());
+    }
+
+    /** A copy that ends before the outage may end in an earlier transaction of the producer. */
+    private boolean reaches(Outage outage) {
+      return !last.isAtLogEnd()
+          || ends.stream()
+              .anyMatch(
+                  end -> end.inSyncMs() >= outage.fromMs() || end.nodeId() == outage.lastLeader());
     }
 
     boolean isLost() {
@@ -144,6 +159,15 @@ public record LostOnAllJudge(
       return data.isOpen()
           || (data.nextMarker().isCommit() != owner.isCommit().orElseThrow() // b
               && (isSkipped(0) || owners.isNextMarkerOfLater(owner)));
+    }
+
+    /** Open data on both sides of an outage may belong to one transaction or to two. */
+    boolean isUnmatched() {
+      return data.isOpen()
+          && mayBeLateData()
+          && !last.hasGapAfter()
+          && history.maySkipMarkers()
+          && history.mayLoseMarkerAfter(last);
     }
 
     /** No broker takes data outside a transaction from a client of protocol 2 (KIP-890). */
@@ -226,7 +250,12 @@ public record LostOnAllJudge(
           state.checkpoints().stream()
               .filter(each -> each.highWatermarks().offset(entry.log()).orElse(-1) > entry.offset())
               .toList();
-      return last.skipsLeaderEpoch()
+      // A marker that the data's own leader took, and no election lost, points to a cut copy.
+      boolean wasWritten =
+          history.startMsOf(last.leaderEpoch() + 1) > completedMs(owner)
+              && outages.stream().noneMatch(Outage::isUnclean);
+      return !wasWritten
+          && last.skipsLeaderEpoch()
           && later.stream()
               .anyMatch(
                   each ->
@@ -239,7 +268,7 @@ public record LostOnAllJudge(
       return checkpoint.highWatermarks().offset(partition).orElse(-1);
     }
 
-    LostOnAll loss() {
+    LostOnAll loss(LostOnAll.Doubt doubt) {
       Optional<CoordinatorWord.Decision> sibling =
           owner != null
                   || mayBeLateData()
@@ -268,7 +297,7 @@ public record LostOnAllJudge(
               .orElse(null),
           completedMs,
           data.nextMarker(),
-          doubt(),
+          doubt,
           cause.event(),
           cause.sentence()
               + (mayBeLateData() && !data.isOpen()

@@ -77,7 +77,11 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
     findings.forEach(
         each ->
             byEvent
-                .computeIfAbsent(each.finding().fault().event(), any -> new ArrayList<>())
+                .computeIfAbsent(
+                    each.finding().fault() == null
+                        ? LifeEvent.UNKNOWN
+                        : each.finding().fault().event(),
+                    any -> new ArrayList<>())
                 .add(each));
     List<String> sentences = new ArrayList<>();
     for (List<PlacedFinding> alike : byEvent.values()) {
