@@ -95,10 +95,17 @@ public final class Planner {
                 : action);
     // A step that forbids an abort comes before the step that aborts.
     if (sorted.stream().anyMatch(action -> action.type() == ClusterAction.ABORT_TRANSACTION)) {
+      boolean isAbortUrgent =
+          sorted.stream()
+              .anyMatch(
+                  action ->
+                      action.type() == ClusterAction.ABORT_TRANSACTION
+                          && action.phase() == Phase.DECIDE);
+      Phase before = isAbortUrgent ? Phase.KEEP_STOPPED : Phase.DECIDE;
       sorted.replaceAll(
           action ->
               action.type() == Note.LIST_TRANSACTIONS
-                  ? new Action(action.type(), Phase.DECIDE, action.broker(), action.targets())
+                  ? new Action(action.type(), before, action.broker(), action.targets())
                   : action);
     }
     sorted.sort(

@@ -591,18 +591,7 @@ public final class TransactionLife {
                                 each.producerId(),
                                 LossDetail.recordsOf(each).orElseThrow(),
                                 KindTable.of(each).lack())));
-    // The abort for a skipped marker is urgent, and does not wait for other transactions' steps.
-    List<ActionType> types =
-        plan.actions().stream()
-            .filter(
-                action ->
-                    action.type() != ClusterAction.ABORT_TRANSACTION
-                        || action.targets().stream()
-                            .flatMap(target -> target.findings().stream())
-                            .anyMatch(
-                                each -> each.kind() != FindingKind.MARKER_LOST_ON_ALL_REPLICAS))
-            .map(Action::type)
-            .toList();
+    List<ActionType> types = plan.actions().stream().map(Action::type).toList();
     count(
         Count.WRONG_ORDER_OF_STEPS,
         types.stream()

@@ -48,6 +48,17 @@ class TransactionLifeTest {
     assertTrue(life.story().contains("MARKER_LOST_ON_ALL_REPLICAS"), life.story());
   }
 
+  /**
+   * Open data on both sides of an outage (twice), a copy that ends before the outage, and an urgent
+   * abort beside an ordinary one.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {-301, -357, -310, -320})
+  void outagesOfOlderClientsMisleadNoPlan(int seed) throws IOException {
+    TransactionLife life = TransactionLife.of(seed, work);
+    assertEquals(List.of(), life.wrongs(), life.story());
+  }
+
   @Test
   void answersComeTrueAndPlansDoNoHarm() throws IOException {
     Map<Count, Integer> totals = new EnumMap<>(Count.class);
