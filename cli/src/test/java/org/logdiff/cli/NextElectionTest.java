@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +39,15 @@ class NextElectionTest {
   }
 
   @Test
-  void theForecastSurvivesRedaction() throws IOException {
+  void theForecastSurvivesRedaction(@TempDir Path folder) throws IOException {
     cluster.killed(2).running(1, 3).shortened(3, 0).offline(0, 3, 2);
-    assertSays("elect-complete-replica", JsonRun.of(cluster.broker(1).getParent(), "--redact"));
+    assertSays(
+        "elect-complete-replica",
+        JsonRun.of(
+            cluster.broker(1).getParent(),
+            "--redact",
+            Files.writeString(
+                folder.resolve("salt"), "a secret that is long enough to be a salt")));
   }
 
   @Test

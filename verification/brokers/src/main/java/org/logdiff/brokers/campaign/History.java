@@ -44,28 +44,35 @@ final class History {
     this.random = random;
   }
 
-  static void play(Path directory, String release, long seed, ClassArchives archives)
+  static void play(Path directory, String release, long seed, int scale, ClassArchives archives)
       throws Exception {
     // Random's first numbers are alike for neighbouring seeds.
     Random random = new Random(new SplittableRandom(seed).nextLong());
     List<Outage> outages = Outage.draw(random);
     try (Site site = new Site(directory.resolve(STOPPED), release, archives)) {
       site.create();
-      History history;
-      Map<String, List<Recording.Write>> writes;
-      try (Workload workload = new Workload(site, random)) {
-        history = new History(directory, site, workload, random);
-        for (Outage outage : outages) {
-          history.undergo(outage);
-        }
-        writes = workload.finish();
+      try (Workload workload = new Workload(site, random, scale)) {
+        new History(directory, site, workload, random).play(release, outages);
       }
-      Thread.sleep(6000); // until the cleaners are idle, and the high watermarks are stored
-      site.copyTo(directory.resolve(Recording.END));
-      history.note("read each replica");
-      new Recording(release, writes, history.starts, Readers.ofEachReplica(site)).write(directory);
       site.stop(Cluster.BROKERS);
       site.cluster.node(Cluster.CONTROLLER).stop();
+    }
+  }
+
+  /** What the producers were told is saved even if the history breaks off. */
+  private void play(String release, List<Outage> outages) throws Exception {
+    Map<String, Map<Integer, Recording.View>> views = Map.of();
+    try {
+      for (Outage outage : outages) {
+        undergo(outage);
+      }
+      workload.finish();
+      Thread.sleep(6000); // until the cleaners are idle, and the high watermarks are stored
+      site.copyTo(directory.resolve(Recording.END));
+      note("read each replica");
+      views = Readers.ofEachReplica(site);
+    } finally {
+      new Recording(release, workload.writes(), starts, views).write(directory);
     }
   }
 

@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.DataFiles;
 import org.logdiff.brokers.server.ClassArchives;
@@ -20,6 +22,9 @@ public final class RandomHistories {
   /** Without any of these words, all parts run. Only {@code answers} needs no brokers. */
   private static final List<String> PARTS = List.of("play", "answers", "elections", "repairs");
 
+  /** A cluster has 130 partitions, or twice as many with {@code x2}. */
+  private static final Pattern NAME = Pattern.compile("([\\d.]+)@(\\d{1,18})(?:x([1-9]))?");
+
   private RandomHistories() {}
 
   /**
@@ -30,8 +35,7 @@ public final class RandomHistories {
     List<String> words = List.of(arguments).subList(1, arguments.length);
     List<String> parts = Collections.disjoint(words, PARTS) ? PARTS : words;
     List<String> histories = words.stream().filter(word -> !PARTS.contains(word)).toList();
-    if (histories.isEmpty()
-        || !histories.stream().allMatch(name -> name.matches("[\\d.]+@\\d{1,18}"))) {
+    if (histories.isEmpty() || !histories.stream().allMatch(NAME.asMatchPredicate())) {
       throw new IllegalArgumentException("name each history as RELEASE@SEED, such as 4.4.0@1");
     }
     ClassArchives archives = new ClassArchives(work.resolve("archives"));
@@ -39,11 +43,16 @@ public final class RandomHistories {
     Tally tally = new Tally();
     for (String name : histories) {
       Path directory = work.resolve(name);
-      long seed = Long.parseLong(name.substring(name.indexOf('@') + 1));
+      MatchResult named = NAME.matcher(name).results().findFirst().orElseThrow();
+      long seed = Long.parseLong(named.group(2));
+      int scale = named.group(3) == null ? 1 : Integer.parseInt(named.group(3));
       if (parts.contains("play") && !Files.exists(directory)) {
-        History.play(directory, name.substring(0, name.indexOf('@')), seed, archives);
+        History.play(directory, named.group(1), seed, scale, archives);
       }
       Recording recording = Recording.read(directory);
+      if (recording.views().isEmpty()) {
+        throw new IllegalStateException(directory + " has a history that broke off");
+      }
       if (parts.contains("answers")) {
         Questions questions = new Questions(logdiff, emptied(directory.resolve("answers")));
         for (Recording.Start start : recording.starts()) {

@@ -3,6 +3,7 @@ package org.logdiff.brokers.campaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -68,6 +69,14 @@ final class Site implements AutoCloseable {
                 : new KafkaRelease(version, KafkaRelease.old(version).classPath(), false),
             Cluster.BROKERS,
             archives);
+    // The cleaners' lines would be most of the brokers' text logs, and much of their work.
+    Files.write(
+        directory.resolve(Cluster.LOG4J_FILE),
+        List.of("logger.storage.name=org.apache.kafka.storage", "logger.storage.level=WARN"),
+        StandardOpenOption.APPEND);
+    cluster
+        .allNodes()
+        .forEach(node -> node.jvmOptions.add("-Dorg.slf4j.simpleLogger.log.kafka.log=warn"));
   }
 
   Admin admin() {
@@ -159,6 +168,9 @@ final class Site implements AutoCloseable {
               Map.of(
                   "bootstrap.servers",
                   running().stream().map(id -> cluster.node(id).address).toList(),
+                  // listTransactions fails for a broker that has joined since the last update.
+                  "metadata.max.age.ms",
+                  2000,
                   "default.api.timeout.ms",
                   (int) Server.WAIT_MS));
       settle();

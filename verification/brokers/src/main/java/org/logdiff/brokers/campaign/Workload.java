@@ -32,7 +32,7 @@ import org.logdiff.brokers.server.Server;
 final class Workload implements AutoCloseable {
   static final long DELETE_RETENTION_MS = 1000;
 
-  /** Each topic has one partition for each entry. */
+  /** The partitions of a topic take these in turn. */
   private static final List<Kind> KINDS =
       List.of(
           Kind.ACKS_ALL,
@@ -84,12 +84,17 @@ final class Workload implements AutoCloseable {
   }
 
   private final Site site;
+  private final int scale;
   private final List<PartitionWriter> writers = new ArrayList<>();
   private final Map<Kind, KafkaProducer<String, String>> shared = new EnumMap<>(Kind.class);
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final ConsumerGroupMetadata group;
 
-  Workload(Site site, Random random) throws Exception {
+  /**
+   * @param scale multiplies the number of partitions
+   */
+  Workload(Site site, Random random, int scale) throws Exception {
+    this.scale = scale;
     this.site = site;
     List<NewTopic> topics = new ArrayList<>();
     for (boolean isCompacted : List.of(true, false)) {
@@ -114,9 +119,11 @@ final class Workload implements AutoCloseable {
 
   private NewTopic withWriters(Topic topic, Random random) {
     Map<Integer, List<Integer>> assignment = new TreeMap<>();
-    for (int number = 0; number < KINDS.size(); number++) {
+    for (int number = 0; number < KINDS.size() * scale; number++) {
       assignment.put(number, Outage.shuffled(Cluster.BROKERS, random).subList(0, topic.replicas));
-      writers.add(new PartitionWriter(this, topic, number, KINDS.get(number), random.nextLong()));
+      writers.add(
+          new PartitionWriter(
+              this, topic, number, KINDS.get(number % KINDS.size()), random.nextLong()));
     }
     return new NewTopic(topic.name(), assignment).configs(topic.settings());
   }
@@ -185,7 +192,7 @@ final class Workload implements AutoCloseable {
   }
 
   /** Afterwards the coordinator has completed every transaction, so no consumer should be stuck. */
-  Map<String, List<Recording.Write>> finish() throws Exception {
+  void finish() throws Exception {
     inAll(PartitionWriter::endTransaction);
     Waiting.until(
         "all transactions have ended",
@@ -206,6 +213,10 @@ final class Workload implements AutoCloseable {
           site.admin().fenceProducers(open).all().get();
           return open.isEmpty();
         });
+  }
+
+  /** By the name of the partition. */
+  Map<String, List<Recording.Write>> writes() {
     Map<String, List<Recording.Write>> writes = new TreeMap<>();
     writers.forEach(writer -> writes.put(writer.partition.toString(), writer.writes));
     return writes;
