@@ -14,9 +14,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.logdiff.brokers.campaign.Recording.View;
 import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.cluster.Control;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.server.ClassArchives;
@@ -50,7 +55,8 @@ record Repair(Path directory, Recording recording, Questions questions) {
                 List.of("--plan-script", work.resolve(name + ".sh")),
                 work.resolve(name),
                 Cluster.BROKERS);
-        follow(tools.start("bash " + name + ".sh --execute"), plan, tools);
+        lowerMinIsr(plan, site);
+        follow(tools.start("bash " + name + ".sh --execute"), plan, tools, site);
         site.settle();
       }
       Map<String, Map<Integer, View>> after = Readers.ofEachReplica(site);
@@ -66,7 +72,8 @@ record Repair(Path directory, Recording recording, Questions questions) {
   }
 
   /** A question to which the operator cannot truthfully say yes ends the script. */
-  private void follow(Running script, Questions.Answer plan, KafkaTools tools) throws Exception {
+  private void follow(Running script, Questions.Answer plan, KafkaTools tools, Site site)
+      throws Exception {
     StringBuilder said = new StringBuilder();
     Set<String> done = new HashSet<>();
     for (String part = script.until("Type "); part != null; part = script.until("Type ")) {
@@ -77,7 +84,7 @@ record Repair(Path directory, Recording recording, Questions questions) {
       } else if (prompt.contains("Type yes") && !part.contains("could not show")) {
         String step = last(STEP, said);
         if (done.add(step)) {
-          doByHand(plan.json().at("/plan/steps").path(Integer.parseInt(step) - 1), tools);
+          doByHand(plan.json().at("/plan/steps").path(Integer.parseInt(step) - 1), tools, site);
         }
         script.type("yes");
       } else {
@@ -86,8 +93,57 @@ record Repair(Path directory, Recording recording, Questions questions) {
     }
   }
 
-  private static void doByHand(JsonNode step, KafkaTools tools) throws Exception {
+  /** The step {@code widen-isr} offers this, and the script only shows that step. */
+  private static void lowerMinIsr(Questions.Answer plan, Site site) throws Exception {
+    Control control = new Control(site.cluster.bootstrapServers());
+    for (JsonNode action : plan.actions()) {
+      for (TopicPartition partition : targets(action, "widen-isr", site)) {
+        control.setTopic(partition.topic(), "min.insync.replicas", "1");
+      }
+    }
+    control.close();
+  }
+
+  /** Empty if the action is of another type. */
+  private static List<TopicPartition> targets(JsonNode action, String type, Site site) {
+    List<String> names =
+        action.path("type").asText().equals(type)
+            ? action.path("targets").findValuesAsText("partition")
+            : List.of();
+    return site.partitions().keySet().stream()
+        .filter(each -> names.contains(each.toString()))
+        .toList();
+  }
+
+  /** The owner writes the committed value of each key on which the replicas differ. */
+  private void chooseValues(TopicPartition partition, Site site) throws Exception {
+    Collection<View> views = recording.views().get(partition.toString()).values();
+    try (KafkaProducer<String, String> producer =
+        new KafkaProducer<>(
+            Map.of("bootstrap.servers", site.cluster.bootstrapServers()),
+            new StringSerializer(),
+            new StringSerializer())) {
+      for (Map.Entry<String, List<String>> key :
+          recording.allowed(partition.toString()).entrySet()) {
+        if (views.stream().map(view -> view.values().get(key.getKey())).distinct().count() > 1) {
+          producer
+              .send(
+                  new ProducerRecord<>(
+                      partition.topic(),
+                      partition.partition(),
+                      key.getKey(),
+                      key.getValue().get(0)))
+              .get();
+        }
+      }
+    }
+  }
+
+  private void doByHand(JsonNode step, KafkaTools tools, Site site) throws Exception {
     for (JsonNode action : step.path("actions")) {
+      for (TopicPartition partition : targets(action, "choose-values", site)) {
+        chooseValues(partition, site);
+      }
       if (BY_HAND.contains(action.path("type").asText())) {
         // The consumers will show what a command that refuses has left undone.
         for (String command : Questions.commands(action)) {
