@@ -147,6 +147,20 @@ class KeyRepairTest {
             .without(Set.of(muted.fingerprint())));
   }
 
+  @Test
+  void afterAnUncleanElectionACorrectReplicaProvesNoKey() {
+    RealLife life =
+        life("replicas 3 | brokers 4 | k=1 | away 2 | k=- | f=1 | clean | back 2 | leader 2");
+    Finding election =
+        new FindingBuilder(FindingKind.UNCLEAN_ELECTION, "1", null, "").at(0).build();
+    Assessment partition =
+        Assessment.of(
+            PartitionFacts.of(life.compare(Knowledge.METADATA).partitions().get(0))
+                .withFindings(List.of(election)));
+    assertFalse(partition.mayHaveServedWrongKeys());
+    assertFalse(life.savedKeys(partition).get(0).proposal().orElseThrow().isProven());
+  }
+
   private static void assertNoKeyRepair(PartitionFacts facts) {
     assertEquals(Optional.empty(), Assessment.of(facts).keyRepair());
     assertEquals(Optional.empty(), Assessment.of(facts).extraValues());

@@ -159,7 +159,16 @@ public final class Assessment {
         && !isInternal()
         && (disputes().mayHaveLed() || mayBeReadOnWrongFollower())
         && !disputes().keys().isEmpty()
-        && KeyRepair.differsOnlyInKeys(this);
+        && KeyRepair.differsOnlyInKeys(this)
+        && doCorrectReplicasDecideKeys();
+  }
+
+  /**
+   * Not after an unclean election, whose winner can lack a tombstone on which the others have
+   * acted.
+   */
+  public boolean doCorrectReplicasDecideKeys() {
+    return allFindings.stream().noneMatch(each -> each.kind() == FindingKind.UNCLEAN_ELECTION);
   }
 
   /** Whether the files prove of every key that it was deleted, and nothing else is wrong. */

@@ -70,7 +70,8 @@ final class Proposals {
       return Optional.empty();
     }
     if (!partition.correct().isEmpty()) {
-      return trustedValue(key).map(offset -> new Proposal(offset, true));
+      return trustedValue(key)
+          .map(offset -> new Proposal(offset, partition.doCorrectReplicasDecideKeys()));
     }
     if (probablyDeleted.get(row)) {
       return Optional.of(new Proposal(-1, deleted.get(row)));

@@ -61,6 +61,12 @@ public record ElectionFindings(
           && (loss.stake() == ElectionForecast.Stake.UNCOMMITTED
               || other.kind() != FindingKind.DIVERGED_TAIL);
     }
+    // A damaged base offset moves the end of a log, so the tail may not exist.
+    if (other.kind() == FindingKind.DAMAGED_BATCH
+        && loss.stake() == ElectionForecast.Stake.UNCOMMITTED
+        && loss.holders().stream().map(this::name).allMatch(each -> each.equals(other.replica()))) {
+      return true;
+    }
     return name(loss.elected().leader()).equals(other.replica())
         && (other.kind().isOfStart()
             || other.mayBeOfIncompleteCopy()
