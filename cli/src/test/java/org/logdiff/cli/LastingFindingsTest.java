@@ -51,7 +51,8 @@ class LastingFindingsTest {
   @Test
   void aLossThatHasSpreadStaysUntilItsKeyIsWrittenAgain() throws IOException {
     log.reassign(List.of(2));
-    Run alone = expect(1, cluster.compare(), "orders-0: lost-tombstone", "Every replica now has");
+    Run alone =
+        expect(1, cluster.compare(), "orders-0: probably lost-tombstone", "Every replica now has");
     assertEquals(1, alone.gauge(ERRORS));
     log.reassign(List.of(2, 1, 3));
     expect(1, cluster.compare(), "The wrong value is at offset 1.", "a rebuild repairs nothing");

@@ -53,7 +53,8 @@ class LossRowsTest {
         .readTree(Samples.named(sample).directory().resolve("truth.json").toFile())
         .get("findings")
         .forEach(losses::add);
-    losses.removeIf(loss -> !loss.has("offset"));
+    // A marker that was never written has no offset; SkippedMarkersTest has those.
+    losses.removeIf(loss -> !loss.has("offset") || loss.path("broker").asInt() < 0);
     return losses;
   }
 

@@ -112,10 +112,9 @@ class ManyFindingsTest {
     }
     TestConsole test = TestConsole.screen();
     assertEquals(1, Program.run(test.console, cluster.toString()));
-    assertTrue(
-        test.out().matches("(?s).*\n  broker 2 +18 tombstones +6  possibly now\n.*"), test::out);
+    assertTrue(test.out().matches("(?s).*\n  keys that only it has +6 +18 .*"), test::out);
     assertTrue(test.out().lines().count() <= 24, test::out);
-    assertTrue(run(1).contains("missed 18 tombstones in 6 partitions."));
+    assertTrue(run(1).contains("missed 18 tombstones."));
   }
 
   @ParameterizedTest

@@ -25,6 +25,7 @@ import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
@@ -49,6 +50,12 @@ class SameLossEverywhereTest {
   void txnsHasTheLostMarkersAndNoOthers(String sample) throws IOException {
     Set<String> expected = new TreeSet<>();
     for (PartitionReport partition : compared(sample)) {
+      partition.findings().stream()
+          .filter(each -> each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
+          .forEach(
+              each ->
+                  expected.add(
+                      partition.partition() + " " + each.kind().id() + " " + each.producerId()));
       for (Finding finding : markers(partition)) {
         expected.add(
             partition.partition() + " " + finding.kind().id() + " " + finding.producerId());

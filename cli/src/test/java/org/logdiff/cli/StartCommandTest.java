@@ -47,7 +47,10 @@ class StartCommandTest {
     for (Path broker : sample.brokers()) {
       JsonNode started = JsonRun.of("start", broker);
       assertFalse(started.at("/brokers/0/mustNotStart").asBoolean(), broker::toString);
-      if (!started.path("answer").asText().equals("safe")) {
+      if (started.toString().contains("this start sets off an unclean election")) {
+        assertEquals("unclean-tail-below-min-isr", sample.toString());
+        assertEquals("undetermined", started.path("answer").asText());
+      } else if (!started.path("answer").asText().equals("safe")) {
         assertEquals("safe", JsonRun.of("start", broker, "--quick").path("answer").asText());
         assertTrue(
             JsonRun.of("check", broker).findValuesAsText("severity").contains("error"),

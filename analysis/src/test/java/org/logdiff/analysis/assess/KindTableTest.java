@@ -21,7 +21,7 @@ class KindTableTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "MARKER_LOST_ON_ALL_REPLICAS")
   void aReplicaLacksATombstoneOrMarkerExactlyIfItWasOutOfTheIsr(FindingKind kind) {
     KindTable row = KindTable.of(kind);
     boolean lacksOne = row.lack() == Lack.TOMBSTONE || row.lack().isMarker();

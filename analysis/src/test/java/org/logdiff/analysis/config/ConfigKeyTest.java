@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.apache.kafka.coordinator.transaction.TransactionLogConfig;
+import org.apache.kafka.coordinator.transaction.TransactionStateManagerConfig;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.apache.kafka.storage.internals.log.CleanerConfig;
 import org.apache.kafka.storage.internals.log.LogConfig;
@@ -116,6 +118,8 @@ class ConfigKeyTest {
 
   private static ConfigDef.ConfigKey kafkaKey(ConfigKey key) {
     Map<String, ConfigDef.ConfigKey> all = new HashMap<>();
+    all.putAll(GroupCoordinatorConfig.CONFIG_DEF.configKeys());
+    all.putAll(TransactionStateManagerConfig.CONFIG_DEF.configKeys());
     all.putAll(TransactionLogConfig.CONFIG_DEF.configKeys());
     all.putAll(CleanerConfig.CONFIG_DEF.configKeys());
     all.putAll(LogConfig.configDefCopy().configKeys());

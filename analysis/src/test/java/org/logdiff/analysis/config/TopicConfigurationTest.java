@@ -239,7 +239,7 @@ class TopicConfigurationTest {
     assertFalse(configuration.isMetadataRead());
     ReplicaConfig config = configuration.last(Optional.empty());
     // Confluent's setting, and three of the cleaner's own, are listed only where they are set.
-    assertEquals(ConfigKey.values().length - 6, config.values().size());
+    assertEquals(ConfigKey.values().length - 7, config.values().size());
     assertTrue(config.values().stream().allMatch(v -> v.origin() == ConfigOrigin.DEFAULT));
     assertFalse(config.isCompacted());
     assertTrue(config.isDeleted());

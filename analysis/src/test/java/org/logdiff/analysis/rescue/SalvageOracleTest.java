@@ -156,7 +156,10 @@ class SalvageOracleTest {
           "the log end is lower without a word");
       assertTrue(
           report.errors().stream()
-              .allMatch(error -> error.matches("check: (hanging-transaction|lost-end-marker).*")),
+              .allMatch(
+                  error ->
+                      error.matches(
+                          "check: (hanging-transaction|lost-end-marker|marker-lost-on-all-replicas).*")),
           report.errors()::toString);
       if (!report.hasLoss() && !report.isOpen() && report.replacement().objections().isEmpty()) {
         assertEquals(

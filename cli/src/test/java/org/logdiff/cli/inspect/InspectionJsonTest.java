@@ -45,7 +45,8 @@ class InspectionJsonTest {
     int[] taken = {0};
     try (Stream<Path> files = Files.walk(Samples.directory())) {
       files
-          .filter(file -> file.toString().endsWith(".log") && !file.toString().contains("/__"))
+          .filter(
+              file -> file.toString().matches(".*/\\d+\\.log") && !file.toString().contains("/__"))
           .forEach(file -> taken[0] += compare(file));
     }
     assertTrue(taken[0] > 1000, () -> taken[0] + " batches");

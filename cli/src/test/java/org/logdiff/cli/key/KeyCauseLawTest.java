@@ -193,12 +193,17 @@ class KeyCauseLawTest {
         run(life, "--misdirected", "--remedy-script", script.toString()).get("answers");
     assertEquals(listed.size(), answers.size() - 1, context);
     Set<String> rows =
-        Files.readAllLines(script).stream()
+        Files.readString(script)
+            // These rows are only watched for new values.
+            .replaceFirst("(?s)other_serializations\\(\\).*?\\n}", "")
+            .lines()
             .filter(row -> row.matches(DeletionLife.TOPIC + "\t\\d.*"))
             .map(row -> row.split("\t", -1))
             .map(row -> row[1] + " " + row[4])
             .collect(Collectors.toSet());
-    assertTrue(listed.containsAll(rows) && rows.containsAll(needed), context);
+    assertTrue(
+        listed.containsAll(rows) && rows.containsAll(needed),
+        () -> context + ": " + rows + " of " + listed);
 
     assertEquals(listed.equals(rows), !Files.readString(script).contains("# Left out"), context);
     assertEquals(answersWithRoomFor(life, 1 << 20), answersWithRoomFor(life, 1), context);

@@ -419,7 +419,7 @@ class WatcherTest implements Runs {
     settle();
     assertVerdict(
         "wrong",
-        "orders-0 has an unrepaired error on broker 2",
+        "orders-0 has an unrepaired error, probably on broker 2",
         "No replica with an error is the leader",
         "--partition=orders-0 --plan-script=plan.sh",
         "1 with errors");
@@ -471,7 +471,7 @@ class WatcherTest implements Runs {
     cluster.brokers.startAll();
     roundsUntil(() -> comparisons.size() == 3);
     settle();
-    assertVerdict("wrong", "orders-0 has an unrepaired error on broker 2");
+    assertVerdict("wrong", "orders-0 has an unrepaired error, probably on broker 2");
 
     cluster.brokers.stop(2);
     wrong.reassign(List.of(1, 3));
