@@ -13,7 +13,8 @@ import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.format.Bytes;
 
 /**
- * What identifies the tombstone or transaction marker that a finding calls missing.
+ * What identifies the tombstone or transaction marker that a finding calls missing. The
+ * transactional id and the keys are private, so the check in a slim copy does not store them.
  *
  * @param possible the offsets that it can have had, before any assumption narrows them; null if
  *     those are the finding's own candidates
@@ -22,7 +23,8 @@ import org.logdiff.format.Bytes;
  * @param keys those that a marker's transaction wrote or, if its records are gone, those that are
  *     wrong because of the loss; null for a tombstone, or if unknown
  */
-public record LossDetail(Offsets possible, Period written, String transactionalId, Keys keys) {
+public record LossDetail(
+    Offsets possible, Period written, @JsonIgnore String transactionalId, @JsonIgnore Keys keys) {
   public static final LossDetail NONE = new LossDetail(null, null, null, null);
 
   /**

@@ -146,7 +146,11 @@ class DisputedValuesScriptTest {
     Matcher printed = Pattern.compile("logdiff (.*disputed-values.jsonl.*)").matcher(plan);
     assertTrue(printed.find(), plan);
     Path file = directory.resolve("values");
-    onCopies(printed.group(1).replace("disputed-values.jsonl", file.toString()));
+    onCopies(
+        printed
+            .group(1)
+            .replace("disputed-values.jsonl", file.toString())
+            .replace("write-keys.sh", directory.resolve("write-keys.sh").toString()));
 
     assertEquals(VALUES.size(), Files.readAllLines(file).size());
     assertFalse(Files.exists(out));
