@@ -25,7 +25,7 @@ public record Recovery(
   /** Assumed: the files do not tell how fast their disk is. */
   public static final long DISK_BYTES_PER_SECOND = 100_000_000;
 
-  /** Measured on whole brokers, as the next two; CONTRIBUTING.md has the figures. */
+  /** Measured on whole brokers, as the next two; docs/internals/trials.md has the figures. */
   private static final long CACHED_BYTES_PER_SECOND = 1_300_000_000;
 
   private static final long BATCHES_PER_SECOND = 270_000;
