@@ -12,10 +12,11 @@ import org.junit.jupiter.api.Test;
 class ExpectedFailureTest {
   @Test
   void eachExpectedFailureStillHappensAndIsExplained() throws IOException {
-    String accuracy = Files.readString(Path.of("..", "docs", "internals", "accuracy.md"));
+    String explanations =
+ Files.readString(Path.of("src/test/resources/org/logdiff/analysis/known-faults.txt"));
     for (ExpectedFailure failure : ExpectedFailure.ALL) {
       RealLife life = RealLife.of(failure.seed());
-      assertTrue(accuracy.contains("| " + failure.seed() + " |"), failure::toString);
+      assertTrue(explanations.contains("\n" + failure.seed() + ":"), failure::toString);
       for (Knowledge knowledge : failure.knowledges()) {
         Tally tally = new Tally();
         tally.add(failure.seed(), life, knowledge);
