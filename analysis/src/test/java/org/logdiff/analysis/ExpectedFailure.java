@@ -6,8 +6,7 @@ import java.util.Set;
 
 /**
  * An eventful life whose answer is known to be wrong, and does not fail a campaign. Each is
- * explained in known-faults.txt, and {@code ExpectedFailureTest} checks that it still
- * fails.
+ * explained in known-faults.txt, and {@code ExpectedFailureTest} checks that it still fails.
  *
  * @param kind as in {@link Tally#failures}
  */

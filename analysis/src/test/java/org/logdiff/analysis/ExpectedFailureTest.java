@@ -13,7 +13,7 @@ class ExpectedFailureTest {
   @Test
   void eachExpectedFailureStillHappensAndIsExplained() throws IOException {
     String explanations =
- Files.readString(Path.of("src/test/resources/org/logdiff/analysis/known-faults.txt"));
+        Files.readString(Path.of("src/test/resources/org/logdiff/analysis/known-faults.txt"));
     for (ExpectedFailure failure : ExpectedFailure.ALL) {
       RealLife life = RealLife.of(failure.seed());
       assertTrue(explanations.contains("\n" + failure.seed() + ":"), failure::toString);

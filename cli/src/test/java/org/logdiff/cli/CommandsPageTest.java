@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -55,7 +56,7 @@ class CommandsPageTest {
   }
 
   @Test
-  void sharedOptionsAreInTheCommandsNamed() throws IOException {
+  void sharedOptionsAreInExactlyTheCommandsNamed() throws IOException {
     List<String> rows =
         page("reference/commands.md")
             .lines()
@@ -64,9 +65,21 @@ class CommandsPageTest {
     assertFalse(rows.isEmpty());
     for (String row : rows) {
       String[] cells = row.split(" ?\\| ?", -1);
-      for (String command : cells[3].split(", ", -1)) {
-        assertHas(command, cells[1]);
-      }
+      List<String> options = OPTION.matcher(cells[1]).results().map(MatchResult::group).toList();
+      assertEquals(
+          CommandTree.names().stream()
+              .filter(
+                  name ->
+                      PROGRAM
+                          .getSubcommands()
+                          .get(name)
+                          .getCommandSpec()
+                          .optionsMap()
+                          .keySet()
+                          .containsAll(options))
+              .collect(Collectors.toSet()),
+          Set.of(cells[3].split(", ", -1)),
+          cells[1]);
     }
   }
 
