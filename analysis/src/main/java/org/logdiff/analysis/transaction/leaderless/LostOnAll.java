@@ -72,6 +72,11 @@ public record LostOnAll(
         proof);
   }
 
+  /** Whether the loss that another replica shows is of the same transaction. */
+  public boolean isSame(LostOnAll other) {
+    return producerId == other.producerId && other.offsets.contains(offsets.last());
+  }
+
   public boolean isOpen() {
     return nextMarker == null;
   }

@@ -59,7 +59,7 @@ record ReadPartition(
                         .toList()));
   }
 
-  private List<LostOnAll> lostOnAll(ReadReplica replica, Outlooks outlooks) {
+  private List<LostOnAll> shownBy(ReadReplica replica, Outlooks outlooks) {
     List<ReplicaEnd> ends =
         replicas.stream()
             .map(each -> each.facts().end())
@@ -67,6 +67,24 @@ record ReadPartition(
             .toList();
     return outlooks.lostOnAll(
         replica.source().partition(), history, replica.facts().interrupted(), ends);
+  }
+
+  /**
+   * Only the clocks show that a marker cannot lie beyond the end of a copy. A longer log with the
+   * same data is the better evidence, so such a log must show the loss too.
+   */
+  private List<LostOnAll> lostOnAll(ReadReplica replica, Outlooks outlooks) {
+    return shownBy(replica, outlooks).stream()
+        .filter(
+            loss ->
+                !loss.isOpen()
+                    || replicas.stream()
+                        .filter(
+                            other -> other.facts().logEndOffset() > replica.facts().logEndOffset())
+                        .filter(other -> other.facts().logStartOffset() <= loss.offsets().first())
+                        .allMatch(
+                            other -> shownBy(other, outlooks).stream().anyMatch(loss::isSame)))
+        .toList();
   }
 
   /**

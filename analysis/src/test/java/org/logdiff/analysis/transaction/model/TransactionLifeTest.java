@@ -49,11 +49,12 @@ class TransactionLifeTest {
   }
 
   /**
-   * Open data on both sides of an outage (twice), a copy that ends before the outage, and an urgent
-   * abort beside an ordinary one.
+   * Open data on both sides of an outage (twice), a copy that ends before the outage, an urgent
+   * abort beside an ordinary one, and a broker that stops just before the marker while the clocks
+   * are 20 seconds apart.
    */
   @ParameterizedTest
-  @ValueSource(ints = {-301, -357, -310, -320})
+  @ValueSource(ints = {-301, -357, -310, -320, -348})
   void outagesOfOlderClientsMisleadNoPlan(int seed) throws IOException {
     TransactionLife life = TransactionLife.of(seed, work);
     assertEquals(List.of(), life.wrongs(), life.story());
