@@ -104,6 +104,21 @@ class SkippedMarkersTest {
   }
 
   @Test
+  void theAnswerAboutAKeyDoesNotTakeTheServedOutcomeForTheTrueOne() {
+    for (List<Path> brokers : List.of(SAMPLE.brokers(), SAMPLE.brokers().subList(0, 1))) {
+      String hidden = key("order-2", brokers);
+      assertSays(
+          hidden, "all replicas lack the COMMIT marker", "Follow the plan of the comparison");
+      assertFalse(hidden.contains("was aborted"), hidden);
+      assertFalse(key("order-4", brokers).contains("marker"));
+    }
+  }
+
+  private static String key(String key, List<Path> brokers) {
+    return text("key", List.of(), words(key, brokers, "-t", "table"));
+  }
+
+  @Test
   void thePlanWritesTheMarkersOfOpenTransactionsAndSavesTheOtherRecords() throws IOException {
     JsonNode plan = JsonRun.of(words("compare", SAMPLE.brokers())).path("plan");
     assertEquals(

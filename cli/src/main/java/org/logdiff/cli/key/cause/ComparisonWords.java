@@ -14,6 +14,7 @@ import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.key.history.KeyHistory;
@@ -33,6 +34,7 @@ public final class ComparisonWords {
    */
   public static boolean isWorthComparing(KeyHistory history) {
     return !history.endsAlike()
+        || history.replicas().stream().anyMatch(KeyHistory.OnReplica::mayLackMarker)
         || history.replicas().stream()
                 .map(
                     replica ->
@@ -60,8 +62,63 @@ public final class ComparisonWords {
     return Optional.of(answer).filter(any -> !answer.details().isEmpty());
   }
 
-  /** Leaves the answer as it is if the comparison blames no replica for this key. */
+  /** Leaves the answer as it is if no finding of the comparison concerns this key. */
   public static void addTo(
+      Answer answer, KeyHistory history, Assessment partition, KeyDisclosure keys) {
+    partition.findings(FindingKind.MARKER_LOST_ON_ALL_REPLICAS).stream()
+        .filter(finding -> isInTransaction(history, finding))
+        .limit(FindingGroup.FEW)
+        .forEach(finding -> addLossOnAll(answer, history, finding));
+    addLossesOnSome(answer, history, partition, keys);
+  }
+
+  /** The records of other producers can lie between those of the transaction. */
+  private static boolean isInTransaction(KeyHistory history, Finding finding) {
+    return history.replicas().stream()
+        .flatMap(replica -> replica.versions().stream())
+        .anyMatch(
+            each ->
+                each.producerId() == finding.producerId()
+                    && finding.fault().records().get(0).contains(each.offset()));
+  }
+
+  /** The outcome that the brokers serve is not the transaction's, so no advice can rest on it. */
+  private static void addLossOnAll(Answer answer, KeyHistory history, Finding finding) {
+    boolean isSuperseded =
+        history.replicas().stream()
+            .allMatch(
+                replica ->
+                    replica.latest().stream()
+                        .anyMatch(
+                            latest -> latest.offset() > finding.fault().records().get(0).last()));
+    String loss =
+        "In %s, %s, so %s."
+            .formatted(
+                Shown.partition(history.partition()),
+                finding.summary(),
+                finding.effects().get(0).statement());
+    if (isSuperseded) {
+      answer.detail(loss + " The key has a later record.");
+      return;
+    }
+    answer
+        .summary("This key has a record in a transaction whose marker is lost. " + loss)
+        .detail("The history below has the outcome that each replica serves.");
+    adviseOnlyPlan(answer, history);
+  }
+
+  private static void adviseOnlyPlan(Answer answer, KeyHistory history) {
+    answer.advice().clear();
+    answer.advise(
+        "Follow the plan of the comparison, and then look at the key again:",
+        Command.comparison().and(selected(history), "--plan"));
+  }
+
+  private static String selected(KeyHistory history) {
+    return "-p " + Shell.word(Shown.partition(history.partition()));
+  }
+
+  private static void addLossesOnSome(
       Answer answer, KeyHistory history, Assessment partition, KeyDisclosure keys) {
     List<PlacedFinding> losses =
         PlacedFinding.withEachMarker(
@@ -100,16 +157,15 @@ public final class ComparisonWords {
               + ".");
     }
     // Other advice may rest on a record that the wrong replica alone takes for committed.
-    answer.advice().clear();
-    String selected = "-p " + Shell.word(Shown.partition(history.partition()));
-    answer.advise(
-        "Follow the plan of the comparison, and then look at the key again:",
-        Command.comparison().and(selected, "--plan"));
+    adviseOnlyPlan(answer, history);
     if (!losses.isEmpty()) {
       answer.advise(
           "See what each broker's cleaner has done with the key:",
           Command.of(
-              "logdiff clean", Command.DIRS, selected, "--key " + argument(history.key(), keys)));
+              "logdiff clean",
+              Command.DIRS,
+              selected(history),
+              "--key " + argument(history.key(), keys)));
     }
   }
 

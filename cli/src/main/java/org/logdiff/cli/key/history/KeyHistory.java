@@ -26,14 +26,10 @@ public record KeyHistory(String partition, Bytes key, List<OnReplica> replicas) 
   public record Version(
       long offset,
       long timestampMs,
+      long producerId,
       Optional<Bytes> value,
       Explained.Outcome outcome,
-      List<RecordHeader> headers) {
-    /** One that is only compared, and never decoded. */
-    Version(long offset, long timestampMs, Optional<Bytes> value, Explained.Outcome outcome) {
-      this(offset, timestampMs, value, outcome, List.of());
-    }
-  }
+      List<RecordHeader> headers) {}
 
   /**
    * What one replica has.
@@ -41,13 +37,15 @@ public record KeyHistory(String partition, Bytes key, List<OnReplica> replicas) 
    * @param versions the latest ones, by offset
    * @param records how many it has in all
    * @param latest the last one that is neither aborted nor in an open transaction
+   * @param mayLackMarker whether the leader may have changed within the transaction of a record
    */
   public record OnReplica(
       String name,
       LogExtent extent,
       List<Version> versions,
       long records,
-      Optional<Version> latest) {
+      Optional<Version> latest,
+      boolean mayLackMarker) {
     public Optional<Version> at(long offset) {
       return versions.stream().filter(version -> version.offset() == offset).findFirst();
     }

@@ -25,6 +25,7 @@ import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.repair.ReplicaRecords;
+import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.SegmentOpener;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -32,6 +33,7 @@ import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.privacy.Shown;
@@ -152,6 +154,7 @@ public record KeySearch(
     for (HeldReplica replica : replicas) {
       LogExtent extent = extent(view, replica, gaps);
       Map<Bytes, Versions> own = new HashMap<>();
+      LeaderEpochs epochs = leaderEpochs(view, replica);
       Consumer<Item.LogRecord> keep =
           record -> {
             Bytes key = record.record().key().orElseThrow();
@@ -160,7 +163,7 @@ public record KeySearch(
             }
             if (keys.size() < MOST_KEYS || keys.contains(key)) {
               keys.add(key);
-              own.computeIfAbsent(key, any -> new Versions(limit)).add(record);
+              own.computeIfAbsent(key, any -> new Versions(limit)).add(record, epochs);
             } else {
               gaps.add(
                   Shown.partition(partition)
@@ -188,7 +191,8 @@ public record KeySearch(
                 extents.get(i),
                 List.copyOf(own.last),
                 own.count,
-                own.latest));
+                own.latest,
+                own.mayLackMarker));
       }
       histories.add(new KeyHistory(partition, key, columns));
     }
@@ -227,6 +231,21 @@ public record KeySearch(
     }
   }
 
+  /** Without a readable checkpoint, the leader may have changed anywhere. */
+  private static LeaderEpochs leaderEpochs(EvidenceView view, HeldReplica replica) {
+    try {
+      Path file = replica.directory().resolve(LeaderEpochCheckpoint.FILE_NAME);
+      return view.describe(file) == null
+          ? LeaderEpochs.NONE
+          : LeaderEpochCheckpoint.read(view, file)
+              .value()
+              .map(LeaderEpochs::of)
+              .orElse(LeaderEpochs.NONE);
+    } catch (IOException e) {
+      return LeaderEpochs.NONE;
+    }
+  }
+
   /** A fetched replica has it in its manifest, and not in a checkpoint. */
   private static OptionalLong storedLogStart(EvidenceView view, HeldReplica replica)
       throws IOException {
@@ -244,24 +263,32 @@ public record KeySearch(
     private final Deque<KeyHistory.Version> last = new ArrayDeque<>();
     private long count;
     private boolean isTransactional;
+    private boolean mayLackMarker;
     private Optional<KeyHistory.Version> latest = Optional.empty();
 
     Versions(int limit) {
       this.limit = limit;
     }
 
-    void add(Item.LogRecord found) {
+    void add(Item.LogRecord found, LeaderEpochs epochs) {
       Explained.Outcome outcome =
           found.explained().map(Explained::outcome).orElse(Explained.Outcome.NONE);
       KeyHistory.Version version =
           new KeyHistory.Version(
               found.record().offset(),
               found.record().timestamp(),
+              found.batch().producerId(),
               found.record().value(),
               outcome,
               found.record().headers());
       count++;
       isTransactional |= found.batch().isTransactional();
+      if (outcome != Explained.Outcome.NONE) {
+        long endOffset =
+            found.explained().orElseThrow().transactionEndOffset().orElse(Long.MAX_VALUE);
+        mayLackMarker |=
+            epochs.entries().isEmpty() || epochs.nextStartAbove(version.offset()) <= endOffset;
+      }
       last.addLast(version);
       if (last.size() > limit) {
         last.removeFirst();
