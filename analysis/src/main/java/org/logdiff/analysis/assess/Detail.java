@@ -193,9 +193,11 @@ public record Detail(
    * Whether the finding is about a marker that no replica has, so that no rebuild brings it back.
    */
   boolean isOfMarkerLackedByAll() {
-    return has(Fact.OPEN_ON_ALL_REPLICAS)
-        || has(Fact.REPLACED_BY_COMMIT)
-        || has(Fact.REPLACED_BY_ABORT);
+    return has(Fact.OPEN_ON_ALL_REPLICAS) || isMarkerReplaced();
+  }
+
+  boolean isMarkerReplaced() {
+    return has(Fact.REPLACED_BY_COMMIT) || has(Fact.REPLACED_BY_ABORT);
   }
 
   public boolean has(Fact fact) {

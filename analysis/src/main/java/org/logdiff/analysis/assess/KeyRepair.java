@@ -83,7 +83,7 @@ public record KeyRepair(List<AssessedReplica> sources, List<AssessedReplica> reb
         && keys.disputes().areKnown();
   }
 
-  private static boolean costsOnlyKeys(Finding finding) {
+  static boolean costsOnlyKeys(Finding finding) {
     return !finding.mayBeOfIncompleteCopy()
         && switch (KindMeaning.of(finding)) {
           case MISSED, GONE_BEFORE_CATCH_UP, AT_RISK -> !finding.detail().isOfMarkerLackedByAll();

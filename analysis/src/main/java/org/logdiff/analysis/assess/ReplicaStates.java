@@ -22,7 +22,9 @@ public final class ReplicaStates {
   private boolean isContradictory;
   private boolean hasAlternative;
 
-  /** Whether all replicas lack a marker, and no other fault needs one of them as its source. */
+  /**
+   * Whether all replicas lack a marker, and no other fault needs a correct replica as its source.
+   */
   private final boolean areAllAlikeWrong;
 
   /** The highest offset at which something is missing: who ends before it cannot tell of that. */
@@ -30,14 +32,28 @@ public final class ReplicaStates {
 
   public ReplicaStates(List<Finding> findings, List<NotExamined> notes) {
     findings.forEach(finding -> weigh(finding, hasAlternative(finding)));
-    areAllAlikeWrong =
-        findings.stream().anyMatch(each -> each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
-            && findings.stream()
-                .allMatch(
-                    each -> KindMeaning.of(each) == KindMeaning.NONE && each.replica() == null);
+    areAllAlikeWrong = areAllAlikeWrong(findings);
     notes.stream()
         .filter(NotExamined::leavesVerdictOpen)
         .forEach(note -> of(note.replica()).add(ReplicaState.IN_DOUBT));
+  }
+
+  /**
+   * Once a later marker has given records the wrong outcome, the replicas can differ in the keys of
+   * those records too. A {@link KeyRepair} then settles all keys, and needs no correct replica.
+   */
+  private static boolean areAllAlikeWrong(List<Finding> findings) {
+    List<Finding> losses =
+        findings.stream()
+            .filter(each -> each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
+            .toList();
+    if (losses.stream().anyMatch(each -> each.detail().isMarkerReplaced())
+        && findings.stream().allMatch(KeyRepair::costsOnlyKeys)) {
+      return true;
+    }
+    return !losses.isEmpty()
+        && findings.stream()
+            .allMatch(each -> KindMeaning.of(each) == KindMeaning.NONE && each.replica() == null);
   }
 
   /** Whether a possible cause blames another replica than the finding does, or no cause fits. */
