@@ -27,6 +27,7 @@ import org.logdiff.analysis.compare.finding.RunAnswers;
 import org.logdiff.analysis.compare.job.Capacity;
 import org.logdiff.analysis.compare.job.JobRequest;
 import org.logdiff.analysis.compare.job.PartitionJob;
+import org.logdiff.analysis.compare.job.ReadingOrder;
 import org.logdiff.analysis.compare.job.RefutedStatement;
 import org.logdiff.analysis.compare.job.Sequel;
 import org.logdiff.analysis.compare.job.SingleReplica;
@@ -42,6 +43,7 @@ import org.logdiff.analysis.replica.identity.ReplicaIdentities;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.request.RequestResolver;
 import org.logdiff.analysis.replica.request.Scope;
+import org.logdiff.analysis.replica.select.ExcludedTopics;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
@@ -73,6 +75,7 @@ public final class ClusterComparison {
   private final NamedBrokers named;
   private final boolean isAnyLogDirClosed;
   private final List<NotExamined> ofOtherClusters = new ArrayList<>();
+  private final List<NotExamined> ofExcludedTopics = new ArrayList<>();
 
   /**
    * What came of one partition.
@@ -135,6 +138,7 @@ public final class ClusterComparison {
     this.view = view;
     unread = UnreadFiles.fromNowOn(view);
     this.memory = memory;
+    ExcludedTopics excluded = new ExcludedTopics(request.excludedTopicGlobs());
     resolver =
         new RequestResolver(
             view,
@@ -143,8 +147,14 @@ public final class ClusterComparison {
             request.namesNodes(),
             request.brokerNames(),
             request.ignoresIds(),
-            scope);
+            scope.without(excluded));
     sources = resolver.resolve();
+    if (scope.isLast()) {
+      ofExcludedTopics.addAll(
+          scope.equals(Scope.WHOLE)
+              ? excluded.notesAmong(resolver.found())
+              : excluded.notesOfPatterns());
+    }
     isAnyLogDirClosed = unread.closedDirectories().anyMatch(path -> mayBeLogDir(path, request));
     named = new NamedBrokers(request.statement(), resolver, sources.values());
     ReplicaIdentities identities = IdentitiesOnDisk.ofArguments(view, request.directories());
@@ -219,13 +229,17 @@ public final class ClusterComparison {
             && resolver.failures().isEmpty()
             && !resolver.given().fetched().isAnyUnread()
             && !resolver.scope().hasOtherResults()
-        ? List.of("the directories share no partition")
+        ? List.of(
+            "the directories share no partition"
+                + (request.excludedTopicGlobs().isEmpty()
+                    ? ""
+                    : " apart from those of --exclude-topic"))
         : Stream.concat(resolver.failures().stream(), named.failures().stream()).toList();
   }
 
   /** What of it is left aside. */
   public List<NotExamined> notes() {
-    return Stream.of(ofOtherClusters, resolver.notes(), named.notes())
+    return Stream.of(ofExcludedTopics, ofOtherClusters, resolver.notes(), named.notes())
         .flatMap(List::stream)
         .toList();
   }
@@ -404,7 +418,15 @@ public final class ClusterComparison {
               Objects.requireNonNull(sources.get(partition), "no longer on two brokers"),
               request.outline() && earlier.partitions().size() + jobs.size() < MOST_OUTLINES));
     }
-    WorkThreads.workOff(jobs, atOnce, PartitionJob::run);
+    WorkThreads.workOff(
+        ReadingOrder.of(jobs, witnesses, request.config()),
+        atOnce,
+        job -> {
+          job.run();
+          job.draft()
+              .filter(draft -> !draft.findings().isEmpty())
+              .ifPresent(draft -> progress.found(draft.toReport()));
+        });
     List<String> contradictions =
         earlier.contradictions().isEmpty()
             ? RefutedStatement.contradictionsIn(jobs)

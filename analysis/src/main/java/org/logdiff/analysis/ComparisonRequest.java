@@ -33,6 +33,8 @@ import org.logdiff.format.Internal;
  *     cluster. The files are always listed for a manifest.
  * @param brokerNames internal: how the command line names brokers
  * @param losses internal: where the keys of a large loss are kept
+ * @param excludedTopicGlobs the topics that are not compared, even if they are selected. Kafka's
+ *     internal topics are still read as evidence about the others
  */
 @SuppressWarnings("exports")
 public record ComparisonRequest(
@@ -51,11 +53,51 @@ public record ComparisonRequest(
     OperatorStatement statement,
     boolean itemized,
     BrokerNames brokerNames,
-    LossOptions losses) {
+    LossOptions losses,
+    List<String> excludedTopicGlobs) {
   public ComparisonRequest {
     directories = directories.stream().map(List::copyOf).toList();
     partitions = List.copyOf(partitions);
     topicGlobs = List.copyOf(topicGlobs);
+    excludedTopicGlobs = List.copyOf(excludedTopicGlobs);
+  }
+
+  /** Without excluded topics. */
+  public ComparisonRequest(
+      List<List<Path>> directories,
+      List<String> partitions,
+      List<String> topicGlobs,
+      int threads,
+      long memoryBytes,
+      int listedFindings,
+      boolean exhibitBytes,
+      boolean manifest,
+      boolean outline,
+      boolean namesNodes,
+      GivenConfig config,
+      boolean ignoresIds,
+      OperatorStatement statement,
+      boolean itemized,
+      BrokerNames brokerNames,
+      LossOptions losses) {
+    this(
+        directories,
+        partitions,
+        topicGlobs,
+        threads,
+        memoryBytes,
+        listedFindings,
+        exhibitBytes,
+        manifest,
+        outline,
+        namesNodes,
+        config,
+        ignoresIds,
+        statement,
+        itemized,
+        brokerNames,
+        losses,
+        List.of());
   }
 
   /** With the keys of large losses in direct memory. */
@@ -227,6 +269,11 @@ public record ComparisonRequest(
     return changed(copy -> copy.statement = stated);
   }
 
+  /** The same, without the topics that these patterns match. */
+  public ComparisonRequest withExcludedTopics(List<String> globs) {
+    return changed(copy -> copy.excludedTopicGlobs = globs);
+  }
+
   /** The same, of other directories. */
   public ComparisonRequest withDirectories(List<List<Path>> others) {
     return changed(copy -> copy.brokers = others);
@@ -305,6 +352,7 @@ public record ComparisonRequest(
     private boolean itemized = true;
     private BrokerNames brokerNames = BrokerNames.STORED;
     private LossOptions losses = LossOptions.DEFAULT;
+    private List<String> excludedTopicGlobs = List.of();
 
     private Builder() {}
 
@@ -325,6 +373,7 @@ public record ComparisonRequest(
       itemized = original.itemized;
       brokerNames = original.brokerNames;
       losses = original.losses;
+      excludedTopicGlobs = original.excludedTopicGlobs;
     }
 
     /** Adds a broker: its log dirs, or one partition directory. */
@@ -416,7 +465,8 @@ public record ComparisonRequest(
           statement,
           itemized,
           brokerNames,
-          losses);
+          losses,
+          excludedTopicGlobs);
     }
   }
 }

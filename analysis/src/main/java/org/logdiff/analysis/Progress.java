@@ -2,6 +2,7 @@ package org.logdiff.analysis;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.Internal;
 
 /** Told how far the work has come. Called from several threads. */
@@ -30,6 +31,10 @@ public interface Progress {
    */
   @Internal
   default void counted(String step, long done, long total, String unit) {}
+
+  /** Told of a partition with findings as soon as it is compared. Its report has no plan yet. */
+  @Internal
+  default void found(PartitionReport partition) {}
 
   /** Returns what to run after each key or partition of such a step, in any thread. */
   @Internal

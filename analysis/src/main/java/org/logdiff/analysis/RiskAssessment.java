@@ -2,7 +2,6 @@ package org.logdiff.analysis;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +42,7 @@ public final class RiskAssessment {
   private final Progress progress;
 
   /** By partition. One is compared again if another refutes the statement that it rested on. */
-  private final Map<String, PartitionRisk> risks = new LinkedHashMap<>();
+  private final Map<String, PartitionRisk> risks = new HashMap<>();
 
   private final LongSupplier clock;
   private final List<NotExamined> notesOfGroups = new ArrayList<>();
@@ -169,12 +168,15 @@ public final class RiskAssessment {
   }
 
   private Result<RiskReport> resultOf(ComparisonReport report) {
-    Map<String, PartitionReport> compared = new HashMap<>();
-    report.partitions().forEach(each -> compared.put(each.partition(), each));
+
     List<PartitionRisk> partitions = new ArrayList<>();
     List<PartitionResult> results = new ArrayList<>();
-    for (PartitionRisk risk : risks.values()) {
-      PartitionReport unknown = compared.get(risk.partition()).without(request.known());
+    for (PartitionReport compared : report.partitions()) {
+      PartitionRisk risk = risks.get(compared.partition());
+      if (risk == null) {
+        continue;
+      }
+      PartitionReport unknown = compared.without(request.known());
       PartitionResult result = resultOf(view, risk, unknown);
       results.add(result);
       partitions.add(ReleasedRecords.risk(risk, unknown, result));

@@ -159,8 +159,7 @@ class QuietRunsTest {
     cluster.orders.partitions().get(1).setIsr(1, 3);
     expect(0, cluster.watch("--exclude-topic=o*"));
     expect(0, cluster.compare("--exclude-topic=o*"));
-    expect(0, cluster.run(Stream.of("--exclude-topic=orders")));
-    expect(2, cluster.run(Stream.of("--exclude-topic=orders", "samples")), "takes no directories");
+    expect(0, cluster.run(Stream.of("--exclude-topic=orders")), "Left out: orders");
   }
 
   @Test

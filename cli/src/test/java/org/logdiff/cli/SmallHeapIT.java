@@ -103,6 +103,7 @@ class SmallHeapIT {
     command.command().addAll(List.of(options));
     command.environment().put("LOGDIFF_OPTS", "-Xmx" + heap);
     assertEquals(1, command.start().waitFor(), Files.readString(answer));
-    return Files.readString(answer);
+    return Files.readString(answer)
+        .replaceAll("(?m)^Found so far: .*\n", ""); // only a slow run has these
   }
 }

@@ -62,7 +62,11 @@ class WholeBrokerPlanTest {
             "Topic: solo\tTopicId: AAAAAAAAAAAAAAAAAAAAAg\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: \n"
                 + "\tTopic: solo\tPartition: 0\tLeader: none\tReplicas: 2\tIsr: 2\n");
     for (List<String> selection :
-        List.of(List.<String>of(), List.of("-p", "foo-0"), List.of("--topic", "foo"))) {
+        List.of(
+            List.<String>of(),
+            List.of("-p", "foo-0"),
+            List.of("--topic", "foo"),
+            List.of("--exclude-topic", "solo"))) {
       List<Object> words = new ArrayList<>(List.of(sample.directory(), "--config", described));
       words.addAll(selection);
       JsonNode report = JsonRun.of(words.toArray());

@@ -1,6 +1,7 @@
 package org.logdiff.live;
 
 import java.util.List;
+import org.logdiff.analysis.replica.select.ExcludedTopics;
 import org.logdiff.analysis.replica.select.PartitionSelection;
 import org.logdiff.format.TopicPartition;
 
@@ -26,7 +27,6 @@ public record Scope(PartitionSelection selection, List<String> excludedGlobs) {
   }
 
   public boolean excludes(TopicPartition partition) {
-    return !excludedGlobs.isEmpty()
-        && new PartitionSelection(List.of(), excludedGlobs).takes(partition);
+    return new ExcludedTopics(excludedGlobs).has(partition);
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.logdiff.analysis.compare.job.ComparisonInParts;
@@ -34,9 +35,16 @@ public final class StreamedComparison<R> {
    * @return the result that a comparison of a whole fetch would give
    */
   public Result<R> run(Predicate<PartitionReport> isKept) throws IOException {
+    return run(isKept, report -> {});
+  }
+
+  /** The same, and passes on each partition's report as soon as its findings are confirmed. */
+  public Result<R> run(Predicate<PartitionReport> isKept, Consumer<PartitionReport> listener)
+      throws IOException {
     for (List<TopicPartition> part = stream.next(); !part.isEmpty(); part = stream.next()) {
       ComparisonReport report = confirmed(Set.copyOf(part));
       stream.repeat(comparison.accept());
+      report.partitions().forEach(listener);
       Map<String, PartitionReport> reports = new HashMap<>();
       report.partitions().forEach(each -> reports.put(each.partition(), each));
       List<FetchSchedule.Compared> compared = new ArrayList<>();

@@ -21,6 +21,7 @@ import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.EarlyNotices;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
@@ -129,7 +130,7 @@ public final class ClusterCollection {
     try {
       SlimCopying copying = new SlimCopying(evidence.fetch(), sink);
       ClusterStream stream = evidence.stream(copying);
-      evidence.compare(stream, comparison(), partition -> false);
+      evidence.compare(stream, comparison(), partition -> false, EarlyNotices.none());
       stream.describeAllParts();
       evidence.showing(
           () -> {

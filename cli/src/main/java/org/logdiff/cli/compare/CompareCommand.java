@@ -38,6 +38,7 @@ import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.text.TextRenderer;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.EarlyNotices;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
@@ -247,9 +248,17 @@ public final class CompareCommand extends ConsoleCommand {
     Optional<StateFile> stateFile = state.given(spec.commandLine(), cluster, request.directories());
     StateSchedule.Limits limits = schedule.given(spec.commandLine(), stateFile.isPresent());
     Instant start = Instant.now();
+    EarlyNotices notices = notices(detail, fingerprints);
     if (!cluster.isGiven(spec.commandLine())) {
       return tell(
-          request, compare(request), Optional.empty(), fingerprints, privacy, keys, start, detail);
+          request,
+          compare(request, notices),
+          Optional.empty(),
+          fingerprints,
+          privacy,
+          keys,
+          start,
+          detail);
     }
     Scope scope = new Scope(partitions.given(spec.commandLine()), state.excludedGlobs());
     try (FetchedEvidence fetched =
@@ -275,7 +284,8 @@ public final class CompareCommand extends ConsoleCommand {
           fetched.compare(
               stream,
               privacy.settingApart(run.known(fingerprints), run.request()),
-              pages::needsReplicasOf);
+              pages::needsReplicasOf,
+              notices);
       Optional<ShownState> remembered = run.finish(result.report(), !redact.redacts());
       int status =
           tell(
@@ -303,12 +313,20 @@ public final class CompareCommand extends ConsoleCommand {
     return detail.compareTo(Detail.SUMMARY) > 0 || output.wantsJson() || pages.wantsReport();
   }
 
-  private StagedComparison<Progress> compare(ComparisonRequest request) {
-    return withProgress(
-        progress ->
-            isStaged && output.wantsJson() && !showsAll
-                ? Comparison.inStages(console.view(), request, progress)
-                : new StagedComparison<>(comparison.apply(request, progress), Optional.empty()));
+  /** The fingerprints of a redacted report mute their findings only after the redaction. */
+  private EarlyNotices notices(Detail detail, Set<String> fingerprints) {
+    return detail == Detail.QUIET || (redact.redacts() && !fingerprints.isEmpty())
+        ? EarlyNotices.none()
+        : new EarlyNotices(fingerprints, console.nanoClock());
+  }
+
+  private StagedComparison<Progress> compare(ComparisonRequest request, EarlyNotices notices) {
+    try (ProgressLine progress = console.progress()) {
+      progress.use(notices);
+      return isStaged && output.wantsJson() && !showsAll
+          ? Comparison.inStages(console.view(), request, progress)
+          : new StagedComparison<>(comparison.apply(request, progress), Optional.empty());
+    }
   }
 
   private int tell(
@@ -560,7 +578,8 @@ public final class CompareCommand extends ConsoleCommand {
         output.wantsJson() || pages.wantsReport(),
         console.brokerNames(),
         ScratchFile.forLosses(output.wantsJson() || showsAll)
-            .checkingEachKey(pages.mayDeleteKeys()));
+            .checkingEachKey(pages.mayDeleteKeys()),
+        state.excludedGlobs());
   }
 
   /** A mistyped command would else be reported as a missing directory. */

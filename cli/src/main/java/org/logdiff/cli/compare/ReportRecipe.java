@@ -44,6 +44,7 @@ public record ReportRecipe(
       List.of(
           "--partition",
           "--topic",
+          "--exclude-topic",
           "--finding",
           "--max-keys",
           "--ignore-ids",

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.replica.request.BrokerNames;
 import org.logdiff.format.disk.EvidenceView;
@@ -40,6 +41,7 @@ public final class Console {
   private final Map<String, String> environment;
   private Printable printable;
   private EvidenceView view;
+  private LongSupplier nanoClock = () -> 0;
   private final InputStream in;
   private final boolean inIsTerminal;
   private final Interruption interruption;
@@ -141,14 +143,15 @@ public final class Console {
   public static Console ofProcess() {
     String terminals = System.getProperty("logdiff.terminals", "");
     return new Console(
-        new FileInputStream(FileDescriptor.in),
-        new FileOutputStream(FileDescriptor.out),
-        new FileOutputStream(FileDescriptor.err),
-        terminals.contains("in"),
-        terminals.contains("out"),
-        terminals.contains("err"),
-        Boolean.getBoolean("logdiff.unicode"),
-        System.getenv());
+            new FileInputStream(FileDescriptor.in),
+            new FileOutputStream(FileDescriptor.out),
+            new FileOutputStream(FileDescriptor.err),
+            terminals.contains("in"),
+            terminals.contains("out"),
+            terminals.contains("err"),
+            Boolean.getBoolean("logdiff.unicode"),
+            System.getenv())
+        .timedBy(System::nanoTime);
   }
 
   /**
@@ -157,16 +160,17 @@ public final class Console {
    */
   public Console within(UnaryOperator<OutputStream> passage, Interruption ofCommand) {
     return new Console(
-        new ResultStream(passage.apply(results)),
-        err,
-        outIsTerminal,
-        errIsTerminal,
-        printable,
-        environment,
-        in,
-        inIsTerminal,
-        ofCommand,
-        view);
+            new ResultStream(passage.apply(results)),
+            err,
+            outIsTerminal,
+            errIsTerminal,
+            printable,
+            environment,
+            in,
+            inIsTerminal,
+            ofCommand,
+            view)
+        .timedBy(nanoClock);
   }
 
   /**
@@ -174,16 +178,27 @@ public final class Console {
    */
   public Console into(OutputStream file) {
     return new Console(
-        new ResultStream(file),
-        err,
-        false,
-        errIsTerminal,
-        printable.unwrapped(),
-        environment,
-        in,
-        inIsTerminal,
-        interruption,
-        view);
+            new ResultStream(file),
+            err,
+            false,
+            errIsTerminal,
+            printable.unwrapped(),
+            environment,
+            in,
+            inIsTerminal,
+            interruption,
+            view)
+        .timedBy(nanoClock);
+  }
+
+  /** Sets the clock by which a run counts as long. Without one, no run does. */
+  public Console timedBy(LongSupplier clock) {
+    nanoClock = clock;
+    return this;
+  }
+
+  public LongSupplier nanoClock() {
+    return nanoClock;
   }
 
   /** What the user gives, if not by arguments. */

@@ -16,6 +16,7 @@ import me.tongfei.progressbar.ProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBarStyle;
 import me.tongfei.progressbar.ProgressState;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.report.PartitionReport;
 
 /**
  * One line on a terminal that shows how far the work has come, drawn only if the work takes a
@@ -39,6 +40,7 @@ public final class ProgressLine implements Progress, AutoCloseable {
   private final Interruption interruption;
   private final long startNanos = System.nanoTime();
   private final Map<String, Step> steps = new ConcurrentHashMap<>();
+  private EarlyNotices notices = EarlyNotices.none();
   private ProgressBar bar;
   private boolean hasOwnLine;
   private String plannedEnding = "";
@@ -50,6 +52,32 @@ public final class ProgressLine implements Progress, AutoCloseable {
     this.terminal = terminal;
     this.printable = printable;
     this.interruption = interruption;
+  }
+
+  /** Sets the notices, before the work begins. They are printed without a terminal too. */
+  public void use(EarlyNotices early) {
+    notices = early;
+  }
+
+  @Override
+  public void found(PartitionReport partition) {
+    notices.add(partition);
+    printDueNotices();
+  }
+
+  private void printDueNotices() {
+    notices.takeDue().forEach(this::print);
+  }
+
+  /** Wipes the progress, which the next step draws again below this line. */
+  private synchronized void print(String line) {
+    close();
+    try {
+      terminal.write(printable.text(line) + "\n");
+      terminal.flush();
+    } catch (IOException e) {
+      // the report says the same
+    }
   }
 
   /** Whether there is a terminal to draw on. */
@@ -65,6 +93,7 @@ public final class ProgressLine implements Progress, AutoCloseable {
   @Override
   public void advanced(String step, long bytesDone, long bytesTotal) {
     interruption.check();
+    printDueNotices();
     if (!drawn) {
       return;
     }
@@ -83,6 +112,7 @@ public final class ProgressLine implements Progress, AutoCloseable {
   @Override
   public void counted(String step, long done, long total, String unit) {
     interruption.check();
+    printDueNotices();
     if (drawn && isDue()) {
       draw(step, () -> inWords(step, done, total, unit));
     }
@@ -100,6 +130,7 @@ public final class ProgressLine implements Progress, AutoCloseable {
    */
   @Override
   public synchronized void planned(String stepEnding, LongSupplier bytesTotal) {
+    notices.planned(bytesTotal);
     if (drawn) {
       plannedEnding = stepEnding;
       plannedBytes = bytesTotal.getAsLong();

@@ -24,8 +24,7 @@ public final class StateOption {
   @Option(
       names = "--exclude-topic",
       paramLabel = "GLOB",
-      description =
-          "With --bootstrap-server: leave out this topic; * and ? are wildcards. May be repeated.")
+      description = "Leave out this topic; * and ? are wildcards. May be repeated.")
   private List<String> excludedGlobs = new ArrayList<>();
 
   public List<String> excludedGlobs() {
@@ -38,11 +37,7 @@ public final class StateOption {
    */
   public Optional<StateFile> given(
       CommandLine command, ClusterOptions cluster, List<List<Path>> examined) {
-    if (!excludedGlobs.isEmpty() && !(cluster.isGiven(command) && examined.isEmpty())) {
-      throw new ParameterException(
-          command,
-          "--exclude-topic needs --bootstrap-server HOST:PORT, and takes no directories; select their topics with --topic");
-    }
+
     if (file == null) {
       return Optional.empty();
     }

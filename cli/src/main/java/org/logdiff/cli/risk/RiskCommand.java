@@ -374,7 +374,8 @@ public final class RiskCommand extends ConsoleCommand {
                 redact.redacts(),
                 given,
                 ignoresIds)
-            .withBrokerNames(console.brokerNames());
+            .withBrokerNames(console.brokerNames())
+            .withExcludedTopics(state.excludedGlobs());
     long atMs = at == null ? System.currentTimeMillis() : at.toEpochMilli();
     return new RiskRequest(
         comparison.withStatement(statement.given(spec.commandLine())),

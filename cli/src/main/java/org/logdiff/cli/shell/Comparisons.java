@@ -138,6 +138,7 @@ final class Comparisons {
                         old.ignoresIds(),
                         old.statement())
                     .withBrokerNames(old.brokerNames())
+                    .withExcludedTopics(old.excludedTopicGlobs())
                     .withLosses(
                         old.losses().storingFindings(!isDrawn).settingApart(chosen, same -> same)));
     return Map.entry(other, run(other));

@@ -23,6 +23,7 @@ import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.Detail;
+import org.logdiff.cli.console.EarlyNotices;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.option.BrokerLogsOption;
@@ -184,7 +185,9 @@ public final class StartCommand extends ConsoleCommand {
         return fetched.print(stream.estimate());
       }
       ComparisonReport compared =
-          fetched.compare(stream, given.withItemized(false), partition -> false).report();
+          fetched
+              .compare(stream, given.withItemized(false), partition -> false, EarlyNotices.none())
+              .report();
       stream.restoreLogEnds();
       ComparisonRequest whole = fetched.fetch().addedTo(given);
       return replay(

@@ -48,6 +48,9 @@ final class RecordedRequest {
   @Option(names = "--finding", split = ",")
   private List<String> findings = new ArrayList<>();
 
+  @Option(names = "--exclude-topic")
+  private List<String> excludedGlobs = new ArrayList<>();
+
   @Option(names = "--max-keys")
   private int maxKeys = ComparisonRequest.DEFAULT_LISTED_FINDINGS;
 
@@ -87,7 +90,8 @@ final class RecordedRequest {
     boolean isSelectionLost =
         isOldExport()
             || hiddenOptions(recorded).stream()
-                .anyMatch(Set.of("-p", "--partition", "-t", "--topic")::contains);
+                .anyMatch(
+                    Set.of("-p", "--partition", "-t", "--topic", "--exclude-topic")::contains);
     selection =
         isSelectionLost
             ? new PartitionSelection(
@@ -102,7 +106,7 @@ final class RecordedRequest {
     for (String option : hiddenOptions(recorded)) {
       if (Set.of("-c", "--config").contains(option)) {
         config.add(Redaction.HIDDEN);
-      } else if (Set.of("--away", "--max-keys", "--reveal").contains(option)
+      } else if (Set.of("--away", "--max-keys", "--reveal", "--exclude-topic").contains(option)
           || (option.equals("--topic") && hasRequest())) {
         lacking.add("--redact has hidden the value of " + option);
       }
@@ -210,7 +214,8 @@ final class RecordedRequest {
                     stated.outages(),
                     stated.cannotAnswer(),
                     texts("/request/commandLine")))
-            .withBrokerNames(names),
+            .withBrokerNames(names)
+            .withExcludedTopics(excludedGlobs),
         requiresAllReplicas,
         Set.copyOf(texts("/request/known")),
         List.of());

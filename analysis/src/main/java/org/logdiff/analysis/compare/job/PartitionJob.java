@@ -129,6 +129,10 @@ public final class PartitionJob {
     return job;
   }
 
+  TopicPartition partition() {
+    return partition;
+  }
+
   /** After {@link #run}: what could not be done. */
   public List<String> failures() {
     return failures;

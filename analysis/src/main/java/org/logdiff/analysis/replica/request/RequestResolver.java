@@ -143,6 +143,11 @@ public final class RequestResolver {
         Set.copyOf(namesByNodeId.keySet()), areNamedOneByOne, fetched, areAllRead);
   }
 
+  /** After {@link #resolve}: all partitions in the directories, wanted or not. */
+  public Set<TopicPartition> found() {
+    return Collections.unmodifiableSet(sources.keySet());
+  }
+
   /** After {@link #resolve}: the wanted partitions that only one of the given brokers holds. */
   public SortedMap<TopicPartition, ReplicaSource> lone() {
     return Collections.unmodifiableSortedMap(lone);

@@ -2,6 +2,7 @@ package org.logdiff.analysis.replica.request;
 
 import java.util.Set;
 import java.util.function.Predicate;
+import org.logdiff.analysis.replica.select.ExcludedTopics;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -19,6 +20,11 @@ public record Scope(
     boolean hasOtherResults) {
   /** Of a run that is not divided. */
   public static final Scope WHOLE = rest(Set.of(), false);
+
+  public Scope without(ExcludedTopics excluded) {
+    return new Scope(
+        includes.and(partition -> !excluded.has(partition)), isLast, elsewhere, hasOtherResults);
+  }
 
   /** Of one part. */
   public static Scope part(Set<TopicPartition> partitions) {

@@ -22,6 +22,7 @@ import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.EarlyNotices;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
@@ -266,12 +267,22 @@ public final class FetchedEvidence implements AutoCloseable {
    * @param isKept whether a partition's replicas are still needed after the comparison
    */
   public Result<ComparisonReport> compare(
-      ClusterStream stream, ComparisonRequest request, Predicate<PartitionReport> isKept)
+      ClusterStream stream,
+      ComparisonRequest request,
+      Predicate<PartitionReport> isKept,
+      EarlyNotices notices)
       throws IOException {
+    bar.use(notices);
     return showing(
         () ->
             new StreamedComparison<>(stream, Comparison.inParts(console.view(), request, reporter))
-                .run(isKept));
+                .run(
+                    isKept,
+                    report -> {
+                      long bytes = fetch.fetchedBytes();
+                      notices.planned(() -> bytes);
+                      bar.found(report);
+                    }));
   }
 
   /**

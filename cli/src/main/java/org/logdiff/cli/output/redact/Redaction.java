@@ -115,7 +115,7 @@ public final class Redaction {
             || option.matches(
                 "--max-keys=\\d+|--finding=[a-z0-9,-]+|--reveal=hmac-sha256:[0-9a-f.]+")
         ? option
-        : option.matches("--(partition|topic)=.*") && !names.hidesTopics()
+        : option.matches("--(partition|topic|exclude-topic)=.*") && !names.hidesTopics()
             ? option
             : ofArgument(option);
   }
