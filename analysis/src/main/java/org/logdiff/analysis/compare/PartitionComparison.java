@@ -13,6 +13,7 @@ import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.diagnosis.RepeatedKeys;
+import org.logdiff.analysis.compare.diagnosis.cause.KnownCauses;
 import org.logdiff.analysis.compare.evidence.EvidenceScan;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -264,7 +265,8 @@ public final class PartitionComparison implements AutoCloseable {
         Diagnosis.of(
             evidence,
             repeated,
-            new KeyProgress(scanned, "finding the causes", evidence.suspects().size()));
+            new KeyProgress(scanned, "finding the causes", evidence.suspects().size()),
+            KnownCauses::all);
     settled = diagnosis.map(found -> found.outcomes().all()).orElse(List.of());
     int ofScan = scanNotes.size();
     List<NotExamined> all = new ArrayList<>(scanNotes);

@@ -3,8 +3,8 @@ package org.logdiff.analysis.compare.diagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
-import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
@@ -12,27 +12,30 @@ import org.logdiff.analysis.replica.key.KeyState;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
- * What the table says of a key whatever the outcome of transactions whose kind of end stays open
- * (docs/internals/semantics.md, 5.1 f).
+ * The differences of a key that hold whatever the outcomes are of the transactions whose lost
+ * marker can be of either type.
  */
 public final class CertainJudgements {
   private CertainJudgements() {}
 
-  /** Where the tombstone itself is part of one, the weaker row is taken, which infers it. */
+  /**
+   * If the tombstone is in such a transaction, the result only says that the key is gone elsewhere.
+   */
   static List<KeyJudgement> of(KeyEvaluation key, OutcomeDecisions decisions) {
-    List<KeyJudgement> judgements = key.judge(decisions.reading());
-    List<OutcomeReading> others = new ArrayList<>();
+    List<KeyJudgement> judgements = key.judge(decisions.assumed());
+    List<AssumedOutcomes> others = new ArrayList<>();
     for (TransactionPart part : decisions.undecidedFor(key)) {
-      boolean other = !decisions.reading().isCommitted(part);
-      OutcomeReading reading = decisions.reading().with(part, other);
-      others.add(reading);
-      List<KeyJudgement> otherwise = key.judge(reading);
+      boolean other = !decisions.assumed().isCommitted(part);
+      AssumedOutcomes assumed = decisions.assumed().with(part, other);
+      others.add(assumed);
+      List<KeyJudgement> otherwise = key.judge(assumed);
       List<KeyJudgement> both = new ArrayList<>();
       for (KeyJudgement judgement : judgements) {
         otherwise.stream()
             .filter(o -> isSameLoss(judgement, o))
             .findFirst()
-            .ifPresent(o -> both.add(judgement.row() == KeyCase.D ? judgement : o));
+            .ifPresent(
+                o -> both.add(judgement.row() == KeyCase.KEY_GONE_ELSEWHERE ? judgement : o));
       }
       judgements = both;
     }
@@ -40,7 +43,7 @@ public final class CertainJudgements {
       return judgements;
     }
     List<KeyJudgement> all = new ArrayList<>(judgements);
-    alive(key, decisions.reading(), others).stream()
+    alive(key, decisions.assumed(), others).stream()
         .filter(alive -> all.stream().noneMatch(j -> j.replica() == alive.replica()))
         .toList()
         .forEach(all::add);
@@ -48,13 +51,13 @@ public final class CertainJudgements {
   }
 
   /**
-   * Row c where later records make other rows of it under some outcome: a replica serves a value
-   * under all, and lacks a proven tombstone of it.
+   * The replicas that serve the same value under all outcomes, and lack a proven tombstone of that
+   * value. Later records of the key can hide this under some outcome.
    */
   private static List<KeyJudgement> alive(
-      KeyEvaluation key, OutcomeReading reading, List<OutcomeReading> others) {
+      KeyEvaluation key, AssumedOutcomes assumed, List<AssumedOutcomes> others) {
     List<KeyJudgement> alive = new ArrayList<>();
-    long[] states = key.states(reading);
+    long[] states = key.states(assumed);
     for (int r = 0; r < states.length; r++) {
       int replica = r;
       long state = states[r];
@@ -66,7 +69,7 @@ public final class CertainJudgements {
             record ->
                 alive.add(
                     new KeyJudgement(
-                        KeyCase.C,
+                        KeyCase.TOMBSTONE_ELSEWHERE,
                         replica,
                         Integer.numberOfTrailingZeros(record.mask()),
                         value,
@@ -78,8 +81,9 @@ public final class CertainJudgements {
 
   private static boolean isSameLoss(KeyJudgement one, KeyJudgement other) {
     boolean isOfTombstone =
-        (one.row() == KeyCase.C || one.row() == KeyCase.D)
-            && (other.row() == KeyCase.C || other.row() == KeyCase.D);
+        (one.row() == KeyCase.TOMBSTONE_ELSEWHERE || one.row() == KeyCase.KEY_GONE_ELSEWHERE)
+            && (other.row() == KeyCase.TOMBSTONE_ELSEWHERE
+                || other.row() == KeyCase.KEY_GONE_ELSEWHERE);
     return one.replica() == other.replica()
         && one.offset() == other.offset()
         && (one.row() == other.row() || isOfTombstone);

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
@@ -21,35 +22,46 @@ import org.logdiff.analysis.report.OffsetRange;
 public record Diagnosis(
     OutcomeDecisions outcomes,
     List<LostEnds.LostEnd> ends,
-    StorySearch keys,
+    CauseSearch keys,
     List<Explanation> doubts) {
   /** Empty if nothing is suspicious. */
   public static Optional<Diagnosis> of(
-      PartitionEvidence evidence, RepeatedKeys repeated, KeyProgress progress) throws IOException {
+      PartitionEvidence evidence,
+      RepeatedKeys repeated,
+      KeyProgress progress,
+      Function<CauseEvidence, List<Cause>> causes)
+      throws IOException {
     if (evidence.details().isEmpty()) {
       return Optional.empty();
     }
     PartitionEvidence.Details details = evidence.details().get();
-    CutOffTails tails =
-        new CutOffTails(evidence.context(), details.gaps(), details.outages(), repeated);
+    ElectionTraces elections =
+        new ElectionTraces(evidence.context(), details.gaps(), details.outages(), repeated);
 
     OutcomeDecisions outcomes =
-        new OutcomeDecisions(evidence, tails.explained(details.keys()), progress);
+        new OutcomeDecisions(evidence, elections.explained(details.keys()), progress);
     LostEnds lostEnds =
         new LostEnds(evidence.context(), evidence.transactions(), outcomes, details.keys());
     // An offset held a marker or a tombstone, never both: each narrows the other's places.
     List<LostEnds.LostEnd> ends = lostEnds.beside(OffsetRanges.firstOf(1));
-    StorySearch search =
-        new StorySearch(evidence, outcomes, tails, new TombstoneGaps(details.gaps(), ends));
+    CauseEvidence shared =
+        new CauseEvidence(
+            evidence,
+            outcomes,
+            new TombstoneSearch(
+                evidence, new TombstoneGaps(details.gaps(), ends), outcomes, elections),
+            elections,
+            new AbortTraces(evidence, outcomes.assumed()));
+    CauseSearch search = new CauseSearch(shared, causes.apply(shared));
     List<OffsetRange> proven = new ArrayList<>();
     Set<Integer> blamed = new HashSet<>();
     search.explainSamples(
         progress,
         value -> {
           value.provenTombstone().ifPresent(proven::add);
-          value.stories().stream()
-              .filter(story -> story.cause() != Story.Harmless.CATCHES_UP)
-              .forEach(story -> blamed.add(story.replica()));
+          value.causes().stream()
+              .filter(cause -> cause.event() != Doubt.CATCHES_UP)
+              .forEach(cause -> blamed.add(cause.replica()));
         });
     OffsetRanges tombstones = OffsetRanges.of(proven);
     return Optional.of(
@@ -57,6 +69,6 @@ public record Diagnosis(
             outcomes,
             ends.isEmpty() || tombstones.isEmpty() ? ends : lostEnds.beside(tombstones),
             search,
-            search.doubts(blamed)));
+            new OpenOutcomes(shared).doubts(blamed)));
   }
 }

@@ -2,33 +2,37 @@ package org.logdiff.analysis.compare.diagnosis;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
-import org.logdiff.analysis.compare.evidence.OutcomeReading;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 
 /**
- * A value that needs a story: one replica has it, and others that cover its offset lack it.
+ * A value that some replicas have, and that others lack although they cover its offset. The former
+ * are the <i>holders</i>, and the latter are the <i>losers</i>, whichever side is wrong.
  *
- * @param judgement of the sieve
- * @param holder number of the replica that has it
- * @param losers of those that lack it; not empty
+ * @param judgement how the last records of the key differ
+ * @param holder the number of the holder that this difference is about
+ * @param losers their numbers; not empty
  */
 public record Difference(
     KeyEvaluation key, KeyJudgement judgement, int holder, List<Integer> losers) {
-  static Difference of(KeyEvaluation key, KeyJudgement judgement, OutcomeReading reading) {
-    if (judgement.row() == KeyCase.G) {
+  static Difference of(KeyEvaluation key, KeyJudgement judgement, AssumedOutcomes assumed) {
+    if (judgement.row() == KeyCase.OLDER_VALUE) {
       return new Difference(key, judgement, judgement.witness(), List.of(judgement.replica()));
     }
-    List<Integer> witnesses = key.witnesses(judgement.offset(), reading);
+    List<Integer> witnesses = key.witnesses(judgement.offset(), assumed);
     // One that ends before a later value knows nothing of the last tombstone.
     List<Integer> ofLatest =
-        key.witnesses(key.highestOffset(reading), reading).stream()
+        key.witnesses(key.highestOffset(assumed), assumed).stream()
             .filter(witnesses::contains)
             .toList();
-    if (judgement.row() == KeyCase.D
+    if (judgement.row() == KeyCase.KEY_GONE_ELSEWHERE
         && !ofLatest.isEmpty()
         && !ofLatest.contains(judgement.witness())) {
       return new Difference(key, judgement, judgement.replica(), ofLatest)
@@ -49,19 +53,53 @@ public record Difference(
     return key.history.at(offset());
   }
 
-  /** All that have it. */
+  /** Whether the losers have neither an older value of the key nor a later tombstone. */
+  public boolean isKeyGone() {
+    return judgement.row() == KeyCase.KEY_GONE_ELSEWHERE;
+  }
+
+  /** The key's transactional records above the value, on any replica. */
+  public Stream<KeyRecord> laterTransactionalRecords() {
+    return key.history.records().stream()
+        .filter(record -> record.offset() > offset() && key.partOf(record) != null);
+  }
+
+  /**
+   * A segment file that was copied from another log can have batches that fit between its
+   * neighbours. Its other batches then lie outside its offsets, or overlap the next segment.
+   */
+  public boolean isOnlyInDamagedSegments(PartitionContext context) {
+    return holders().allMatch(r -> isInDamagedSegment(r, offset(), context));
+  }
+
+  private static boolean isInDamagedSegment(int holder, long offset, PartitionContext context) {
+    Replica replica = context.replicas().get(holder);
+    int segment = replica.segmentOf(offset);
+    long nextBaseOffset =
+        segment + 1 < replica.segments().size()
+            ? replica.segments().get(segment + 1).baseOffset()
+            : replica.logEndOffset();
+    return context
+        .ranges()
+        .get(holder)
+        .mayHide(replica.segments().get(segment).baseOffset(), nextBaseOffset);
+  }
+
   public IntStream holders() {
     return IntStream.range(0, Integer.SIZE).filter(value()::isOn);
   }
 
   /** The same, with one of the losers as the replica that shows the key deleted. */
-  Difference witnessedBy(int loser) {
+  public Difference witnessedBy(int loser) {
     return new Difference(
-        key, new KeyJudgement(KeyCase.D, holder, loser, offset(), -1), holder, losers);
+        key,
+        new KeyJudgement(KeyCase.KEY_GONE_ELSEWHERE, holder, loser, offset(), -1),
+        holder,
+        losers);
   }
 
   /** Whether the holder has lost a later value of the key itself. */
-  boolean lacksLaterValue(ReplicaRange ofHolder) {
+  public boolean lacksLaterValue(ReplicaRange ofHolder) {
     return key.history.records().stream()
         .anyMatch(
             record ->

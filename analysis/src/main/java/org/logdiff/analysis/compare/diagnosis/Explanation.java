@@ -1,97 +1,107 @@
 package org.logdiff.analysis.compare.diagnosis;
 
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**
- * The stories that are left for one difference.
+ * The possible causes of one difference.
  *
- * @param stories the best supported first; not empty
+ * @param causes the best supported first; not empty
  * @param inSync a replica that has the value and has received everything since; -1 if none is known
- *     to
  * @param count null unless the gaps are too few for all tombstones that seem to be missed
  */
-public record Explanation(Difference difference, List<Story> stories, int inSync, Count count) {
+public record Explanation(
+    Difference difference,
+    Tombstone tombstone,
+    List<PossibleCause> causes,
+    int inSync,
+    Count count) {
   /**
    * @param isProbablyNotDeleted whether the key is one of a set of which most must have been lost
    */
   public record Count(OffsetShortage shortage, boolean isProbablyNotDeleted) {}
 
-  public Explanation(Difference difference, List<Story> stories, int inSync) {
-    this(difference, stories, inSync, null);
+  public Explanation(
+      Difference difference, Tombstone tombstone, List<PossibleCause> causes, int inSync) {
+    this(difference, tombstone, causes, inSync, null);
   }
 
   public Explanation {
-    stories = stories.stream().sorted(Comparator.comparing(Story::support)).toList();
+    causes = causes.stream().sorted(Comparator.comparing(PossibleCause::support)).toList();
   }
 
-  public Story best() {
-    return stories.get(0);
-  }
-
-  public boolean has(Class<? extends Story.Cause> cause) {
-    return stories.stream().map(Story::cause).anyMatch(cause::isInstance);
-  }
-
-  /**
-   * Whether each side is at fault in a story that nothing speaks against. A copy that is not whole
-   * is nobody's fault.
-   */
-  public boolean isDisputed() {
-    return likely().anyMatch(Story.OtherOutcome.class::isInstance)
-        || (likely().anyMatch(Story.Deletion.class::isInstance)
-            && likely()
-                .anyMatch(
-                    cause ->
-                        cause instanceof Story.Loss && !(cause instanceof Story.SegmentNotCopied)));
-  }
-
-  /**
-   * Those that make findings: the best one; where the value was lost, the best for each replica
-   * that lacks it.
-   */
-  public List<Story> told() {
-    Set<Integer> replicas = new HashSet<>();
-    return best().cause() instanceof Story.Loss
-        ? stories.stream()
-            .filter(
-                story ->
-                    story.cause() instanceof Story.Loss
-                        && (story.support() != Story.Support.POSSIBLE || replicas.isEmpty())
-                        && replicas.add(story.replica()))
-            .toList()
-        : List.of(best());
-  }
-
-  Explanation with(Story further) {
+  static Explanation ofDoubt(Difference difference, int replica, Doubt doubt) {
     return new Explanation(
-        difference, Stream.concat(stories.stream(), Stream.of(further)).toList(), inSync, count);
+        difference,
+        new Tombstone.Undetermined(doubt),
+        List.of(new PossibleCause(replica, Support.ORDINARY, doubt)),
+        -1);
   }
 
-  /** Where the lost tombstone was in every story, without any assumption. */
-  Optional<OffsetRange> provenTombstone() {
-    if (stories.size() == 1
-        && best().cause() instanceof Story.TombstoneGone gone
-        && gone.kind() == FindingKind.LOST_TOMBSTONE
-        && gone.place().assumptions().isEmpty()
-        && gone.place().beyond().isEmpty()
-        && gone.place().within().only().isPresent()) {
-      return Optional.of(gone.place().candidates().get(0));
+  public PossibleCause best() {
+    return causes.get(0);
+  }
+
+  public boolean has(Class<? extends ReplicaEvent> event) {
+    return causes.stream().map(PossibleCause::event).anyMatch(event::isInstance);
+  }
+
+  /** Whether likely causes blame both sides, so that no replica may be called correct. */
+  public boolean isDisputed() {
+    return likely().anyMatch(ReplicaEvent.WrongAssumption.class::isInstance)
+        || (likely().anyMatch(ReplicaEvent.Deletion.class::isInstance)
+            && likely()
+                .anyMatch(event -> event instanceof ReplicaEvent.Loss loss && !loss.isOfCopy()));
+  }
+
+  /**
+   * The causes that become findings: the best one, or, if the value was lost, the best one for each
+   * loser.
+   */
+  public List<PossibleCause> reported() {
+    if (!best().isLoss()) {
+      return List.of(best());
     }
-    return stories.size() == 1 && best().cause() instanceof Story.TombstoneSeen seen
-        ? Optional.of(new OffsetRange(seen.offset(), seen.offset()))
+    Map<Integer, PossibleCause> byReplica = new TreeMap<>(Map.of(best().replica(), best()));
+    causes.stream()
+        .filter(cause -> cause.isLoss() && cause.isLikely())
+        .forEach(cause -> byReplica.putIfAbsent(cause.replica(), cause));
+    return List.copyOf(byReplica.values());
+  }
+
+  public Explanation with(PossibleCause further) {
+    return new Explanation(
+        difference,
+        tombstone,
+        Stream.concat(causes.stream(), Stream.of(further)).toList(),
+        inSync,
+        count);
+  }
+
+  /** The tombstone's offset, if only one cause is left and the offset needs no assumption. */
+  Optional<OffsetRange> provenTombstone() {
+    if (causes.size() > 1) {
+      return Optional.empty();
+    }
+    if (tombstone instanceof Tombstone.Exists exists) {
+      return Optional.of(new OffsetRange(exists.offset(), exists.offset()));
+    }
+    return tombstone instanceof Tombstone.Fits fits
+            && fits.kind() == FindingKind.LOST_TOMBSTONE
+            && fits.place().assumptions().isEmpty()
+            && fits.place().beyond().isEmpty()
+            && fits.place().within().only().isPresent()
+        ? Optional.of(fits.place().candidates().get(0))
         : Optional.empty();
   }
 
-  private Stream<Story.Cause> likely() {
-    return stories.stream()
-        .filter(story -> story.support() != Story.Support.POSSIBLE)
-        .map(Story::cause);
+  private Stream<ReplicaEvent> likely() {
+    return causes.stream().filter(PossibleCause::isLikely).map(PossibleCause::event);
   }
 }

@@ -3,9 +3,9 @@ package org.logdiff.analysis.compare.diagnosis;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.Outages;
-import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.compare.evidence.UnseenRecords;
@@ -43,7 +43,7 @@ final class KeyFaults {
             (UNEXPLAINED + 1L) * evidence.context().replicas().size() * evidence.suspects().size());
   }
 
-  long faults(List<KeyEvaluation> keys, OutcomeReading tried) {
+  long faults(List<KeyEvaluation> keys, AssumedOutcomes tried) {
     return keys.stream().mapToLong(key -> faults(key, tried, key.judge(tried))).sum();
   }
 
@@ -51,7 +51,7 @@ final class KeyFaults {
    * The fewest faults that explain a key and those that it stands for: where several replicas would
    * have lost something, it may be that one missed an ABORT, which misled its cleaner.
    */
-  long faults(KeyEvaluation key, OutcomeReading tried, List<KeyJudgement> judgements) {
+  long faults(KeyEvaluation key, AssumedOutcomes tried, List<KeyJudgement> judgements) {
     long faults = faults(judgements);
     if (faults < 2) {
       return key.weight * faults;
@@ -70,12 +70,12 @@ final class KeyFaults {
   private long faults(List<KeyJudgement> judgements) {
     long faults = 0;
     for (KeyJudgement judgement : judgements) {
-      if (judgement.row() == KeyCase.D && cutOff.contains(judgement.offset())) {
+      if (judgement.row() == KeyCase.KEY_GONE_ELSEWHERE && cutOff.contains(judgement.offset())) {
         continue;
       }
       if (hasGoneWrong(judgement)) {
         faults +=
-            judgement.row() == KeyCase.C
+            judgement.row() == KeyCase.TOMBSTONE_ELSEWHERE
                     && outages.isInSync(judgement.replica(), judgement.offset())
                 ? impossible
                 : 1;
@@ -91,8 +91,8 @@ final class KeyFaults {
    * there, which the same tombstone would have deleted too: no cleaner does that.
    */
   boolean isUnexplained(KeyJudgement judgement) {
-    return judgement.row() == KeyCase.G
-        || (judgement.row() == KeyCase.D
+    return judgement.row() == KeyCase.OLDER_VALUE
+        || (judgement.row() == KeyCase.KEY_GONE_ELSEWHERE
             && !unseen.hidesTombstone(judgement.offset())
             && !isExplainedByIndex(judgement));
   }
@@ -107,11 +107,11 @@ final class KeyFaults {
    */
   private boolean hasGoneWrong(KeyJudgement judgement) {
     return switch (judgement.row()) {
-      case C -> true;
-      case D ->
+      case TOMBSTONE_ELSEWHERE -> true;
+      case KEY_GONE_ELSEWHERE ->
           unseen.hasLostWithin(judgement.replica(), judgement.offset())
               && !isExplainedByIndex(judgement);
-      case E_AT_RISK, G, Q -> false;
+      case TOMBSTONE_NOT_FETCHED, OLDER_VALUE, HIDDEN_BY_DAMAGE -> false;
     };
   }
 }

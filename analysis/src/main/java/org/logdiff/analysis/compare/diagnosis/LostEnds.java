@@ -78,7 +78,8 @@ public final class LostEnds {
   }
 
   /** The replicas with a loss that {@link #counts}. */
-  static Set<Integer> lackingAny(PartitionTransactions transactions, OutcomeDecisions decisions) {
+  public static Set<Integer> lackingAny(
+      PartitionTransactions transactions, OutcomeDecisions decisions) {
     return transactions.losses().stream()
         .filter(loss -> counts(loss, decisions))
         .map(MarkerLoss::replica)
@@ -205,8 +206,10 @@ public final class LostEnds {
         .filter(key -> key.unprovenParts().isEmpty())
         .flatMap(
             key ->
-                key.judge(decisions.reading()).stream()
-                    .filter(each -> each.replica() == replica && each.row() == KeyCase.D)
+                key.judge(decisions.assumed()).stream()
+                    .filter(
+                        each ->
+                            each.replica() == replica && each.row() == KeyCase.KEY_GONE_ELSEWHERE)
                     .map(each -> key.partOf(key.history.at(each.offset()))))
         .distinct()
         .limit(2)

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.Outages;
-import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -30,20 +30,16 @@ final class OpenOutcomes {
   private final PartitionEvidence.Details details;
   private final PartitionTransactions transactions;
   private final OutcomeDecisions decisions;
-  private final CutOffTails tails;
-  private final MissedAborts aborts;
+  private final ElectionTraces elections;
+  private final AbortTraces aborts;
 
-  OpenOutcomes(
-      PartitionEvidence evidence,
-      OutcomeDecisions decisions,
-      CutOffTails tails,
-      MissedAborts aborts) {
+  OpenOutcomes(CauseEvidence evidence) {
     context = evidence.context();
-    details = evidence.details().orElseThrow();
+    details = evidence.details();
     transactions = evidence.transactions();
-    this.decisions = decisions;
-    this.tails = tails;
-    this.aborts = aborts;
+    decisions = evidence.decisions();
+    elections = evidence.elections();
+    aborts = evidence.aborts();
   }
 
   /**
@@ -60,17 +56,13 @@ final class OpenOutcomes {
         return doubts;
       }
       for (KeyEvaluation key : details.keysOfParts().touchedBy(tried.part)) {
-        for (KeyJudgement judgement : key.judge(tried.reading)) {
-          Difference difference = Difference.of(key, judgement, tried.reading);
+        for (KeyJudgement judgement : key.judge(tried.assumed)) {
+          Difference difference = Difference.of(key, judgement, tried.assumed);
           atFault(difference, tried)
               .forEach(
                   (replica, why) -> {
                     if (named.add(replica)) {
-                      doubts.add(
-                          new Explanation(
-                              difference,
-                              List.of(new Story(replica, Story.Support.ORDINARY, why)),
-                              -1));
+                      doubts.add(Explanation.ofDoubt(difference, replica, why));
                     }
                   });
         }
@@ -82,45 +74,42 @@ final class OpenOutcomes {
   }
 
   /**
-   * Row c' excuses a missing value by an aborted record. Where the cleaner's checkpoint has not
-   * passed that record, a tombstone is as likely. A checkpoint proves nothing, since a cleaning can
-   * be inherited.
+   * An aborted record that a replica took for committed explains why the replica lacks a value.
+   * Where the cleaner's checkpoint has not passed that record, a tombstone is as likely. A
+   * checkpoint proves nothing, since a cleaning can be inherited.
    */
   private List<Explanation> beyondCleaners(KeyEvaluation key, Set<Integer> named) {
     List<Explanation> doubts = new ArrayList<>();
-    OutcomeReading reading = decisions.reading();
-    for (KeyJudgement judgement : key.judgeIfCleanedTo(reading, this::cleanedTo)) {
+    AssumedOutcomes assumed = decisions.assumed();
+    for (KeyJudgement judgement : key.judgeIfCleanedTo(assumed, this::cleanedTo)) {
       int holder = judgement.replica();
-      if (judgement.row() == KeyCase.D
+      if (judgement.row() == KeyCase.KEY_GONE_ELSEWHERE
           && !named.contains(holder)
-          && key.witnesses(judgement.offset(), reading).isEmpty()
+          && key.witnesses(judgement.offset(), assumed).isEmpty()
           && mayHaveMissedTombstone(holder, judgement.offset())) {
-        Difference difference = Difference.of(key, judgement, reading);
+        Difference difference = Difference.of(key, judgement, assumed);
         named.add(holder);
-        doubts.add(
-            new Explanation(
-                difference, Story.only(difference, Story.Harmless.MAY_BE_DELETED_EARLIER), -1));
+        doubts.add(Explanation.ofDoubt(difference, holder, Doubt.MAY_BE_DELETED_EARLIER));
       }
     }
     return doubts;
   }
 
   /**
-   * Row c' also excuses a missing value by a gap in an aborted transaction. If only replicas that
-   * were away have the value, a tombstone that they missed explains it as well.
+   * A gap in such an aborted transaction also explains a missing value. If only replicas that were
+   * away have the value, a tombstone that they missed explains it as well.
    */
   private List<Explanation> onlyOnThoseAway(KeyEvaluation key, Set<Integer> named) {
     List<Explanation> doubts = new ArrayList<>();
-    OutcomeReading reading = decisions.reading();
-    for (KeyJudgement judgement : key.judgeIfGapsHideNoAbortedRecord(reading)) {
-      Difference difference = Difference.of(key, judgement, reading);
-      if (judgement.row() == KeyCase.D
-          && key.witnesses(judgement.offset(), reading).isEmpty()
+    AssumedOutcomes assumed = decisions.assumed();
+    for (KeyJudgement judgement : key.judgeIfGapsHideNoAbortedRecord(assumed)) {
+      Difference difference = Difference.of(key, judgement, assumed);
+      if (judgement.row() == KeyCase.KEY_GONE_ELSEWHERE
+          && key.witnesses(judgement.offset(), assumed).isEmpty()
           && difference.holders().allMatch(r -> mayHaveMissedTombstone(r, judgement.offset()))
           && named.add(judgement.replica())) {
         doubts.add(
-            new Explanation(
-                difference, Story.only(difference, Story.Harmless.MAY_BE_DELETED_LATER), -1));
+            Explanation.ofDoubt(difference, judgement.replica(), Doubt.MAY_BE_DELETED_LATER));
       }
     }
     return doubts;
@@ -140,12 +129,12 @@ final class OpenOutcomes {
   }
 
   /**
-   * @param isAsLikely whether it needs no more faults than the reading that was taken
+   * @param isAsLikely whether it needs no more faults than the outcomes that are assumed
    */
-  private record Tried(TransactionPart part, OutcomeReading reading, boolean isAsLikely) {}
+  private record Tried(TransactionPart part, AssumedOutcomes assumed, boolean isAsLikely) {}
 
   private List<Tried> tried() {
-    OutcomeReading taken = decisions.reading();
+    AssumedOutcomes taken = decisions.assumed();
     Set<TransactionPart> undecided = Set.copyOf(decisions.undecided());
     List<Tried> tried = new ArrayList<>();
     for (OutcomeDecisions.Decision decision : decisions.all()) {
@@ -169,32 +158,31 @@ final class OpenOutcomes {
    * An outcome that needs more faults counts only against those whose own lives can have cost them
    * the value.
    */
-  private Map<Integer, Story.Harmless> atFault(Difference difference, Tried tried)
-      throws IOException {
-    Map<Integer, Story.Harmless> replicas = new LinkedHashMap<>();
-    tails.likelyAmong(difference).forEach(r -> replicas.put(r, Story.Harmless.OUTCOME_OPEN));
-    if (difference.judgement().row() == KeyCase.D) {
-      if (aborts.isAsLikelyUnder(difference, tried.part, tried.reading)) {
-        difference.losers().forEach(r -> replicas.put(r, Story.Harmless.OUTCOME_OPEN));
-      } else if (isEndTold(tried.part) && tails.sign(difference) != CutOffTails.Sign.NONE) {
-        difference.losers().forEach(r -> replicas.putIfAbsent(r, Story.Harmless.MAY_BE_CUT_OFF));
+  private Map<Integer, Doubt> atFault(Difference difference, Tried tried) throws IOException {
+    Map<Integer, Doubt> replicas = new LinkedHashMap<>();
+    elections.likelyAmong(difference).forEach(r -> replicas.put(r, Doubt.OUTCOME_OPEN));
+    if (difference.isKeyGone()) {
+      if (aborts.isAsLikelyUnder(difference, tried.part, tried.assumed)) {
+        difference.losers().forEach(r -> replicas.put(r, Doubt.OUTCOME_OPEN));
+      } else if (isEndTold(tried.part) && elections.sign(difference) != ElectionTraces.Sign.NONE) {
+        difference.losers().forEach(r -> replicas.putIfAbsent(r, Doubt.MAY_BE_CUT_OFF));
       }
     }
     int holder = difference.judgement().replica();
     if (tried.isAsLikely || lacksTakenCommit(tried.part, holder)) {
-      replicas.put(holder, Story.Harmless.OUTCOME_OPEN);
+      replicas.put(holder, Doubt.OUTCOME_OPEN);
     }
     return replicas;
   }
 
   /** Such a replica is at fault under both outcomes, even if neither fault gets a finding. */
   private boolean lacksTakenCommit(TransactionPart part, int replica) {
-    return decisions.reading().isCommitted(part) && transactions.loss(part, replica).isPresent();
+    return decisions.assumed().isCommitted(part) && transactions.loss(part, replica).isPresent();
   }
 
   /** Whether the outcome that was taken blames a replica for the end of a part. */
   private boolean isEndTold(TransactionPart part) {
-    boolean isCommit = decisions.reading().isCommitted(part);
+    boolean isCommit = decisions.assumed().isCommitted(part);
     return IntStream.range(0, Integer.SIZE)
         .anyMatch(
             r ->

@@ -12,11 +12,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.KeysOfParts;
 import org.logdiff.analysis.compare.evidence.Outages;
-import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -54,7 +54,7 @@ public final class OutcomeDecisions {
   private static final int ROUNDS = 3;
 
   /** More open questions about the same keys than this are not tried in all combinations. */
-  static final int TRIED_TOGETHER = 6;
+  public static final int TRIED_TOGETHER = 6;
 
   /**
    * Transactions that share keys can meet in as many ways as there are keys. After so many sets of
@@ -142,11 +142,11 @@ public final class OutcomeDecisions {
   private final Function<KeyEvaluation, List<TransactionPart>> undecidedFor;
   private final Set<Integer> withLostTombstone;
   private final Map<TransactionPart, Decision> decisions = new LinkedHashMap<>();
-  private final OutcomeReading.Draft draft;
-  private final OutcomeReading reading;
+  private final AssumedOutcomes.Draft draft;
+  private final AssumedOutcomes assumed;
   private final UncontestedCommits uncontested;
 
-  /** Of all keys, under the reading as it stands. */
+  /** Of all keys, under the outcomes that are assumed so far. */
   private long keyFaults;
 
   /**
@@ -154,8 +154,8 @@ public final class OutcomeDecisions {
    */
   OutcomeDecisions(PartitionEvidence evidence, Set<Long> cutOff, KeyProgress progress) {
     uncontested = evidence.details().orElseThrow().uncontested();
-    draft = new OutcomeReading.Draft(uncontested::contains);
-    reading = draft.reading();
+    draft = new AssumedOutcomes.Draft(uncontested::contains);
+    assumed = draft.assumed();
     weights = new KeyFaults(evidence, cutOff);
     keysOfParts = evidence.details().orElseThrow().keysOfParts();
     context = evidence.context();
@@ -168,12 +168,12 @@ public final class OutcomeDecisions {
         decisions.keySet().stream()
             .filter(
                 part ->
-                    !reading.isCommitted(part)
+                    !assumed.isCommitted(part)
                         && ownIsCommit(part)
                         && transactions.contradicting(part, false) > 0
                         && mayHaveEndedOtherwise(part))
             .toList();
-    new UnlikelyAborts(evidence, reading)
+    new UnlikelyAborts(evidence, assumed)
         .among(byKeysAlone)
         .forEach(part -> take(decisions.get(part).leftToOwnCommit()));
     decisions.keySet().stream()
@@ -189,24 +189,27 @@ public final class OutcomeDecisions {
     withLostTombstone =
         keys.stream()
             .filter(key -> !decisions.isEmpty() && key.unprovenParts().isEmpty())
-            .flatMap(key -> key.judge(reading).stream())
-            .filter(each -> each.row() == KeyCase.C || each.row() == KeyCase.D)
+            .flatMap(key -> key.judge(assumed).stream())
+            .filter(
+                each ->
+                    each.row() == KeyCase.TOMBSTONE_ELSEWHERE
+                        || each.row() == KeyCase.KEY_GONE_ELSEWHERE)
             .map(KeyJudgement::replica)
             .collect(Collectors.toSet());
   }
 
-  /** The reading that was taken. */
-  public OutcomeReading reading() {
-    return reading;
+  /** The outcomes that are assumed. */
+  public AssumedOutcomes assumed() {
+    return assumed;
   }
 
-  /** The reading that was taken, but where nothing but a marker speaks for a COMMIT. */
-  OutcomeReading settledReading() {
-    OutcomeReading.Draft settled = new OutcomeReading.Draft(part -> settled(part).orElse(false));
+  /** The outcomes that are assumed, but where nothing but a marker speaks for a COMMIT. */
+  AssumedOutcomes settledOutcomes() {
+    AssumedOutcomes.Draft settled = new AssumedOutcomes.Draft(part -> settled(part).orElse(false));
     decisions
         .values()
         .forEach(each -> settled.set(each.part(), each.isSettled() && each.isCommit()));
-    return settled.reading();
+    return settled.assumed();
   }
 
   public Optional<Decision> of(TransactionPart part) {
@@ -234,8 +237,8 @@ public final class OutcomeDecisions {
   }
 
   /** Whether nothing but the number of faults speaks against the outcome that was not taken. */
-  boolean mayHaveEndedOtherwise(TransactionPart part) {
-    boolean other = !reading.isCommitted(part);
+  public boolean mayHaveEndedOtherwise(TransactionPart part) {
+    boolean other = !assumed.isCommitted(part);
     return of(part).filter(Decision::isInDoubt).isPresent()
         && isDisputable(part)
         && part.decision().map(hint -> hint.isCommit() == other).orElse(true)
@@ -260,7 +263,7 @@ public final class OutcomeDecisions {
   }
 
   /** Those of {@link #undecided} whose outcome can matter to a key. */
-  List<TransactionPart> undecidedFor(KeyEvaluation key) {
+  public List<TransactionPart> undecidedFor(KeyEvaluation key) {
     return undecided.isEmpty() ? undecided : undecidedFor.apply(key);
   }
 
@@ -294,12 +297,12 @@ public final class OutcomeDecisions {
       hasChanged = false;
       KeyProgress ofRound =
           progress.ofStep("deciding the outcomes, round " + (round + 1), parts.size());
-      keyFaults = weights.faults(keys, reading);
+      keyFaults = weights.faults(keys, assumed);
       for (TransactionPart part : parts) {
-        boolean wasCommit = reading.isCommitted(part);
+        boolean wasCommit = assumed.isCommitted(part);
         decide(part);
         ofRound.advance(1);
-        hasChanged |= wasCommit != reading.isCommitted(part);
+        hasChanged |= wasCommit != assumed.isCommitted(part);
       }
     }
   }
@@ -315,11 +318,11 @@ public final class OutcomeDecisions {
     return keysOfParts.writtenIn(part).stream()
         .flatMap(key -> key.unprovenParts().stream())
         .distinct()
-        .filter(other -> (other.holders() & part.holders()) == 0 && reading.isCommitted(other))
+        .filter(other -> (other.holders() & part.holders()) == 0 && assumed.isCommitted(other))
         .anyMatch(
             other ->
-                faults(reading.with(part, true).with(other, false), List.of(part, other))
-                    <= faults(reading, List.of(part, other)));
+                faults(assumed.with(part, true).with(other, false), List.of(part, other))
+                    <= faults(assumed, List.of(part, other)));
   }
 
   private boolean isOverruledByKeys(TransactionPart part) {
@@ -357,8 +360,8 @@ public final class OutcomeDecisions {
    */
   private void tryTogether(List<TransactionPart> parts) {
 
-    OutcomeReading best = reading;
-    long fewest = faults(reading, parts);
+    AssumedOutcomes best = assumed;
+    long fewest = faults(assumed, parts);
     if (fewest == 0) {
       return;
     }
@@ -377,7 +380,7 @@ public final class OutcomeDecisions {
       if (faults < fewest || (faults == fewest && contradicted < fewestContradicted)) {
         fewest = faults;
         fewestContradicted = contradicted;
-        best = readingOf(parts, bits);
+        best = outcomesOf(parts, bits);
       }
     }
     for (TransactionPart part : parts) {
@@ -388,8 +391,8 @@ public final class OutcomeDecisions {
   /**
    * @param bits bit i is set if part i was committed
    */
-  private OutcomeReading readingOf(List<TransactionPart> parts, int bits) {
-    OutcomeReading tried = reading;
+  private AssumedOutcomes outcomesOf(List<TransactionPart> parts, int bits) {
+    AssumedOutcomes tried = assumed;
     for (int i = 0; i < parts.size(); i++) {
       tried = tried.with(parts.get(i), (bits & 1 << i) != 0);
     }
@@ -397,19 +400,21 @@ public final class OutcomeDecisions {
   }
 
   /**
-   * By the bits of {@link #readingOf}. A key is judged only for the outcomes that can matter to it.
+   * By the bits of {@link #outcomesOf}. A key is judged only for the outcomes that can matter to
+   * it.
    */
   private long[] keyFaultsOfEachOutcome(List<TransactionPart> parts) {
     long[] faults = new long[1 << parts.size()];
     long[] ofKey = new long[faults.length];
-    List<OutcomeReading> readings =
-        IntStream.range(0, faults.length).mapToObj(bits -> readingOf(parts, bits)).toList();
+    List<AssumedOutcomes> combinations =
+        IntStream.range(0, faults.length).mapToObj(bits -> outcomesOf(parts, bits)).toList();
     int hiding = maskOf(parts, keysOfParts::mayHideRecord);
     for (KeyEvaluation key : keysToAsk(parts)) {
       int mattering = hiding | maskOf(parts, key.unprovenParts()::contains);
       for (int bits = 0; bits < faults.length; bits++) {
         if ((bits & ~mattering) == 0) {
-          ofKey[bits] = weights.faults(key, readings.get(bits), key.judge(readings.get(bits)));
+          ofKey[bits] =
+              weights.faults(key, combinations.get(bits), key.judge(combinations.get(bits)));
         }
         faults[bits] += ofKey[bits & mattering];
       }
@@ -425,7 +430,7 @@ public final class OutcomeDecisions {
   }
 
   /** Faults among the keys of some parts, and the ends that these would have lost. */
-  private long faults(OutcomeReading tried, List<TransactionPart> parts) {
+  private long faults(AssumedOutcomes tried, List<TransactionPart> parts) {
     long faults = 0;
     for (TransactionPart part : parts) {
       faults += lostMarkers(part, tried.isCommitted(part));
@@ -460,7 +465,7 @@ public final class OutcomeDecisions {
    * marker for which it was in sync, unless it was copied later from one that had; and the source
    * must still lack the marker then, or have been copied again itself.
    */
-  boolean isAgainstIsr(TransactionPart part, boolean isCommit) {
+  public boolean isAgainstIsr(TransactionPart part, boolean isCommit) {
     for (int r = 0; r < context.replicas().size(); r++) {
       if (transactions.endsOtherwise(r, part, isCommit)) {
         Outages.Miss marker =
@@ -493,12 +498,12 @@ public final class OutcomeDecisions {
           .boxed()
           .toList();
     }
-    OutcomeReading committed = reading.with(part, true);
+    AssumedOutcomes committed = assumed.with(part, true);
     return keysOfParts.writtenIn(part).stream()
         .flatMap(
             key ->
                 key.judge(committed).stream()
-                    .filter(each -> each.row() == KeyCase.D)
+                    .filter(each -> each.row() == KeyCase.KEY_GONE_ELSEWHERE)
                     .filter(each -> part.equals(key.partOf(key.history.at(each.offset()))))
                     .flatMap(each -> key.witnesses(each.offset(), committed).stream()))
         .filter(r -> (part.holders() & 1 << r) == 0)
@@ -507,7 +512,7 @@ public final class OutcomeDecisions {
   }
 
   private boolean leavesLossUnexplained(TransactionPart part, boolean isCommit) {
-    OutcomeReading tried = reading.with(part, isCommit);
+    AssumedOutcomes tried = assumed.with(part, isCommit);
     return keysOfParts.writtenIn(part).stream()
         .flatMap(key -> key.judge(tried).stream())
         .anyMatch(weights::isUnexplained);
@@ -551,10 +556,10 @@ public final class OutcomeDecisions {
   }
 
   private void decide(TransactionPart part) {
-    OutcomeReading ifCommitted = reading.with(part, true);
-    OutcomeReading ifAborted = reading.with(part, false);
+    AssumedOutcomes ifCommitted = assumed.with(part, true);
+    AssumedOutcomes ifAborted = assumed.with(part, false);
     List<KeyEvaluation> asked = keysToAsk(part);
-    long ofOtherKeys = keyFaults - weights.faults(asked, reading);
+    long ofOtherKeys = keyFaults - weights.faults(asked, assumed);
     long committed = ofOtherKeys + lostMarkers(part, true);
     long aborted = ofOtherKeys + lostMarkers(part, false);
     long judgedIfCommitted = 0;
@@ -607,7 +612,7 @@ public final class OutcomeDecisions {
             isCommit ? OlderRecord.NONE : older,
             committed,
             aborted));
-    keyFaults = ofOtherKeys + weights.faults(asked, reading);
+    keyFaults = ofOtherKeys + weights.faults(asked, assumed);
   }
 
   /**
@@ -645,7 +650,7 @@ public final class OutcomeDecisions {
     for (KeyJudgement judgement : underCommit) {
       KeyRecord record = key.history.at(judgement.offset());
       boolean isOfPart = record != null && part.equals(key.partOf(record));
-      if (judgement.row() == KeyCase.G
+      if (judgement.row() == KeyCase.OLDER_VALUE
           && isOfPart
           && (part.holders() & 1 << judgement.replica()) == 0) {
         older =

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeysOfParts;
-import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -28,7 +28,7 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * values that most replicas have would then suggest a missing segment on the correct one.
  *
  * <p>The COMMIT also stands where an ABORT that the other side missed is as likely, by the rule of
- * {@link MissedAborts}.
+ * {@link AbortTraces}.
  */
 final class UnlikelyAborts {
   /**
@@ -41,15 +41,15 @@ final class UnlikelyAborts {
   private final PartitionTransactions transactions;
   private final KeysOfParts keys;
 
-  private final OutcomeReading reading;
+  private final AssumedOutcomes assumed;
 
-  UnlikelyAborts(PartitionEvidence evidence, OutcomeReading reading) {
+  UnlikelyAborts(PartitionEvidence evidence, AssumedOutcomes assumed) {
     this.evidence = evidence;
     context = evidence.context();
     transactions = evidence.transactions();
     keys = evidence.details().orElseThrow().keysOfParts();
 
-    this.reading = reading;
+    this.assumed = assumed;
   }
 
   /**
@@ -64,7 +64,7 @@ final class UnlikelyAborts {
   }
 
   private boolean isAsLikelyMissedByOthers(TransactionPart part) {
-    MissedAborts ofOthers = new MissedAborts(evidence, reading.with(part, true), key -> List.of());
+    AbortTraces ofOthers = new AbortTraces(evidence, assumed.with(part, true));
     List<Difference> differences = ifCommitted(part).toList();
     return !differences.isEmpty() && differences.stream().allMatch(ofOthers::isAsLikely);
   }
@@ -89,8 +89,11 @@ final class UnlikelyAborts {
   /** As a mask: those that keep a deleted value even with all these transactions aborted. */
   private int replicasWithLostTombstone() {
     return evidence.details().orElseThrow().keys().stream()
-        .flatMap(key -> key.judge(reading).stream())
-        .filter(each -> each.row() == KeyCase.C || each.row() == KeyCase.D)
+        .flatMap(key -> key.judge(assumed).stream())
+        .filter(
+            each ->
+                each.row() == KeyCase.TOMBSTONE_ELSEWHERE
+                    || each.row() == KeyCase.KEY_GONE_ELSEWHERE)
         .mapToInt(each -> 1 << each.replica())
         .reduce(0, (a, b) -> a | b);
   }
@@ -114,7 +117,7 @@ final class UnlikelyAborts {
   }
 
   private Stream<Difference> ifCommitted(TransactionPart part) {
-    OutcomeReading committed = reading.with(part, true);
+    AssumedOutcomes committed = assumed.with(part, true);
     return keys.writtenIn(part).stream()
         .flatMap(
             key ->

@@ -107,7 +107,7 @@ public final class KeyEvaluation {
   }
 
   /** The final states under a reading of the unproven transactions. */
-  public long[] states(OutcomeReading reading) {
+  public long[] states(AssumedOutcomes reading) {
     long[] states = new long[ranges.size()];
     for (int i = 0; i < parts.length; i++) {
       KeyRecord record = history.records().get(i);
@@ -127,12 +127,12 @@ public final class KeyEvaluation {
   /**
    * The highest offset at which a replica has a record that counts under a reading; -1 for none.
    */
-  public long highestOffset(OutcomeReading reading) {
+  public long highestOffset(AssumedOutcomes reading) {
     return Arrays.stream(states(reading)).map(KeyState::offset).max().orElse(-1);
   }
 
   /** What the table says under a reading. */
-  public List<KeyJudgement> judge(OutcomeReading reading) {
+  public List<KeyJudgement> judge(AssumedOutcomes reading) {
     return new KeyJudge(ranges)
         .judge(states(reading), (replica, offset) -> isExcused(replica, offset, reading));
   }
@@ -145,7 +145,7 @@ public final class KeyEvaluation {
    * @param used takes them, for each replica those of which it would have missed one
    */
   public List<KeyJudgement> judgeIfMisled(
-      OutcomeReading reading, int most, Set<List<MissedEnd>> used) {
+      AssumedOutcomes reading, int most, Set<List<MissedEnd>> used) {
     return new KeyJudge(ranges)
         .judge(
             states(reading),
@@ -167,7 +167,7 @@ public final class KeyEvaluation {
    *
    * @param cleanedTo the offset up to which a replica is taken to be cleaned
    */
-  public List<KeyJudgement> judgeIfCleanedTo(OutcomeReading reading, IntToLongFunction cleanedTo) {
+  public List<KeyJudgement> judgeIfCleanedTo(AssumedOutcomes reading, IntToLongFunction cleanedTo) {
     return new KeyJudge(ranges)
         .judge(
             states(reading),
@@ -181,7 +181,7 @@ public final class KeyEvaluation {
   }
 
   /** What the table says under a reading if only an aborted record that a log shows excuses. */
-  public List<KeyJudgement> judgeIfGapsHideNoAbortedRecord(OutcomeReading reading) {
+  public List<KeyJudgement> judgeIfGapsHideNoAbortedRecord(AssumedOutcomes reading) {
     return new KeyJudge(ranges)
         .judge(
             states(reading),
@@ -191,7 +191,7 @@ public final class KeyEvaluation {
   }
 
   /** The replicas that show a value gone under a reading, and so that it was deleted. */
-  public List<Integer> witnesses(long offset, OutcomeReading reading) {
+  public List<Integer> witnesses(long offset, AssumedOutcomes reading) {
     KeyJudge judge = new KeyJudge(ranges);
     long[] states = states(reading);
     return replicas(
@@ -205,7 +205,7 @@ public final class KeyEvaluation {
    * that of the judgement.
    */
   public int witnessOf(KeyJudgement judgement) {
-    List<Integer> sure = witnesses(judgement.offset(), OutcomeReading.NONE);
+    List<Integer> sure = witnesses(judgement.offset(), AssumedOutcomes.NONE);
     return sure.isEmpty() || sure.contains(judgement.witness()) ? judgement.witness() : sure.get(0);
   }
 
@@ -333,7 +333,7 @@ public final class KeyEvaluation {
    * Whether a replica that lacks a value is excused under a reading: by row c', or because its
    * cleaner may have gone by what it has beyond a parting.
    */
-  boolean isExcused(int replica, long offset, OutcomeReading reading) {
+  boolean isExcused(int replica, long offset, AssumedOutcomes reading) {
     return ranges.get(replica).partsAtEnd() || hasExcuse(replica, offset, reading, any -> true);
   }
 
@@ -342,14 +342,14 @@ public final class KeyEvaluation {
    * value.
    */
   private boolean hasExcuse(
-      int replica, long offset, OutcomeReading reading, Predicate<TransactionPart> among) {
+      int replica, long offset, AssumedOutcomes reading, Predicate<TransactionPart> among) {
     return hasRecordAbove(offset, part -> taken.isOn(replica, part, reading) && among.test(part))
         || taken.isAnyHiding(replica, offset, reading, among);
   }
 
   /** Whether a replica takes an aborted part for committed, which can have cost it a value. */
   public boolean isExcusedBy(
-      TransactionPart part, int replica, long offset, OutcomeReading reading) {
+      TransactionPart part, int replica, long offset, AssumedOutcomes reading) {
     return taken.isOn(replica, part, reading)
         && (hasRecordAbove(offset, part::equals) || taken.hidesRecord(part, replica, offset));
   }
@@ -363,7 +363,7 @@ public final class KeyEvaluation {
     return false;
   }
 
-  private static boolean counts(TransactionPart part, OutcomeReading reading) {
+  private static boolean counts(TransactionPart part, AssumedOutcomes reading) {
     if (part == null) {
       return false;
     }
@@ -387,7 +387,7 @@ public final class KeyEvaluation {
 
   @Override
   public String toString() {
-    return history.records() + " " + Arrays.toString(states(OutcomeReading.NONE));
+    return history.records() + " " + Arrays.toString(states(AssumedOutcomes.NONE));
   }
 
   /** Whether damage can hide a later record of this key on a replica. */
@@ -397,7 +397,7 @@ public final class KeyEvaluation {
 
   /** Whether a replica lacks a value that nothing it has supersedes for certain. */
   boolean lacksValue(int replica) {
-    long own = KeyState.offset(states(OutcomeReading.NONE)[replica]);
+    long own = KeyState.offset(states(AssumedOutcomes.NONE)[replica]);
     return history.records().stream()
         .anyMatch(
             record ->

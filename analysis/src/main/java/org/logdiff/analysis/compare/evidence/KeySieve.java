@@ -19,7 +19,7 @@ import org.logdiff.analysis.transaction.ProducerEvent;
 
 /**
  * Sifts all keys that a difference touches, millions of them, for those whose latest records need a
- * story.
+ * cause.
  */
 final class KeySieve {
   private final ScanRequest request;

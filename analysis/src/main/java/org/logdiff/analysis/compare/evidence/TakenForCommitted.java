@@ -80,7 +80,7 @@ final class TakenForCommitted {
 
   /** Whether one of some parts {@link #isOn} a replica and {@link #hidesRecord} above an offset. */
   boolean isAnyHiding(
-      int replica, long offset, OutcomeReading reading, Predicate<TransactionPart> among) {
+      int replica, long offset, AssumedOutcomes reading, Predicate<TransactionPart> among) {
     if (offset >= highestHidden[replica]) {
       return false;
     }
@@ -129,7 +129,7 @@ final class TakenForCommitted {
    * Whether a part is aborted, under a reading, and a replica takes it for committed, or took,
    * since a marker that it lacks is not there to say otherwise.
    */
-  boolean isOn(int replica, TransactionPart part, OutcomeReading reading) {
+  boolean isOn(int replica, TransactionPart part, AssumedOutcomes reading) {
     return (part.outcome() == Outcomes.Outcome.ABORTED || reading.isAborted(part))
         && isOpenQuestion(replica, part);
   }

@@ -8,7 +8,8 @@ import org.logdiff.analysis.assess.TooFewOffsets;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
 import org.logdiff.analysis.compare.diagnosis.OffsetShortage;
-import org.logdiff.analysis.compare.diagnosis.Story;
+import org.logdiff.analysis.compare.diagnosis.cause.CleanedPastHighWatermark;
+import org.logdiff.analysis.compare.diagnosis.cause.RestoredReplica;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -46,7 +47,10 @@ final class DisputedValues {
     KeyEvaluation key = value.key();
     long offset = value.offset();
     int holders = value.value().mask();
-    Sides sides = value.judgement().row() == KeyCase.C ? ofTombstone(value) : ofValue(value);
+    Sides sides =
+        value.judgement().row() == KeyCase.TOMBSTONE_ELSEWHERE
+            ? ofTombstone(value)
+            : ofValue(value);
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
@@ -79,7 +83,7 @@ final class DisputedValues {
         .build()
         .withDetail(
             Detail.NONE
-                .with(Detail.Fact.NO_CAUSE_FITS, dispute.has(Story.TombstoneAgainstHistory.class))
+                .with(Detail.Fact.NO_CAUSE_FITS, dispute.has(RestoredReplica.Event.class))
                 .with(Detail.Fact.TOO_FEW_OFFSETS, count != null)
                 .with(
                     Detail.Fact.PROBABLY_NOT_DELETED,
@@ -104,11 +108,11 @@ final class DisputedValues {
     if (dispute.count() != null) {
       return "too few offsets are empty for all such keys to have been deleted";
     }
-    if (!dispute.has(Story.TombstoneAgainstHistory.class)) {
+    if (!dispute.has(RestoredReplica.Event.class)) {
       return "these files do not show which replica is correct";
     }
     return "the history of the ISR rules out a missed tombstone, and no known cause fits all the evidence"
-        + (dispute.has(Story.CleanedPastHighWatermark.class)
+        + (dispute.has(CleanedPastHighWatermark.Event.class)
             ? ", unless the brokers had the old cleaner bug KAFKA-13194"
             : "");
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.logdiff.analysis.assess.CommonAssumptions;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.LossDetail;
-import org.logdiff.analysis.compare.diagnosis.Story;
+import org.logdiff.analysis.compare.diagnosis.Tombstone;
 import org.logdiff.analysis.compare.diagnosis.TombstonePlace;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -136,10 +136,10 @@ public final class KeyFindings {
         .build();
   }
 
-  Finding inferred(KeyEvaluation key, KeyJudgement judgement, Story.TombstoneGone gone)
+  Finding inferred(KeyEvaluation key, KeyJudgement judgement, Tombstone.Fits gone)
       throws IOException {
     Replica replica = context.replicas().get(judgement.replica());
-    Replica witness = context.replicas().get(gone.witness());
+    Replica witness = context.replicas().get(gone.loser());
     KeyRecord orphan = key.history.at(judgement.offset());
     TombstonePlace place = gone.place();
     CutCandidates.note(
@@ -149,7 +149,7 @@ public final class KeyFindings {
         areMany ? "the tombstones" : "the tombstone of the value at offset " + judgement.offset());
     FindingKind kind = gone.kind();
     boolean isLatent = kind != FindingKind.LOST_TOMBSTONE;
-    long olderTombstone = gone.witnessHas();
+    long olderTombstone = gone.offsetOnLoser();
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(

@@ -3,7 +3,6 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,10 +16,10 @@ import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.compare.diagnosis.CauseSearch;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Explanation;
-import org.logdiff.analysis.compare.diagnosis.Story;
-import org.logdiff.analysis.compare.diagnosis.StorySearch;
+import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.compare.evidence.KeyGroups;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
@@ -47,7 +46,7 @@ final class KeyLosses {
   private static final int PROBES = 8;
 
   private final KeyGroups groups;
-  private final StorySearch search;
+  private final CauseSearch search;
   private final ScanRequest request;
   private final FurtherFindings further;
 
@@ -73,7 +72,7 @@ final class KeyLosses {
    */
   private record Causes(List<List<Object>> byDifference, boolean isDeletion) {}
 
-  KeyLosses(KeyGroups groups, StorySearch search, ScanRequest request, FurtherFindings further)
+  KeyLosses(KeyGroups groups, CauseSearch search, ScanRequest request, FurtherFindings further)
       throws IOException {
     this.groups = groups;
     this.search = search;
@@ -226,7 +225,7 @@ final class KeyLosses {
     boolean isDeletion = false;
     for (Explanation each : search.of(key)) {
       isDeletion |=
-          each.best().cause() instanceof Story.Deletion
+          each.best().event() instanceof ReplicaEvent.Deletion
               && !each.isDisputed()
               && ValueFindings.sharedCauses(each).isEmpty();
       Difference difference = each.difference();
@@ -240,25 +239,12 @@ final class KeyLosses {
               Optional.ofNullable(each.count()),
               groups.relevantRecords(key).indexOf(difference.value()),
               KeyFindings.hasUndecidedValueAbove(difference.key(), difference.offset()),
-              each.stories().stream()
-                  .map(story -> List.of(story.replica(), story.support(), kindOf(story.cause())))
+              each.causes().stream()
+                  .map(cause -> List.of(cause.replica(), cause.support(), cause.event().form()))
                   .toList(),
               ValueFindings.sharedCauses(each)));
     }
     return new Causes(causes, isDeletion);
-  }
-
-  private static Object kindOf(Story.Cause cause) {
-    if (cause instanceof Story.TombstoneGone gone) {
-      return List.of(gone.kind(), gone.place().within().isEmpty());
-    }
-    if (cause instanceof Story.TombstoneSeen seen) {
-      return List.of(cause.getClass(), seen.inDeleted() == null);
-    }
-    if (cause instanceof Story.OtherOutcome other) {
-      return Arrays.asList(other.reading().kind(), other.reading().replica());
-    }
-    return cause instanceof Story.Harmless ? cause : cause.getClass();
   }
 
   /** Keys with the same causes can have been lost in different outages. */

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
-import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.compare.scan.KeyRecord;
@@ -45,7 +45,7 @@ final class KeyView {
    *
    * @return null if the replica has no record of the key in that transaction
    */
-  Effect hidden(int replica, TransactionPart part, OutcomeReading reading) {
+  Effect hidden(int replica, TransactionPart part, AssumedOutcomes reading) {
     KeyRecord hidden = null;
     for (KeyRecord record : key.history.records()) {
       hidden = record.isOn(replica) && part.equals(key.partOf(record)) ? record : hidden;

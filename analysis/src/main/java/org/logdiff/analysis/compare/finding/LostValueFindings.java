@@ -3,7 +3,9 @@ package org.logdiff.analysis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.logdiff.analysis.compare.diagnosis.Story;
+import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
+import org.logdiff.analysis.compare.diagnosis.cause.IncompleteCopy;
+import org.logdiff.analysis.compare.diagnosis.cause.UncleanElection;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -29,9 +31,9 @@ public final class LostValueFindings {
 
   Finding finding(ValueFindings.Case lost) throws IOException {
     KeyEvaluation key = lost.difference().key();
-    Story.Cause cause = lost.story().cause();
-    boolean isCutOff = cause instanceof Story.TailCutOff;
-    Replica replica = context.replicas().get(lost.story().replica());
+    ReplicaEvent event = lost.cause().event();
+    boolean isCutOff = event instanceof UncleanElection.Event;
+    Replica replica = context.replicas().get(lost.cause().replica());
     Replica witness = context.replicas().get(lost.difference().holder());
     long offset = lost.difference().offset();
     List<Step> steps = new ArrayList<>();
@@ -52,7 +54,7 @@ public final class LostValueFindings {
         .event(
             isCutOff
                 ? LifeEvent.TAIL_CUT_OFF
-                : cause instanceof Story.SegmentNotCopied
+                : event instanceof IncompleteCopy.Event
                     ? LifeEvent.INCOMPLETE_COPY
                     : LifeEvent.UNKNOWN)
         .records(offset)
@@ -78,8 +80,8 @@ public final class LostValueFindings {
 
   /** Why no deletion explains it. */
   static List<Step> reasons(PartitionContext context, ValueFindings.Case lost) {
-    String name = context.name(lost.story().replica());
-    if (lost.story().cause() instanceof Story.SegmentNotCopied segment) {
+    String name = context.name(lost.cause().replica());
+    if (lost.cause().event() instanceof IncompleteCopy.Event segment) {
       return List.of(
           new Step(
               Confidence.OBSERVED,
@@ -107,7 +109,7 @@ public final class LostValueFindings {
                   + " was in the ISR ever since that was written, by the cluster's metadata, and would have received a tombstone: nobody has deleted the key",
               "law V, 5.1 d"));
     }
-    if (lost.story().cause() instanceof Story.TailCutOff) {
+    if (lost.cause().event() instanceof UncleanElection.Event) {
       return List.of(
           new Step(
               Confidence.DERIVED,

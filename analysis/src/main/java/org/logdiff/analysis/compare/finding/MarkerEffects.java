@@ -125,7 +125,7 @@ final class MarkerEffects {
     for (KeyRecord record : key.history.records()) {
       if (!record.isOn(r)
           && context.ranges().get(r).covers(record.offset())
-          && key.isExcusedBy(part, r, record.offset(), decisions.reading())) {
+          && key.isExcusedBy(part, r, record.offset(), decisions.assumed())) {
         return true;
       }
     }
@@ -151,7 +151,7 @@ final class MarkerEffects {
                 .filter(kind -> kind == ProducerEvent.Kind.ABORT)
                 .isPresent();
     if (isHidden) {
-      Optional.ofNullable(view.hidden(r, part, decisions.reading())).ifPresent(effects::add);
+      Optional.ofNullable(view.hidden(r, part, decisions.assumed())).ifPresent(effects::add);
     }
     if (isConsequence(key, part, r)) {
       effects.add(

@@ -13,11 +13,12 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
+import org.logdiff.analysis.compare.diagnosis.cause.MissedMarkerWords;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.KeysOfParts;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.Outages;
-import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
@@ -269,7 +270,7 @@ final class MarkerKinds {
 
   /** Tombstones and values of the keys of a transaction that must be missing too if it ended so. */
   private Optional<String> recordsAlsoLost(TransactionPart part, boolean isCommit) {
-    OutcomeReading reading = decisions.reading().with(part, isCommit);
+    AssumedOutcomes reading = decisions.assumed().with(part, isCommit);
     List<String> also = new ArrayList<>();
     long count = 0;
     for (KeyEvaluation key : keys.writtenIn(part)) {
@@ -277,8 +278,10 @@ final class MarkerKinds {
         continue;
       }
       for (KeyJudgement judgement : key.judge(reading)) {
-        boolean isValue = judgement.row() == KeyCase.G;
-        if (isValue || judgement.row() == KeyCase.C || judgement.row() == KeyCase.D) {
+        boolean isValue = judgement.row() == KeyCase.OLDER_VALUE;
+        if (isValue
+            || judgement.row() == KeyCase.TOMBSTONE_ELSEWHERE
+            || judgement.row() == KeyCase.KEY_GONE_ELSEWHERE) {
           count += key.weight;
           also.add(
               (isValue ? "the value at " : "the tombstone of the value at ")
@@ -297,10 +300,12 @@ final class MarkerKinds {
   List<Reading> tombstoneReadings(TransactionPart part, int replica, boolean isCommit) {
     SortedMap<Integer, SortedSet<Long>> alive = new TreeMap<>();
     for (KeyEvaluation key : keys.touchedBy(part)) {
-      List<KeyJudgement> asTaken = key.judge(decisions.reading());
-      List<KeyJudgement> otherwise = key.judge(decisions.reading().with(part, isCommit));
+      List<KeyJudgement> asTaken = key.judge(decisions.assumed());
+      List<KeyJudgement> otherwise = key.judge(decisions.assumed().with(part, isCommit));
       for (KeyJudgement judgement : otherwise) {
-        boolean isTombstone = judgement.row() == KeyCase.C || judgement.row() == KeyCase.D;
+        boolean isTombstone =
+            judgement.row() == KeyCase.TOMBSTONE_ELSEWHERE
+                || judgement.row() == KeyCase.KEY_GONE_ELSEWHERE;
         // A record of the part that nobody has any more may have excused it.
         boolean isOfPart = key.unprovenParts().contains(part) || !asTaken.contains(judgement);
         if (isTombstone && isOfPart && !isRuledOut(judgement, otherwise, replica)) {
@@ -320,7 +325,7 @@ final class MarkerKinds {
         .map(key -> key.missedCommits(replica, part.firstOffset()))
         .filter(commits -> !commits.isEmpty())
         .findFirst()
-        .ifPresent(commits -> readings.add(MissedEndReadings.deletedByMissed(commits)));
+        .ifPresent(commits -> readings.add(MissedMarkerWords.deletedByMissed(commits)));
     readings.addAll(missedEnds.ofOtherOutcome(keys, part, isCommit));
     return readings;
   }

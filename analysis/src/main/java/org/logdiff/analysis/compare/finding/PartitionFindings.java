@@ -16,6 +16,7 @@ import org.logdiff.analysis.bulk.Spool;
 import org.logdiff.analysis.check.account.Entry;
 import org.logdiff.analysis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.compare.diagnosis.Diagnosis;
+import org.logdiff.analysis.compare.diagnosis.cause.MissedCommit;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.compare.evidence.KeptData;
 import org.logdiff.analysis.compare.evidence.Offsets;
@@ -147,7 +148,8 @@ public final class PartitionFindings {
     KeyLosses keys =
         new KeyLosses(
             evidence.details().orElseThrow().groups(), diagnosis.keys(), request, further);
-    ValueFindings values = new ValueFindings(evidence, request, diagnosis.keys().commits(), notes);
+    ValueFindings values =
+        new ValueFindings(evidence, request, diagnosis.keys().cause(MissedCommit.class), notes);
     List<Finding> ofKeys =
         LazyList.concat(
             List.of(
@@ -165,7 +167,8 @@ public final class PartitionFindings {
       throws IOException {
     List<NotExamined> notedForExamples = new ArrayList<>();
     List<Finding> own =
-        new ValueFindings(evidence, request, diagnosis.keys().commits(), notedForExamples)
+        new ValueFindings(
+                evidence, request, diagnosis.keys().cause(MissedCommit.class), notedForExamples)
             .of(diagnosis.keys().of(key), each -> 1);
     return settled(
         dated(own.stream().filter(each -> each.key() != null).toList(), markers.and(own), lines),

@@ -7,7 +7,8 @@ import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.MarkerPlace;
-import org.logdiff.analysis.compare.diagnosis.Story;
+import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
+import org.logdiff.analysis.compare.diagnosis.cause.MissedCommit;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -58,15 +59,15 @@ public final class VanishedFindings {
     this.transactions = transactions;
   }
 
-  Finding finding(Story.Cause cause, List<Difference> keys, List<Reading> readings)
+  Finding finding(ReplicaEvent event, List<Difference> keys, List<Reading> readings)
       throws IOException {
     FindingBuilder finding;
-    if (cause instanceof Story.CommitInIndex index) {
+    if (event instanceof MissedCommit.InIndex index) {
       finding = finding(index.missed(), keys);
-    } else if (cause instanceof Story.CommitInSnapshot open) {
+    } else if (event instanceof MissedCommit.InSnapshot open) {
       finding = finding(open.transaction(), keys);
     } else {
-      finding = finding((Story.CommitBetweenIndexes) cause, keys);
+      finding = finding((MissedCommit.BetweenIndexes) event, keys);
     }
     if (readings.stream()
         .anyMatch(
@@ -90,12 +91,12 @@ public final class VanishedFindings {
         .build();
   }
 
-  private FindingBuilder finding(Story.CommitBetweenIndexes indexes, List<Difference> keys)
+  private FindingBuilder finding(MissedCommit.BetweenIndexes indexes, List<Difference> keys)
       throws IOException {
     Replica replica = context.replicas().get(keys.get(0).holder());
     AbortedTxn own = indexes.own().entry();
     long othersFirst = indexes.others().entry().firstOffset();
-    String witness = context.name(indexes.witness());
+    String witness = context.name(indexes.other());
     Candidates places =
         transactions
             .ledger()

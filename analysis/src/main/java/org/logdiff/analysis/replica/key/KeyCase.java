@@ -9,24 +9,27 @@ package org.logdiff.analysis.replica.key;
  * there, or two different tombstones: expired; (c') what {@link KeyJudge.Excuse} excuses.
  */
 public enum KeyCase {
-  /** value@o on P, tombstone@t on Q, t above o, P's log covers t: P never received t. */
-  C,
+  /** Row c: value@o on P, tombstone@t on Q, t above o, P's log covers t: P never received t. */
+  TOMBSTONE_ELSEWHERE,
   /**
-   * value@o on P, nothing on Q or only an older tombstone, Q's log covers o: law V, a tombstone
-   * above o that P lacks. Where it can only have been past P's log end, it is row e: gone before P
-   * has caught up.
+   * Row d: value@o on P, nothing on Q or only an older tombstone, Q's log covers o: law V, a
+   * tombstone above o that P lacks. Where it can only have been past P's log end, it is row e: gone
+   * before P has caught up.
    */
-  D,
+  KEY_GONE_ELSEWHERE,
   /**
    * Row e: value@o on P, tombstone@t on Q at or past P's log end, and a replica past t that lacks
    * it: if that one leads when P returns, P never receives t.
    */
-  E_AT_RISK,
+  TOMBSTONE_NOT_FETCHED,
   /**
-   * value@o on P; Q, which covers o, has only an older value; nobody shows the key deleted: Q lost
-   * the value.
+   * Row g: value@o on P; Q, which covers o, has only an older value; nobody shows the key deleted:
+   * Q lost the value.
    */
-  G,
-  /** As C, D or G, but damage on a replica that matters could hide the record in question. */
-  Q
+  OLDER_VALUE,
+  /**
+   * Row q: as row c, d or g, but damage on a replica that matters could hide the record in
+   * question.
+   */
+  HIDDEN_BY_DAMAGE
 }

@@ -77,8 +77,8 @@ public final class KeyJudge {
       long tombstone = KeyState.offset(states[latest]);
       KeyCase row =
           ranges.get(p).mayHideAtOrAbove(tombstone) || mayHideLaterValue(p, tombstone)
-              ? KeyCase.Q
-              : KeyCase.C;
+              ? KeyCase.HIDDEN_BY_DAMAGE
+              : KeyCase.TOMBSTONE_ELSEWHERE;
       return new KeyJudgement(row, p, latest, offset, tombstone);
     }
     return judgeDeleted(p, states, excuse);
@@ -116,7 +116,9 @@ public final class KeyJudge {
     return witness < 0
         ? null
         : new KeyJudgement(
-            isHidden || mayHideLaterValue(p, offset) ? KeyCase.Q : KeyCase.D,
+            isHidden || mayHideLaterValue(p, offset)
+                ? KeyCase.HIDDEN_BY_DAMAGE
+                : KeyCase.KEY_GONE_ELSEWHERE,
             p,
             witness,
             offset,
@@ -156,7 +158,7 @@ public final class KeyJudge {
           && catchUp.isSource(y, p, offset, tombstone)
           && KeyState.offset(states[y]) < tombstone
           && !ranges.get(y).mayHideAtOrAbove(tombstone)) {
-        return new KeyJudgement(KeyCase.E_AT_RISK, p, latest, offset, tombstone);
+        return new KeyJudgement(KeyCase.TOMBSTONE_NOT_FETCHED, p, latest, offset, tombstone);
       }
     }
     return null;
@@ -190,7 +192,8 @@ public final class KeyJudge {
     if (isDeleted || isGoneSomewhere(states, offset, excuse)) {
       return null;
     }
-    KeyCase row = ranges.get(x).mayHideAtOrAbove(offset) ? KeyCase.Q : KeyCase.G;
+    KeyCase row =
+        ranges.get(x).mayHideAtOrAbove(offset) ? KeyCase.HIDDEN_BY_DAMAGE : KeyCase.OLDER_VALUE;
     return new KeyJudgement(row, x, holder, offset, -1);
   }
 

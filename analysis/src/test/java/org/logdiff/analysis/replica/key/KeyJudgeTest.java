@@ -190,8 +190,8 @@ class KeyJudgeTest {
     }
     assertTrue(own.covers(latest.offset()), "else it would be behind");
     return own.mayHideAtOrAbove(latest.offset()) || mayHideLaterValue(own, others, latest.offset())
-        ? KeyCase.Q
-        : KeyCase.C;
+        ? KeyCase.HIDDEN_BY_DAMAGE
+        : KeyCase.TOMBSTONE_ELSEWHERE;
   }
 
   /**
@@ -241,11 +241,13 @@ class KeyJudgeTest {
               own.mayHideAtOrAbove(own.offset() + 1)
                   || other.mayHideAtOrAbove(value)
                   || mayHideLaterValue(own, others, own.offset());
-          rows.add(isHidden ? KeyCase.Q : KeyCase.D);
+          rows.add(isHidden ? KeyCase.HIDDEN_BY_DAMAGE : KeyCase.KEY_GONE_ELSEWHERE);
         }
       }
     }
-    return rows.contains(KeyCase.D) ? KeyCase.D : rows.isEmpty() ? null : KeyCase.Q;
+    return rows.contains(KeyCase.KEY_GONE_ELSEWHERE)
+        ? KeyCase.KEY_GONE_ELSEWHERE
+        : rows.isEmpty() ? null : KeyCase.HIDDEN_BY_DAMAGE;
   }
 
   /**
@@ -268,7 +270,7 @@ class KeyJudgeTest {
                         && !other.mayHideAtOrAbove(latest.offset())
                         && leavesAsItIs(own, other)
                         && couldLead(other, all));
-    return oneLacksIt ? KeyCase.E_AT_RISK : null;
+    return oneLacksIt ? KeyCase.TOMBSTONE_NOT_FETCHED : null;
   }
 
   /** A follower takes over its leader's log start, and then lacks what lies below. */
@@ -298,7 +300,7 @@ class KeyJudgeTest {
     if (others.stream().anyMatch(other -> isGone(latest.offset(), other))) {
       return null;
     }
-    return own.mayHideAtOrAbove(latest.offset()) ? KeyCase.Q : KeyCase.G;
+    return own.mayHideAtOrAbove(latest.offset()) ? KeyCase.HIDDEN_BY_DAMAGE : KeyCase.OLDER_VALUE;
   }
 
   // What a judgement names.
@@ -310,7 +312,7 @@ class KeyJudgeTest {
     List<KeyJudgement> judgements =
         new KeyJudge(List.of(WHOLE, WHOLE, WHOLE))
             .judge(new long[] {KeyState.value(1), KeyState.tombstone(3), KeyState.tombstone(5)});
-    assertEquals(List.of(new KeyJudgement(KeyCase.C, 0, 2, 1, 5)), judgements);
+    assertEquals(List.of(new KeyJudgement(KeyCase.TOMBSTONE_ELSEWHERE, 0, 2, 1, 5)), judgements);
   }
 
   @Test
@@ -318,7 +320,7 @@ class KeyJudgeTest {
     List<KeyJudgement> judgements =
         new KeyJudge(List.of(WHOLE, new ReplicaRange(4, 10, false, List.of()), WHOLE))
             .judge(new long[] {KeyState.value(1), KeyState.NONE, KeyState.NONE});
-    assertEquals(List.of(new KeyJudgement(KeyCase.D, 0, 2, 1, -1)), judgements);
+    assertEquals(List.of(new KeyJudgement(KeyCase.KEY_GONE_ELSEWHERE, 0, 2, 1, -1)), judgements);
   }
 
   @Test
@@ -328,7 +330,7 @@ class KeyJudgeTest {
     List<KeyJudgement> judgements =
         new KeyJudge(List.of(WHOLE, hiding, shorter, WHOLE))
             .judge(new long[] {KeyState.value(1), KeyState.NONE, KeyState.NONE, KeyState.NONE});
-    assertEquals(List.of(new KeyJudgement(KeyCase.D, 0, 2, 1, -1)), judgements);
+    assertEquals(List.of(new KeyJudgement(KeyCase.KEY_GONE_ELSEWHERE, 0, 2, 1, -1)), judgements);
   }
 
   @Test
@@ -336,7 +338,7 @@ class KeyJudgeTest {
     List<KeyJudgement> judgements =
         new KeyJudge(List.of(WHOLE, WHOLE))
             .judge(new long[] {KeyState.value(1), KeyState.value(3)});
-    assertEquals(List.of(new KeyJudgement(KeyCase.G, 0, 1, 3, -1)), judgements);
+    assertEquals(List.of(new KeyJudgement(KeyCase.OLDER_VALUE, 0, 1, 3, -1)), judgements);
   }
 
   @Test

@@ -1,7 +1,7 @@
-package org.logdiff.analysis.compare.diagnosis;
+package org.logdiff.analysis.compare.diagnosis.cause;
 
-import static org.logdiff.analysis.compare.diagnosis.Story.Support.ORDINARY;
-import static org.logdiff.analysis.compare.diagnosis.Story.Support.TRACED;
+import static org.logdiff.analysis.compare.diagnosis.Support.ORDINARY;
+import static org.logdiff.analysis.compare.diagnosis.Support.TRACED;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,18 +11,46 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.logdiff.analysis.compare.diagnosis.CauseAcrossKeys;
+import org.logdiff.analysis.compare.diagnosis.CauseSearch;
+import org.logdiff.analysis.compare.diagnosis.CauseWords;
+import org.logdiff.analysis.compare.diagnosis.Difference;
+import org.logdiff.analysis.compare.diagnosis.Explanation;
+import org.logdiff.analysis.compare.diagnosis.PossibleCause;
+import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
 
 /**
- * The event "incomplete copy", where no file shows it: a stretch without any batch may be a lost
- * segment, and then nothing that is missing in it proves a deletion. This event is weighed across
- * keys.
+ * The loser's broker has the value, but the copy of its log dir lacks that segment. No leftover
+ * index file shows the omission, so each key of the segment looks deleted.
+ *
+ * <p><b>In the files:</b> one loser has no batch in a stretch of offsets that ends with a segment.
+ * Several keys are missing in that stretch, or a record that no cleaner can have removed.
+ *
+ * <p><b>Ruled out</b> if a batch of the loser spans the value's offset. Unless such a record is
+ * missing, it is also ruled out if several replicas lack the value, or if the holder has missed
+ * other tombstones.
+ *
+ * <pre>
+ * history: replicas 2 | a=1 | roll | k=1 | roll | cut 2 | b=1 b=2
+ * history: clean 1 | back 2 | lacks 2 1
+ *
+ * offset   0      1      2      3
+ * kafka1   a=1    k=1    .      b=2
+ * kafka2   a=1    .      .      b=2
+ *
+ * finding: lost-tombstone on kafka1
+ *   cause: missing-segment on kafka2 (incomplete-copy)
+ *   cause: lost-tombstone (away)
+ * verdict: kafka1 in-doubt, kafka2 copy-incomplete
+ * </pre>
  */
-final class MissingStretches {
+public final class IncompleteCopy implements CauseAcrossKeys {
   /**
    * So many keys that two replicas have and the third lacks in one stretch are rather lost there
    * than deleted without either of the two having received any of it.
@@ -60,23 +88,46 @@ final class MissingStretches {
     }
   }
 
-  interface Search {
-    Explanation explain(Difference difference) throws IOException;
+  /**
+   * @param goesOnAt the next offset that the copy has
+   * @param lostBeside the offset of a missing record there that no cleaner can have removed; -1 for
+   *     none
+   * @param keys how many keys other replicas have in the stretch
+   */
+  public record Event(long goesOnAt, long lostBeside, int keys) implements ReplicaEvent.Loss {
+    @Override
+    public CauseWords words(String replica, Difference difference, PartitionContext context) {
+      return new CauseWords(
+          FindingKind.MISSING_SEGMENT,
+          LifeEvent.INCOMPLETE_COPY,
+          replica,
+          replica
+              + " has no batch from there to "
+              + (goesOnAt - 1)
+              + ", and may lack a segment; check whether the copy is complete",
+          CauseWords.DELETED);
+    }
+
+    @Override
+    public boolean isOfCopy() {
+      return true;
+    }
   }
 
-  MissingStretches(PartitionContext context) {
+  IncompleteCopy(PartitionContext context) {
     this.context = context;
   }
 
   /** Notes the stretches in which a record is missing that no cleaner can have removed. */
-  void noteLosses(List<Explanation> some) throws IOException {
+  @Override
+  public void noteSample(int key, List<Explanation> some) throws IOException {
     for (Explanation each : some) {
       hasInferredDeletion |= isInferredDeletion(each);
-      for (Story story : each.told()) {
-        if (story.cause() instanceof Story.Lost) {
+      for (PossibleCause cause : each.reported()) {
+        if (cause.event() instanceof UnknownLoss.Event) {
           hasLostValue = true;
           long offset = each.difference().offset();
-          stretch(story.replica(), offset)
+          stretch(cause.replica(), offset)
               .ifPresent(at -> lossIn.merge(at.id(), offset, Math::min));
         }
       }
@@ -84,25 +135,40 @@ final class MissingStretches {
   }
 
   /** Whether a key's cause can depend on the very stretch that its value lies in. */
-  boolean dependOnEachOther() {
+  @Override
+  public boolean needsEachKey() {
     return hasInferredDeletion && hasLostValue;
   }
 
-  /** Fills {@link #missedOthers}; after {@link #noteLosses}. */
-  void noteMissedOthers(List<Explanation> some) throws IOException {
+  @Override
+  public void survey(CauseSearch.Keys keys) throws IOException {
+    if (keys.needsEachKey()) {
+      for (KeyEvaluation key : keys.all()) {
+        noteSample(key.history.number, keys.explain(key));
+      }
+    }
+    for (KeyEvaluation key : keys.needsEachKey() ? keys.all() : keys.samples()) {
+      noteMissedOthers(keys.explain(key));
+    }
+    for (KeyEvaluation key : keys.samples()) {
+      count(keys.explain(key));
+    }
+  }
+
+  private void noteMissedOthers(List<Explanation> some) throws IOException {
     for (Explanation each : some) {
       if (shownByOne(each)
               .filter(at -> at.isBetweenSegments || lossIn.containsKey(at.id()))
               .isEmpty()
-          && each.best().cause() instanceof Story.Deletion
+          && each.best().event() instanceof ReplicaEvent.Deletion
           && !each.isDisputed()) {
         missedOthers.add(each.difference().holder());
       }
     }
   }
 
-  /** Counts a key that is missing between two segments; after {@link #noteMissedOthers}. */
-  void count(List<Explanation> ofOneKey) throws IOException {
+  /** Counts a key that is missing between two segments. */
+  private void count(List<Explanation> ofOneKey) throws IOException {
     Set<List<Long>> counted = new HashSet<>();
     for (Explanation each : ofOneKey) {
       Optional<List<Long>> id = shownAlone(each).map(Stretch::id);
@@ -114,33 +180,34 @@ final class MissingStretches {
     }
   }
 
-  /** The same explanations, with this story where it fits; after {@link #count}. */
-  List<Explanation> weigh(List<Explanation> some, Search search) throws IOException {
+  @Override
+  public List<Explanation> revise(int key, List<Explanation> some, CauseSearch search)
+      throws IOException {
     List<Explanation> weighed = new ArrayList<>();
     for (Explanation each : some) {
       Stretch stretch = shownAlone(each).orElse(null);
       if (stretch == null) {
         weighed.add(
-            isInferredDeletion(each) && !lossIn.isEmpty() ? byCredibleWitness(each, search) : each);
+            isInferredDeletion(each) && !lossIn.isEmpty() ? byIntactLoser(each, search) : each);
         continue;
       }
       int count = keysIn.getOrDefault(stretch.id(), 1);
       weighed.add(
           each.with(
-              new Story(
+              new PossibleCause(
                   stretch.replica,
                   count >= LOST_TOGETHER
                           && Integer.bitCount(holdersIn.getOrDefault(stretch.id(), 0)) > 1
                       ? TRACED
                       : ORDINARY,
-                  new Story.SegmentNotCopied(stretch.goesOnAt, -1, count))));
+                  new Event(stretch.goesOnAt, -1, count))));
     }
     return weighed;
   }
 
   private static boolean isInferredDeletion(Explanation each) {
-    return each.difference().judgement().row() == KeyCase.D
-        && each.best().cause() instanceof Story.TombstoneGone
+    return each.difference().isKeyGone()
+        && each.best().event() instanceof MissedTombstone.Removed
         && !each.isDisputed();
   }
 
@@ -161,8 +228,10 @@ final class MissingStretches {
         : Optional.empty();
   }
 
-  /** By a witness that has not lost other records beside the value, if there is one. */
-  private Explanation byCredibleWitness(Explanation each, Search search) throws IOException {
+  /**
+   * A loser that has lost other records beside the value shows no deletion, so another loser must.
+   */
+  private Explanation byIntactLoser(Explanation each, CauseSearch search) throws IOException {
     Difference difference = each.difference();
     Optional<Stretch> lost = withLoss(difference.judgement().witness(), difference.offset());
     if (lost.isEmpty()) {
@@ -174,10 +243,10 @@ final class MissingStretches {
       }
     }
     return each.with(
-        new Story(
+        new PossibleCause(
             lost.get().replica,
             TRACED,
-            new Story.SegmentNotCopied(lost.get().goesOnAt, lossIn.get(lost.get().id()), 1)));
+            new Event(lost.get().goesOnAt, lossIn.get(lost.get().id()), 1)));
   }
 
   private Optional<Stretch> withLoss(int replica, long offset) throws IOException {

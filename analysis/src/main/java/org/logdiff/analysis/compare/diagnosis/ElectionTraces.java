@@ -7,10 +7,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.Outages;
-import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.compare.scan.RecordGaps;
@@ -22,10 +22,8 @@ import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
- * Whether a replica may lack a value because of a later one that is no part of the log any more. A
- * leader that was elected uncleanly lacks the tail of the one before, which cuts it off when it is
- * back; but its cleaner may have gone by that tail already, and what it removed does not come back
- * (docs/internals/semantics.md, 5.1 d).
+ * What the metadata log and the files show of an unclean election after a value was written. The
+ * cause {@code UncleanElection} says how such an election loses the value.
  *
  * <p>An unclean election that nothing records is ruled out by the traces of
  * docs/internals/semantics.md, 5.7, unless the replica with the value can have been the one
@@ -35,9 +33,9 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * {@code unclean.leader.election.enable} only ranks: where it is true, a possible unclean election
  * makes the finding disputed-value; where it is false, that cause is listed last.
  */
-public final class CutOffTails {
-  /** What speaks for that, the weakest first. */
-  enum Sign {
+public final class ElectionTraces {
+  /** What speaks for such an election, the weakest first. */
+  public enum Sign {
     /** It is ruled out for a replica that lacks the value. */
     NONE,
     /** A leader was elected since, and nobody knows how. */
@@ -45,7 +43,11 @@ public final class CutOffTails {
     /** It explains the files as well as a lost tombstone does. */
     AS_LIKELY,
     /** A leader was elected uncleanly, and there is no place for a tombstone that was missed. */
-    ONLY_EXPLANATION
+    ONLY_EXPLANATION;
+
+    public boolean isLikely() {
+      return compareTo(AS_LIKELY) >= 0;
+    }
   }
 
   private final PartitionContext context;
@@ -55,7 +57,8 @@ public final class CutOffTails {
   private final TruncationTraces truncations;
   private final List<PossibleElections> possibleElections = new ArrayList<>();
 
-  CutOffTails(PartitionContext context, RecordGaps gaps, Outages outages, RepeatedKeys repeated) {
+  ElectionTraces(
+      PartitionContext context, RecordGaps gaps, Outages outages, RepeatedKeys repeated) {
     this.repeated = repeated;
     this.outages = outages;
     this.context = context;
@@ -74,7 +77,7 @@ public final class CutOffTails {
    * Where a tombstone is there that may have been committed, a cut is never the only explanation.
    */
   Sign sign(Difference difference) throws IOException {
-    if (difference.judgement().row() != KeyCase.C) {
+    if (difference.judgement().row() != KeyCase.TOMBSTONE_ELSEWHERE) {
       return sign(difference.value(), difference.losers());
     }
     KeyRecord tombstone = difference.key().history.at(difference.judgement().tombstoneOffset());
@@ -82,27 +85,16 @@ public final class CutOffTails {
         sign(
             difference.value(),
             difference.losers().stream().filter(loser -> !tombstone.isOn(loser)).toList());
-    return sign.compareTo(Sign.AS_LIKELY) >= 0 ? Sign.AS_LIKELY : Sign.NONE;
+    return sign.isLikely() ? Sign.AS_LIKELY : Sign.NONE;
   }
 
-  /**
-   * Whether the files fit KAFKA-13194. Without that fix of 2021, {@code
-   * LogCleanerManager.cleanableOffsets} does not stop at the high watermark, so a clean election
-   * can cut off a record that the former leader's cleaner went by. The files do not show the
-   * version.
-   */
-  boolean mayHaveCleanedPastHighWatermark(Difference difference) throws IOException {
-    long offset = difference.offset();
-    long cut = context.startOfEpoch(context.epochAt(offset) + 1);
-    return context.cluster().isOnZooKeeper()
-        && cut != Long.MAX_VALUE
-        && truncations.showOn(difference.losers(), offset)
-        && !difference.holders().allMatch(outages.above(offset)::isShownAway)
-        && mayHaveCleanedBeyond(difference.losers(), offset, cut);
+  /** See {@link TruncationTraces#showOn}. */
+  public boolean doLosersShowTruncation(Difference difference) {
+    return truncations.showOn(difference.losers(), difference.offset());
   }
 
   /** The losers, each by itself, that a cut can well have cost the value. */
-  List<Integer> likelyAmong(Difference difference) throws IOException {
+  public List<Integer> likelyAmong(Difference difference) throws IOException {
     List<Integer> likely = new ArrayList<>();
     KeyRecord value = difference.value();
     for (int loser : difference.losers()) {
@@ -116,7 +108,7 @@ public final class CutOffTails {
       if (!value.isOn(loser)
           && !hasLater
           && !context.cluster().leadership().uncleanElectionsAfter(-1).isEmpty()
-          && sign(value, List.of(loser)).compareTo(Sign.AS_LIKELY) >= 0) {
+          && sign(value, List.of(loser)).isLikely()) {
         likely.add(loser);
       }
     }
@@ -179,12 +171,11 @@ public final class CutOffTails {
     for (KeyEvaluation key : keys) {
       for (KeyRecord value : key.history.records()) {
         TransactionPart part = key.partOf(value);
-        OutcomeReading counting =
-            part == null ? OutcomeReading.NONE : OutcomeReading.NONE.with(part, true);
+        AssumedOutcomes counting =
+            part == null ? AssumedOutcomes.NONE : AssumedOutcomes.NONE.with(part, true);
         if (!value.isTombstone()
             && !key.unprovenParts().isEmpty()
-            && sign(value, key.witnesses(value.offset(), counting)).compareTo(Sign.AS_LIKELY)
-                >= 0) {
+            && sign(value, key.witnesses(value.offset(), counting)).isLikely()) {
           offsets.add(value.offset());
         }
       }
@@ -250,7 +241,10 @@ public final class CutOffTails {
         .orElse(Long.MAX_VALUE);
   }
 
-  private boolean mayHaveCleanedBeyond(List<Integer> losers, long offset, long cutOffset)
+  /**
+   * False if a loser has some key twice between the offsets, so that its cleaner never passed them.
+   */
+  public boolean mayHaveCleanedBeyond(List<Integer> losers, long offset, long cutOffset)
       throws IOException {
     for (int loser : losers) {
       if (repeated.areBetween(context.replicas().get(loser), offset, cutOffset)) {

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.compare.diagnosis;
+package org.logdiff.analysis.compare.diagnosis.cause;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.logdiff.analysis.compare.diagnosis.OffsetShortage;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 
 class OffsetDemandTest {

@@ -8,12 +8,12 @@ import java.util.function.Predicate;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
- * A reading of the transactions without a proven outcome: which of them committed. There may be as
- * many as there are keys, so one that differs in a few shares all the rest.
+ * Which of the transactions without a proven outcome are assumed to have committed. There may be as
+ * many as there are keys, so an assumption that differs in a few shares all the rest.
  */
-public final class OutcomeReading {
+public final class AssumedOutcomes {
   /** Speaks of no transaction. Records of such are left out. */
-  public static final OutcomeReading NONE = new Draft(any -> false).reading();
+  public static final AssumedOutcomes NONE = new Draft(any -> false).assumed();
 
   private final Draft shared;
   private final Map<TransactionPart, Boolean> changed;
@@ -41,12 +41,12 @@ public final class OutcomeReading {
     }
 
     /** A view, which follows what is set later. */
-    public OutcomeReading reading() {
-      return new OutcomeReading(this, Map.of());
+    public AssumedOutcomes assumed() {
+      return new AssumedOutcomes(this, Map.of());
     }
   }
 
-  private OutcomeReading(Draft shared, Map<TransactionPart, Boolean> changed) {
+  private AssumedOutcomes(Draft shared, Map<TransactionPart, Boolean> changed) {
     this.shared = shared;
     this.changed = changed;
   }
@@ -74,12 +74,12 @@ public final class OutcomeReading {
                         .anyMatch(part -> !changed.containsKey(part) && test.test(part)));
   }
 
-  public OutcomeReading with(TransactionPart part, boolean isCommitted) {
+  public AssumedOutcomes with(TransactionPart part, boolean isCommitted) {
     if (changed.isEmpty()) {
-      return new OutcomeReading(shared, Map.of(part, isCommitted));
+      return new AssumedOutcomes(shared, Map.of(part, isCommitted));
     }
     Map<TransactionPart, Boolean> more = new HashMap<>(changed);
     more.put(part, isCommitted);
-    return new OutcomeReading(shared, more);
+    return new AssumedOutcomes(shared, more);
   }
 }

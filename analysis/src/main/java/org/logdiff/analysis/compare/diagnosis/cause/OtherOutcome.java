@@ -1,14 +1,25 @@
-package org.logdiff.analysis.compare.diagnosis;
+package org.logdiff.analysis.compare.diagnosis.cause;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.compare.diagnosis.Cause;
+import org.logdiff.analysis.compare.diagnosis.CauseEvidence;
+import org.logdiff.analysis.compare.diagnosis.CauseWords;
+import org.logdiff.analysis.compare.diagnosis.Difference;
+import org.logdiff.analysis.compare.diagnosis.Inquiry;
+import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
+import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
+import org.logdiff.analysis.compare.diagnosis.Support;
+import org.logdiff.analysis.compare.diagnosis.Tombstone;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
-import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.replica.key.KeyCase;
@@ -20,51 +31,113 @@ import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
 
 /**
- * What else a finding about a key may come from where it rests on outcomes of transactions that
- * nothing proves: had they ended otherwise, a marker may be lost and nothing of the key.
+ * A transaction with a record of the key ended otherwise than {@link OutcomeDecisions} assumes. For
+ * example, the value was aborted, and the holder missed the ABORT marker instead of a tombstone.
+ *
+ * <p><b>In the files:</b> the transaction's own marker is gone from all replicas. With {@code
+ * transaction.version} below 2, the producer's epoch does not show whether a later marker belongs
+ * to the same transaction. If the other outcome leaves the blamed replica without any fault, the
+ * key is disputed ({@link RivalOutcomes}).
+ *
+ * <p><b>Ruled out</b> if a marker, the coordinator's log or an older record proves the outcome, or
+ * if a replica that stayed in the ISR would have had to miss the marker.
+ *
+ * <pre>
+ * history: p1: protocol 1 | p1: begin k=1 | cut 2 | p1: abort | a=1 a=2
+ * history: p1: begin b=1 commit | clean 1 3 | back 2
+ *
+ * offset   0      1      2      3      4      5
+ * kafka1   .      .      .      a=2    b=1    COMMIT
+ * kafka2   k=1    .      .      a=2    b=1    COMMIT
+ * kafka3   .      .      .      a=2    b=1    COMMIT
+ *
+ * finding: lost-tombstone on kafka2
+ *   cause: lost-tombstone (away)
+ *   cause: lost-abort-marker (away)
+ *   cause: lost-abort-marker on kafka1 (misled-cleaner)
+ *   cause: lost-abort-marker on kafka3 (misled-cleaner)
+ * verdict: kafka1 not-ruled-out, kafka2 probably-wrong, kafka3 not-ruled-out
+ * </pre>
  */
-public final class OutcomeReadings {
+final class OtherOutcome implements Cause {
+  private final CauseEvidence evidence;
   private final PartitionContext context;
   private final PartitionTransactions transactions;
   private final OutcomeDecisions decisions;
+  private final RivalOutcomes rivals;
 
-  OutcomeReadings(
-      PartitionContext context, PartitionTransactions transactions, OutcomeDecisions decisions) {
-    this.context = context;
-    this.transactions = transactions;
-    this.decisions = decisions;
+  OtherOutcome(CauseEvidence evidence) {
+    this.evidence = evidence;
+    context = evidence.context();
+    transactions = evidence.transactions();
+    decisions = evidence.decisions();
+    rivals = new RivalOutcomes(evidence.partition(), decisions);
+  }
+
+  @Override
+  public void ifTombstoneExists(Inquiry inquiry, Tombstone.Exists tombstone) {
+    Difference difference = inquiry.difference();
+    if (tombstone.inDeletedSegment() == null
+        && evidence.takenForAborted(difference, tombstone.offset()).isEmpty()) {
+      addOtherFaults(inquiry, FindingKind.LOST_TOMBSTONE);
+    }
+  }
+
+  @Override
+  public void ifTombstoneFits(Inquiry inquiry, Tombstone.Fits tombstone) {
+    addOtherFaults(inquiry, tombstone.kind());
+    rivals.addThoseThatClear(inquiry.difference().holder(), inquiry);
+  }
+
+  @Override
+  public void ifNoTombstoneFits(Inquiry inquiry, Tombstone.NoneFits none) {
+    none.losers().forEach(loser -> rivals.addThoseThatClear(loser, inquiry));
+    if (!none.isDeletionRuledOut() || !inquiry.difference().isKeyGone()) {
+      addOtherFaults(inquiry, FindingKind.UNEXPLAINED_LOSS);
+    }
   }
 
   /**
-   * The stories of a judgement under other outcomes; empty if it stands whatever they were.
-   *
-   * @param kind of the finding
+   * @param alternative the fault under the other outcome
+   * @param assumed the outcomes that the other causes rest on
    */
-  List<Story> of(KeyEvaluation key, KeyJudgement judgement, FindingKind kind) {
+  record Event(Reading alternative, List<String> assumed) implements ReplicaEvent.WrongAssumption {
+    @Override
+    public CauseWords words(String replica, Difference difference, PartitionContext context) {
+      return new CauseWords(
+          alternative.on(Objects.requireNonNullElse(alternative.replica(), replica)), assumed);
+    }
+
+    @Override
+    public Object form() {
+      return Arrays.asList(alternative.kind(), alternative.replica());
+    }
+  }
+
+  /** Adds the faults that other outcomes would mean in place of a finding of some kind. */
+  private void addOtherFaults(Inquiry inquiry, FindingKind kind) {
+    KeyEvaluation key = inquiry.difference().key();
+    KeyJudgement judgement = inquiry.difference().judgement();
     List<TransactionPart> inDoubt =
         key.unprovenParts().stream()
             .filter(part -> decisions.of(part).filter(Decision::isInDoubt).isPresent())
             .filter(part -> !decisions.isAgainstIsr(part, isOtherwiseCommit(part)))
             .toList();
-    List<Story.OtherOutcome> others = new ArrayList<>();
+    List<Event> others = new ArrayList<>();
     for (TransactionPart part : inDoubt) {
       add(others, List.of(part), others(key, judgement, kind, part));
     }
     if (inDoubt.size() > 1
         && others.stream()
-            .noneMatch(other -> KindTable.of(other.reading().kind()).lack().isMarker())) {
+            .noneMatch(other -> KindTable.of(other.alternative().kind()).lack().isMarker())) {
       List<TransactionPart> together = fewestThatClear(key, judgement, inDoubt);
       add(others, together, ofLostMarkers(judgement.replica(), together));
     }
-    return others.stream()
-        .map(other -> new Story(judgement.replica(), Story.Support.POSSIBLE, other))
-        .toList();
+    others.forEach(other -> inquiry.add(judgement.replica(), Support.POSSIBLE, other));
   }
 
-  private void add(
-      List<Story.OtherOutcome> others, List<TransactionPart> parts, List<Reading> readings) {
-    readings.forEach(
-        reading -> others.add(new Story.OtherOutcome(reading, outcomes(parts, false))));
+  private void add(List<Event> others, List<TransactionPart> parts, List<Reading> alternatives) {
+    alternatives.forEach(alternative -> others.add(new Event(alternative, outcomes(parts, false))));
   }
 
   private List<Reading> others(
@@ -72,11 +145,12 @@ public final class OutcomeReadings {
     Optional<KeyJudgement> otherwise = onReplica(key, judgement, otherwise(List.of(part)));
     List<Reading> lostMarkers = ofLostMarkers(judgement.replica(), List.of(part));
     if (otherwise.isPresent()) {
-      List<Reading> readings = new ArrayList<>(ofOtherRow(judgement, otherwise.get(), kind, part));
-      if (!readings.isEmpty()) {
-        readings.addAll(lostMarkers);
+      List<Reading> alternatives =
+          new ArrayList<>(ofOtherTombstone(judgement, otherwise.get(), kind, part));
+      if (!alternatives.isEmpty()) {
+        alternatives.addAll(lostMarkers);
       }
-      return readings;
+      return alternatives;
     }
     return lostMarkers.isEmpty() ? onOthers(key, part) : lostMarkers;
   }
@@ -84,7 +158,7 @@ public final class OutcomeReadings {
   /** Under the other outcome the same key is amiss on other replicas. */
   private List<Reading> onOthers(KeyEvaluation key, TransactionPart part) {
     return key.judge(otherwise(List.of(part))).stream()
-        .filter(other -> other.row() != KeyCase.Q)
+        .filter(other -> other.row() != KeyCase.HIDDEN_BY_DAMAGE)
         .map(
             other ->
                 new Reading(
@@ -94,11 +168,11 @@ public final class OutcomeReadings {
         .toList();
   }
 
-  static FindingKind kindOf(KeyCase row) {
-    return switch (row) {
-      case C, D, Q -> FindingKind.LOST_TOMBSTONE;
-      case E_AT_RISK -> FindingKind.TOMBSTONE_AT_RISK;
-      case G -> FindingKind.UNEXPLAINED_LOSS;
+  static FindingKind kindOf(KeyCase records) {
+    return switch (records) {
+      case TOMBSTONE_ELSEWHERE, KEY_GONE_ELSEWHERE, HIDDEN_BY_DAMAGE -> FindingKind.LOST_TOMBSTONE;
+      case TOMBSTONE_NOT_FETCHED -> FindingKind.TOMBSTONE_AT_RISK;
+      case OLDER_VALUE -> FindingKind.UNEXPLAINED_LOSS;
     };
   }
 
@@ -126,22 +200,22 @@ public final class OutcomeReadings {
         .toList();
   }
 
-  /** The reading that was taken, but for some transactions. */
-  private OutcomeReading otherwise(List<TransactionPart> parts) {
-    OutcomeReading reading = decisions.reading();
+  /** The assumed outcomes, with those of some transactions reversed. */
+  private AssumedOutcomes otherwise(List<TransactionPart> parts) {
+    AssumedOutcomes outcomes = decisions.assumed();
     for (TransactionPart part : parts) {
-      reading = reading.with(part, isOtherwiseCommit(part));
+      outcomes = outcomes.with(part, isOtherwiseCommit(part));
     }
-    return reading;
+    return outcomes;
   }
 
   private boolean isOtherwiseCommit(TransactionPart part) {
-    return !decisions.reading().isCommitted(part);
+    return !decisions.assumed().isCommitted(part);
   }
 
   private static Optional<KeyJudgement> onReplica(
-      KeyEvaluation key, KeyJudgement judgement, OutcomeReading reading) {
-    return key.judge(reading).stream()
+      KeyEvaluation key, KeyJudgement judgement, AssumedOutcomes outcomes) {
+    return key.judge(outcomes).stream()
         .filter(other -> other.replica() == judgement.replica())
         .findFirst();
   }
@@ -161,15 +235,16 @@ public final class OutcomeReadings {
   }
 
   /** Under the other outcome the replica lacks, or will lack, another tombstone. */
-  private List<Reading> ofOtherRow(
+  private List<Reading> ofOtherTombstone(
       KeyJudgement judgement, KeyJudgement otherwise, FindingKind kind, TransactionPart part) {
     boolean isOtherValue = otherwise.offset() != judgement.offset();
     String outcome = outcomes(List.of(part), true).get(0);
     return switch (otherwise.row()) {
-      case C -> ofOtherKind(FindingKind.LOST_TOMBSTONE, kind, outcome, otherwise.tombstoneOffset());
-      case E_AT_RISK ->
+      case TOMBSTONE_ELSEWHERE ->
+          ofOtherKind(FindingKind.LOST_TOMBSTONE, kind, outcome, otherwise.tombstoneOffset());
+      case TOMBSTONE_NOT_FETCHED ->
           ofOtherKind(FindingKind.TOMBSTONE_AT_RISK, kind, outcome, otherwise.tombstoneOffset());
-      case D ->
+      case KEY_GONE_ELSEWHERE ->
           isOtherValue
               ? List.of(
                   new Reading(
@@ -179,7 +254,7 @@ public final class OutcomeReadings {
                               + ", and the tombstone deleted the value at offset "
                               + otherwise.offset())))
               : List.of();
-      case G, Q -> List.of();
+      case OLDER_VALUE, HIDDEN_BY_DAMAGE -> List.of();
     };
   }
 
@@ -194,25 +269,26 @@ public final class OutcomeReadings {
 
   /**
    * Under the other outcomes nothing of the key is amiss on the replica, but whoever has the data
-   * and ends it in the other way, or will, lacks its end. One reading for each kind and replica.
+   * and ends it in the other way, or will, lacks its end. One alternative for each kind and
+   * replica.
    */
   private List<Reading> ofLostMarkers(int replica, List<TransactionPart> parts) {
-    List<Reading> readings = new ArrayList<>();
+    List<Reading> alternatives = new ArrayList<>();
     for (TransactionPart part : parts) {
       boolean isHolder = (part.holders() & 1 << replica) != 0;
       for (int r = 0; r < context.replicas().size(); r++) {
         boolean isAsked = isHolder ? r == replica : (part.holders() & 1 << r) != 0;
         Optional<FindingKind> lost = isAsked ? lostMarker(r, part) : Optional.empty();
         if (lost.isPresent()) {
-          Reading reading =
+          Reading alternative =
               new Reading(lost.get(), r == replica ? null : context.name(r), outcomes(parts, true));
-          if (!readings.contains(reading)) {
-            readings.add(reading);
+          if (!alternatives.contains(alternative)) {
+            alternatives.add(alternative);
           }
         }
       }
     }
-    return readings;
+    return alternatives;
   }
 
   /** What a replica with data of a part lacks if the part ended otherwise. */

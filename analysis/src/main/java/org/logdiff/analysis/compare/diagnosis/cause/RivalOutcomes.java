@@ -1,15 +1,18 @@
-package org.logdiff.analysis.compare.diagnosis;
+package org.logdiff.analysis.compare.diagnosis.cause;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.logdiff.analysis.compare.diagnosis.Inquiry;
+import org.logdiff.analysis.compare.diagnosis.LostEnds;
+import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
+import org.logdiff.analysis.compare.diagnosis.Support;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
 import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.KeysOfParts;
-import org.logdiff.analysis.compare.evidence.OutcomeReading;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -50,27 +53,22 @@ final class RivalOutcomes {
     keysOfParts = evidence.details().orElseThrow().keysOfParts();
   }
 
-  /** Those that clear a replica which is blamed for a difference. */
-  List<Story> of(Difference difference, int accused) {
-    List<Story> stories = new ArrayList<>();
-    for (TransactionPart part : difference.key().unprovenParts()) {
+  /** Adds the outcomes under which a replica has no fault in the whole partition. */
+  void addThoseThatClear(int accused, Inquiry inquiry) {
+    for (TransactionPart part : inquiry.difference().key().unprovenParts()) {
       Blamed others = blamed.computeIfAbsent(part, this::blamedOtherwise);
       if (!others.all.contains(accused)) {
-        others.byPart.forEach((replica, kind) -> stories.add(story(part, replica, kind)));
+        others.byPart.forEach(
+            (replica, kind) -> inquiry.add(replica, Support.ORDINARY, event(part, replica, kind)));
       }
     }
-    return stories;
   }
 
-  private Story story(TransactionPart part, int replica, FindingKind kind) {
-    boolean isCommit = decisions.reading().isCommitted(part);
-    return new Story(
-        replica,
-        Story.Support.ORDINARY,
-        new Story.OtherOutcome(
-            new Reading(
-                kind, context.name(replica), List.of(OutcomeReadings.outcome(part, !isCommit))),
-            List.of(OutcomeReadings.outcome(part, isCommit))));
+  private OtherOutcome.Event event(TransactionPart part, int replica, FindingKind kind) {
+    boolean isCommit = decisions.assumed().isCommitted(part);
+    return new OtherOutcome.Event(
+        new Reading(kind, context.name(replica), List.of(OtherOutcome.outcome(part, !isCommit))),
+        List.of(OtherOutcome.outcome(part, isCommit)));
   }
 
   /** Nobody, if something speaks against the other outcome. */
@@ -79,15 +77,15 @@ final class RivalOutcomes {
     if (!decisions.mayHaveEndedOtherwise(part)) {
       return others;
     }
-    boolean isCommit = !decisions.reading().isCommitted(part);
-    OutcomeReading otherwise = decisions.reading().with(part, isCommit);
+    boolean isCommit = !decisions.assumed().isCommitted(part);
+    AssumedOutcomes otherwise = decisions.assumed().with(part, isCommit);
     List<KeyEvaluation> touched = keysOfParts.touchedBy(part);
     for (KeyEvaluation key : touched) {
       for (KeyJudgement judgement : key.judge(otherwise)) {
-        if (judgement.row() != KeyCase.Q) {
+        if (judgement.row() != KeyCase.HIDDEN_BY_DAMAGE) {
           others.all.add(judgement.replica());
           if (key.unprovenParts().contains(part)) {
-            others.byPart.put(judgement.replica(), OutcomeReadings.kindOf(judgement.row()));
+            others.byPart.put(judgement.replica(), OtherOutcome.kindOf(judgement.row()));
           }
         }
       }
@@ -118,8 +116,8 @@ final class RivalOutcomes {
   /** How many of some keys are amiss on a replica by the outcomes that were taken. */
   private long judged(List<KeyEvaluation> some, int replica) {
     return some.stream()
-        .flatMap(key -> key.judge(decisions.reading()).stream())
-        .filter(each -> each.replica() == replica && each.row() != KeyCase.Q)
+        .flatMap(key -> key.judge(decisions.assumed()).stream())
+        .filter(each -> each.replica() == replica && each.row() != KeyCase.HIDDEN_BY_DAMAGE)
         .count();
   }
 }

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.compare.diagnosis;
+package org.logdiff.analysis.compare.diagnosis.cause;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,6 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.compare.diagnosis.CauseAcrossKeys;
+import org.logdiff.analysis.compare.diagnosis.CauseSearch;
+import org.logdiff.analysis.compare.diagnosis.Explanation;
+import org.logdiff.analysis.compare.diagnosis.LostEnds;
+import org.logdiff.analysis.compare.diagnosis.OffsetShortage;
+import org.logdiff.analysis.compare.diagnosis.PossibleCause;
+import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
+import org.logdiff.analysis.compare.diagnosis.Support;
 import org.logdiff.analysis.compare.evidence.KeyGroups;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
@@ -21,11 +29,34 @@ import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.transaction.MarkerLoss;
 
 /**
- * Law C: each tombstone and each marker had an offset of its own (docs/internals/semantics.md,
- * 5.1). Where the gaps are too few, some of the keys were not deleted. The count does not show
- * which ones, so each becomes disputed.
+ * The losers have lost values that were never deleted, although each key by itself fits {@link
+ * MissedTombstone}.
+ *
+ * <p><b>In the files:</b> the gaps are too few, because each tombstone and each marker had an
+ * offset of its own. The count does not show which keys were not deleted, so each key becomes
+ * disputed: its causes that need no gap become traced, and a key without such a cause gets {@link
+ * UnknownLoss}.
+ *
+ * <p><b>Ruled out</b> if every missed tombstone and every lost marker can have had an offset of its
+ * own ({@link OffsetDemand}).
+ *
+ * <pre>
+ * history: a=1 b=1 c=1 | cut 2 | a=2 b=2 c=2 | clean | unclean 2 at once
+ * history: back 1 3 | x=1 x=2 | clean
+ *
+ * offset   0      1      2      3      4
+ * kafka1   .      .      .      .      x=2
+ * kafka2   a=1    b=1    c=1    .      x=2
+ * kafka3   .      .      .      .      x=2
+ *
+ * finding: disputed-value, with too few gaps
+ *   cause: unexplained-loss on kafka1 (tail-cut-off)
+ *   cause: unexplained-loss on kafka3 (tail-cut-off)
+ *   cause: lost-tombstone on kafka2 (away)
+ * verdict: kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out
+ * </pre>
  */
-final class TombstoneCount {
+final class TombstoneCount implements CauseAcrossKeys {
   /** In a group of up to so many keys, each key is diagnosed by itself. */
   private static final int SMALL_GROUP = 64;
 
@@ -38,10 +69,6 @@ final class TombstoneCount {
     NONE,
     LOST_VALUE,
     LOST_VALUE_OR_OTHER_OUTCOME
-  }
-
-  interface Search {
-    List<Explanation> of(int key) throws IOException;
   }
 
   private final PartitionEvidence evidence;
@@ -59,17 +86,17 @@ final class TombstoneCount {
     gaps = evidence.details().orElseThrow().gaps().all();
   }
 
-  void noteSample(int key, List<Explanation> explanations) {
+  @Override
+  public void noteSample(int key, List<Explanation> explanations) {
     mayBeDeleted.set(key, explanations.stream().anyMatch(TombstoneCount::needsOffset));
   }
 
   /**
-   * Counts all keys; call it after {@link #noteSample}. Usually all keys of the samples' groups
-   * fit, and then no further key is diagnosed.
-   *
-   * @param needsEachKey see {@link StorySearch#needsEachKey}
+   * Usually the gaps suffice for all keys of the samples' groups, and then no further key is
+   * diagnosed.
    */
-  void count(Search search, boolean needsEachKey) throws IOException {
+  @Override
+  public void survey(CauseSearch.Keys keys) throws IOException {
     if (mayBeDeleted.isEmpty()) {
       return;
     }
@@ -87,11 +114,11 @@ final class TombstoneCount {
     }
     for (KeyGroups.Range group : suspected) {
       Set<Optional<Rivals>> atEnds =
-          needsEachKey || group.size() <= SMALL_GROUP ? Set.of() : rivalsAtEnds(group, search);
+          keys.needsEachKey() || group.size() <= SMALL_GROUP ? Set.of() : rivalsAtEnds(group, keys);
       for (int position = group.first(); position <= group.last(); position++) {
         int key = groups.keyAt(position);
         Optional<Rivals> own =
-            atEnds.size() == 1 ? atEnds.iterator().next() : rivalsOf(key, search.of(key));
+            atEnds.size() == 1 ? atEnds.iterator().next() : rivalsOf(key, keys.explain(key));
         own.ifPresent(rivals -> add(groups.highestOffset(key), rivals, demands));
       }
     }
@@ -109,7 +136,7 @@ final class TombstoneCount {
   }
 
   /** Of the lowest and the highest value that has a gap above it. */
-  private Set<Optional<Rivals>> rivalsAtEnds(KeyGroups.Range group, Search search)
+  private Set<Optional<Rivals>> rivalsAtEnds(KeyGroups.Range group, CauseSearch.Keys keys)
       throws IOException {
     Comparator<Integer> byOffset = Comparator.comparingLong(groups::highestOffset);
     Set<Optional<Rivals>> atEnds = new HashSet<>();
@@ -120,7 +147,7 @@ final class TombstoneCount {
               .boxed()
               .min(order)
               .orElse(groups.keyAt(group.first()));
-      atEnds.add(rivalsOf(end, search.of(end)));
+      atEnds.add(rivalsOf(end, keys.explain(end)));
     }
     return atEnds;
   }
@@ -153,8 +180,8 @@ final class TombstoneCount {
   }
 
   private static boolean needsOffset(Explanation explanation) {
-    return explanation.best().cause() instanceof Story.Deletion
-        && explanation.has(Story.TombstoneGone.class);
+    return explanation.best().event() instanceof ReplicaEvent.Deletion
+        && explanation.has(MissedTombstone.Removed.class);
   }
 
   /**
@@ -164,8 +191,8 @@ final class TombstoneCount {
   private Optional<Rivals> rivalsOf(int key, List<Explanation> explanations) {
     for (Explanation each : explanations) {
       if (needsOffset(each) && each.difference().offset() == groups.highestOffset(key)) {
-        boolean mayBeLost = each.stories().stream().anyMatch(TombstoneCount::isLossWithoutOffset);
-        if (!each.has(Story.OtherOutcome.class)) {
+        boolean mayBeLost = each.causes().stream().anyMatch(TombstoneCount::isLossWithoutOffset);
+        if (!each.has(OtherOutcome.Event.class)) {
           return Optional.of(mayBeLost ? Rivals.LOST_VALUE : Rivals.NONE);
         }
         return mayBeLost ? Optional.of(Rivals.LOST_VALUE_OR_OTHER_OUTCOME) : Optional.empty();
@@ -174,11 +201,8 @@ final class TombstoneCount {
     return Optional.empty();
   }
 
-  /** An aborted record that misled a cleaner had an offset too, and "lost" is no known cause. */
-  private static boolean isLossWithoutOffset(Story story) {
-    return story.cause() instanceof Story.Loss
-        && !(story.cause() instanceof Story.AbortMissed)
-        && !(story.cause() instanceof Story.Lost);
+  private static boolean isLossWithoutOffset(PossibleCause cause) {
+    return cause.event() instanceof ReplicaEvent.Loss loss && loss.explainsLossWithoutGap();
   }
 
   /**
@@ -186,7 +210,8 @@ final class TombstoneCount {
    * older value that can have been lost too is disputed, even if there is an offset for its
    * tombstone.
    */
-  List<Explanation> weigh(int key, List<Explanation> explanations) {
+  @Override
+  public List<Explanation> revise(int key, List<Explanation> explanations, CauseSearch search) {
     Rivals rivals = shortages.isEmpty() ? null : rivalsOf(key, explanations).orElse(null);
     OffsetShortage shortage = shortages.get(rivals);
     if (shortage == null) {
@@ -209,19 +234,22 @@ final class TombstoneCount {
   }
 
   private static Explanation withLikelyLoss(Explanation explanation, Explanation.Count count) {
-    List<Story> stories = new ArrayList<>();
-    for (Story story : explanation.stories()) {
-      stories.add(
-          isLossWithoutOffset(story)
-              ? new Story(story.replica(), Story.Support.TRACED, story.cause())
-              : story);
+    List<PossibleCause> causes = new ArrayList<>();
+    for (PossibleCause cause : explanation.causes()) {
+      causes.add(
+          isLossWithoutOffset(cause)
+              ? new PossibleCause(cause.replica(), Support.TRACED, cause.event())
+              : cause);
     }
-    if (stories.stream().noneMatch(TombstoneCount::isLossWithoutOffset)) {
+    if (causes.stream().noneMatch(TombstoneCount::isLossWithoutOffset)) {
       explanation
           .difference()
           .losers()
-          .forEach(loser -> stories.add(new Story(loser, Story.Support.TRACED, new Story.Lost())));
+          .forEach(
+              loser ->
+                  causes.add(new PossibleCause(loser, Support.TRACED, new UnknownLoss.Event())));
     }
-    return new Explanation(explanation.difference(), stories, explanation.inSync(), count);
+    return new Explanation(
+        explanation.difference(), explanation.tombstone(), causes, explanation.inSync(), count);
   }
 }

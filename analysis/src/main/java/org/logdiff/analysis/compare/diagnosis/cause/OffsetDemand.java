@@ -1,6 +1,7 @@
-package org.logdiff.analysis.compare.diagnosis;
+package org.logdiff.analysis.compare.diagnosis.cause;
 
 import java.util.Optional;
+import org.logdiff.analysis.compare.diagnosis.OffsetShortage;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 
 /**
