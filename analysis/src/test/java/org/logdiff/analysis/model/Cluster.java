@@ -485,19 +485,23 @@ final class Cluster {
     notePartition();
   }
 
-  /** Whether one that is away could lead uncleanly; the model cuts no transaction in two. */
+  /** Whether a replica that is away could lead uncleanly without truncating a transaction. */
   boolean canLeadUncleanly(ModelReplica replica) {
     long end = replica.logEndOffset();
+    return canBeElected(replica)
+        && written.stream().noneMatch(b -> b.header().transactional() && b.baseOffset() >= end);
+  }
+
+  private boolean canBeElected(ModelReplica replica) {
     return !replica.isOnline()
         && replica.partsAt().isEmpty()
-        && producers.values().stream().allMatch(producer -> producer.openBatches().isEmpty())
-        && written.stream().noneMatch(b -> b.header().transactional() && b.baseOffset() >= end);
+        && producers.values().stream().allMatch(producer -> producer.openBatches().isEmpty());
   }
 
   private void electUncleanly(ModelReplica replica, boolean isAtOnce) {
     require(
-        canLeadUncleanly(replica),
-        "replica " + replica.nodeId() + " is not away, or would cut a transaction");
+        canBeElected(replica),
+        "replica " + replica.nodeId() + " is not away, or a transaction is running");
     killAllInSync();
     if (!isAtOnce) {
       controller.leaderless(nowMs);
@@ -511,7 +515,7 @@ final class Cluster {
     killAllInSync();
     leader.partAt(fromOffset);
     leader.cutOff();
-    require(canLeadUncleanly(leader), "the power failure would cut a transaction");
+    require(canBeElected(leader), "a transaction is running");
     if (!isOld()) {
       controller.leaderless(nowMs);
       controller.recovering();
@@ -538,6 +542,8 @@ final class Cluster {
         .distinct()
         .forEach(this::startSequencesAnew);
     written.removeIf(batch -> batch.baseOffset() >= end);
+    // The Truth describes the surviving log, so it says nothing about these transactions.
+    transactions.removeIf(each -> each.endOffset().orElseThrow() >= end);
     replicas.values().forEach(other -> other.partAt(end));
     if (absences.get(replica.nodeId()) == Event.Absence.CUT) {
       replica.reappear();
@@ -558,6 +564,12 @@ final class Cluster {
         .filter(producer -> producer.producerId == producerId)
         .filter(producer -> producer.kind != ProducerKind.PLAIN)
         .forEach(ModelProducer::bumpEpoch);
+    producers.forEach(
+        (name, producer) -> {
+          if (producer.producerId == producerId && producer.isTransactional()) {
+            coordinator.init(name, producer, nowMs);
+          }
+        });
   }
 
   private void rebuild(ModelReplica replica, ModelReplica source, boolean isDiskNew) {

@@ -15,7 +15,7 @@ public interface Cause {
   default void ifTombstoneIsAhead(Inquiry inquiry) {}
 
   /** A file still has the committed tombstone, which proves that the key was deleted. */
-  default void ifTombstoneExists(Inquiry inquiry, Tombstone.Exists tombstone) {}
+  default void ifTombstoneExists(Inquiry inquiry, Tombstone.Exists tombstone) throws IOException {}
 
   /** No file proves a tombstone, but the logs have an offset at which one can have been. */
   default void ifTombstoneFits(Inquiry inquiry, Tombstone.Fits tombstone) throws IOException {}

@@ -88,6 +88,19 @@ public final class ElectionTraces {
     return sign.isLikely() ? Sign.AS_LIKELY : Sign.NONE;
   }
 
+  /**
+   * Whether the replicas that lack a record can have truncated their logs above it, and the
+   * metadata log, a setting or their own files point to that.
+   */
+  public boolean pointToTruncationAbove(KeyRecord record, List<Integer> lacking)
+      throws IOException {
+    Sign sign = sign(record, lacking);
+    return sign.isLikely()
+        || (sign == Sign.POSSIBLE
+            && (context.isUncleanElectionSetTo(true)
+                || truncations.showOn(lacking, record.offset())));
+  }
+
   /** See {@link TruncationTraces#showOn}. */
   public boolean doLosersShowTruncation(Difference difference) {
     return truncations.showOn(difference.losers(), difference.offset());

@@ -31,7 +31,7 @@ public sealed interface Tombstone {
   record Exists(long offset, int replica, DeletedSegments.Found inDeletedSegment)
       implements Tombstone {
     @Override
-    public void presentTo(Cause cause, Inquiry inquiry) {
+    public void presentTo(Cause cause, Inquiry inquiry) throws IOException {
       cause.ifTombstoneExists(inquiry, this);
     }
   }

@@ -36,6 +36,8 @@ public final class KnownCauses {
         new MissedAbort(evidence),
         // A cleaner went by a record that was later truncated.
         new UncleanElection(evidence),
+        new TruncatedTombstone(evidence),
+        new TruncatedAbort(evidence),
         // These are the last resorts.
         new TombstoneMissedByAll(evidence),
         new RestoredReplica(evidence),

@@ -42,8 +42,9 @@ import org.logdiff.analysis.report.LifeEvent;
  * finding: unexplained-loss on kafka1
  *   cause: unexplained-loss (tail-cut-off)
  *   cause: unexplained-loss (unknown)
+ *   cause: lost-tombstone on kafka2 (tail-cut-off)
  * finding: unclean-election
- * verdict: kafka1 wrong, kafka2 correct
+ * verdict: kafka1 probably-wrong, kafka2 not-ruled-out
  * </pre>
  */
 public record UncleanElection(CauseEvidence evidence) implements Cause {

@@ -1,0 +1,90 @@
+package org.logdiff.analysis.compare.diagnosis.cause;
+
+import static org.logdiff.analysis.compare.diagnosis.Support.ORDINARY;
+
+import java.io.IOException;
+import java.util.List;
+import org.logdiff.analysis.compare.diagnosis.Cause;
+import org.logdiff.analysis.compare.diagnosis.CauseEvidence;
+import org.logdiff.analysis.compare.diagnosis.CauseWords;
+import org.logdiff.analysis.compare.diagnosis.Difference;
+import org.logdiff.analysis.compare.diagnosis.Inquiry;
+import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
+import org.logdiff.analysis.compare.diagnosis.Tombstone;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.scan.KeyRecord;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/**
+ * A transaction was aborted, and some cleaners removed its records. A replica with those records
+ * but without the ABORT marker then won an unclean election, and all others truncated the marker.
+ * The producer's next COMMIT has made the remaining copies of the records visible.
+ *
+ * <p><b>In the files:</b> only some replicas have a transactional value or tombstone, and a leader
+ * epoch begins between that record and the marker that seems to commit it.
+ *
+ * <p><b>Ruled out</b> if the leader did not change within the transaction, or if nothing points to
+ * an unclean election.
+ *
+ * <pre>
+ * given: metadata log
+ * history: k=1 | p1: begin k=- | kill 1 | p1: abort | f=1 | clean | unclean 1 | back 2 3
+ * history: p1: begin f=2 commit
+ *
+ * offset   0      1      2      3
+ * kafka1   k=1    k=-    f=2    COMMIT
+ * kafka2   k=1    .      f=2    COMMIT
+ * kafka3   k=1    .      f=2    COMMIT
+ *
+ * finding: marker-lost-on-all-replicas
+ * finding: disputed-value
+ *   cause: lost-tombstone on kafka2 (away)
+ *   cause: lost-abort-marker on kafka1 (tail-cut-off)
+ *   cause: lost-tombstone on kafka3 (away)
+ * finding: unclean-election
+ * verdict: kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out
+ * </pre>
+ */
+record TruncatedAbort(CauseEvidence evidence) implements Cause {
+  @Override
+  public void ifTombstoneExists(Inquiry inquiry, Tombstone.Exists tombstone) throws IOException {
+    Difference difference = inquiry.difference();
+    if (tombstone.inDeletedSegment() == null
+        && mayBeAborted(difference, tombstone.offset(), List.of(difference.holder()))) {
+      inquiry.add(tombstone.replica(), ORDINARY, new Event());
+    }
+  }
+
+  @Override
+  public void ifNoTombstoneFits(Inquiry inquiry, Tombstone.NoneFits none) throws IOException {
+    if (mayBeAborted(inquiry.difference(), inquiry.difference().offset(), none.losers())) {
+      inquiry.difference().holders().forEach(holder -> inquiry.add(holder, ORDINARY, new Event()));
+    }
+  }
+
+  private boolean mayBeAborted(Difference difference, long offset, List<Integer> lacking)
+      throws IOException {
+    PartitionContext context = evidence.context();
+    KeyRecord record = difference.key().history.at(offset);
+    TransactionPart transaction = difference.key().partOf(record);
+    return transaction != null
+        && context.startOfEpoch(context.epochAt(offset) + 1) <= transaction.nextOffset()
+        && evidence.elections().pointToTruncationAbove(record, lacking);
+  }
+
+  record Event() implements ReplicaEvent.WrongAssumption {
+    @Override
+    public CauseWords words(String replica, Difference difference, PartitionContext context) {
+      return new CauseWords(
+          FindingKind.LOST_ABORT_MARKER,
+          LifeEvent.TAIL_CUT_OFF,
+          replica,
+          "an unclean election lost an ABORT marker, so "
+              + replica
+              + " takes an aborted record of the key for committed",
+          "no unclean election has lost an ABORT marker");
+    }
+  }
+}
