@@ -1,0 +1,131 @@
+package org.logdiff.analysis.assess;
+
+import static org.logdiff.analysis.report.FindingKind.LOST_COMMIT_MARKER;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.Coverage;
+import org.logdiff.analysis.report.DifferingKeys;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingBuilder;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Premises;
+import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.Bytes;
+
+/** A partition on the replicas k1, k2 and k3, whose facts a test states without writing any log. */
+public final class StatedPartition {
+  private final List<Finding> findings;
+  private final List<NotExamined> notes = new ArrayList<>();
+  private final List<Disputes.Key> keys = new ArrayList<>();
+  private String name = "foo-0";
+  private String logs = "0-20 0-20 0-20";
+  private Placement placement = Placement.UNKNOWN;
+
+  public StatedPartition(FindingBuilder... found) {
+    findings = Stream.of(found).map(FindingBuilder::build).toList();
+  }
+
+  /** A finding at offset 5. */
+  public static FindingBuilder finding(FindingKind kind, String replica) {
+    return new FindingBuilder(kind, kind + " " + replica, replica, "").at(5);
+  }
+
+  public static FindingBuilder ofKey(String key, FindingKind kind, String replica) {
+    return finding(kind, replica).key(new KeyEvidence(Bytes.ofUtf8(key)));
+  }
+
+  /** Adds a rival cause, by which another replica has missed a COMMIT marker. */
+  public static FindingBuilder orBlaming(String other, FindingBuilder finding) {
+    return finding.readings(
+        List.of(
+            new Reading(finding.build().kind(), List.of()),
+            new Reading(LOST_COMMIT_MARKER, other, List.of())));
+  }
+
+  static String names(List<AssessedReplica> replicas) {
+    return replicas.stream().map(AssessedReplica::name).collect(Collectors.joining(" "));
+  }
+
+  StatedPartition internal() {
+    name = "__consumer_offsets-0";
+    return this;
+  }
+
+  /** Each replica's log start offset and log end offset, as in {@code 0-20 0-15}. */
+  StatedPartition logs(String ranges) {
+    logs = ranges;
+    return this;
+  }
+
+  StatedPartition ledBy(int leader, Integer... isr) {
+    placement =
+        new Placement(
+            List.of(1, 2, 3),
+            List.of(isr),
+            List.of(),
+            leader,
+            null,
+            null,
+            Set.of(1, 2, 3),
+            Map.of());
+    return this;
+  }
+
+  StatedPartition withGap(String replica, NotExamined.Cause cause) {
+    notes.add(new NotExamined(replica, "", "", true).withCause(cause));
+    return this;
+  }
+
+  /** Only one replica has a value of this key. The keys lie at offsets 0, 1 and so on. */
+  public StatedPartition withValue(String key, int nodeId) {
+    List<Disputes.Last> none = Collections.nCopies(3, Disputes.Last.NONE);
+    List<Disputes.Last> committed = new ArrayList<>(none);
+    committed.set(nodeId - 1, new Disputes.Last(keys.size(), true));
+    keys.add(new Disputes.Key(new KeyEvidence(Bytes.ofUtf8(key)), committed, none));
+    return this;
+  }
+
+  public Assessment assess() {
+    DifferingKeys differing =
+        new DifferingKeys(List.of(), 0, false, Disputes.of(keys, 20, Set.of()));
+    return Assessment.of(
+        new PartitionFacts(
+            name,
+            null,
+            replicas(),
+            placement,
+            findings,
+            List.of(),
+            Verdict.INCONSISTENT,
+            new PartitionFacts.OfComparison(
+                null, false, notes, Coverage.NONE, List.of(), Premises.NONE, List.of(), differing),
+            PartitionFacts.OfCommand.NONE,
+            SlimCopies.none()));
+  }
+
+  @SuppressWarnings("deprecation") // the released constructor of ReplicaSummary never changes
+  private List<ReplicaSummary> replicas() {
+    List<ReplicaSummary> replicas = new ArrayList<>();
+    for (String range : logs.split(" ")) {
+      int node = replicas.size() + 1;
+      long start = Long.parseLong(range.split("-")[0]);
+      long end = Long.parseLong(range.split("-")[1]);
+      replicas.add(
+          new ReplicaSummary(
+              "k" + node, Path.of("k" + node), node, start, end, end, end, end, 1, 100, 0, null));
+    }
+    return replicas;
+  }
+}
