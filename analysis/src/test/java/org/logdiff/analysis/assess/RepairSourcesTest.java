@@ -26,6 +26,17 @@ import org.logdiff.analysis.report.NotExamined;
 /** Which replicas are copied, and which are rebuilt, if none is proven correct. */
 class RepairSourcesTest {
   @Test
+  void keysRepairNeitherTheMetadataLogNorUnjudgedKeys() {
+    assertEquals(Optional.empty(), doubted().named("__cluster_metadata-0").assess().keyRepair());
+    assertEquals(Optional.empty(), doubted().withUnlistedFindings().assess().keyRepair());
+  }
+
+  @Test
+  void aReplicaThatIsNoSourceIsNotThereforeWrong() {
+    assertEquals("k2", names(doubted().logs("0-5 0-20 0-20").assess().wrong()));
+  }
+
+  @Test
   void aProbablyMissedMarkerNeedsARebuildAndATombstoneDoesNot() {
     assertRepair("k1 k3", "", doubted());
     assertEquals("k2", names(doubted().assess().wrong()));
@@ -68,7 +79,9 @@ class RepairSourcesTest {
     assertRepair(
         "k1 k3",
         "k2",
-        new StatedPartition(ofKey("a", DISPUTED_VALUE, null)).withValue("a", 2).internal());
+        new StatedPartition(ofKey("a", DISPUTED_VALUE, null))
+            .withValue("a", 2)
+            .named("__consumer_offsets-0"));
   }
 
   @Test

@@ -48,6 +48,15 @@ class ReplicaStatesTest {
   }
 
   @Test
+  void aMarkerThatWasReplacedOnAllLeavesNoneCorrectIfKeysRepairTheRest() {
+    FindingBuilder replaced =
+        finding(MARKER_LOST_ON_ALL_REPLICAS, null)
+            .detail(Detail.of(Detail.Fact.REPLACED_BY_COMMIT));
+    assertStates(
+        "IN_DOUBT WRONG IN_DOUBT", new StatedPartition(replaced, finding(LOST_TOMBSTONE, "k2")));
+  }
+
+  @Test
   void aDisputedValueIsAContradiction() {
     assertTrue(new StatedPartition(finding(DISPUTED_VALUE, null)).assess().isContradictory());
     assertFalse(new StatedPartition().assess().isContradictory());

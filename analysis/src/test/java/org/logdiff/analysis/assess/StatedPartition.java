@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.slim.SlimCopies;
+import org.logdiff.analysis.report.BeyondStable;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
@@ -20,6 +21,7 @@ import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Reading;
+import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.Bytes;
@@ -29,9 +31,13 @@ public final class StatedPartition {
   private final List<Finding> findings;
   private final List<NotExamined> notes = new ArrayList<>();
   private final List<Disputes.Key> keys = new ArrayList<>();
+  private final List<ReplicaEvidence.Setting> settings = new ArrayList<>();
   private String name = "foo-0";
   private String logs = "0-20 0-20 0-20";
   private Placement placement = Placement.UNKNOWN;
+  private Premises premises = Premises.NONE;
+  private boolean hasUnlistedFindings;
+  private boolean mayHaveLed = true;
 
   public StatedPartition(FindingBuilder... found) {
     findings = Stream.of(found).map(FindingBuilder::build).toList();
@@ -58,12 +64,30 @@ public final class StatedPartition {
     return replicas.stream().map(AssessedReplica::name).collect(Collectors.joining(" "));
   }
 
-  StatedPartition internal() {
-    name = "__consumer_offsets-0";
+  StatedPartition named(String partition) {
+    name = partition;
     return this;
   }
 
-  /** Each replica's log start offset and log end offset, as in {@code 0-20 0-15}. */
+  StatedPartition with(Premises stated) {
+    premises = stated;
+    return this;
+  }
+
+  StatedPartition withSetting(String key, String value) {
+    settings.add(new ReplicaEvidence.Setting(key, value, "", true));
+    return this;
+  }
+
+  StatedPartition withUnlistedFindings() {
+    hasUnlistedFindings = true;
+    return this;
+  }
+
+  /**
+   * Each replica's log start offset and log end offset, as in {@code 0-20 0-15}. An LSO may stand
+   * between them, as in {@code 0-4-20}.
+   */
   StatedPartition logs(String ranges) {
     logs = ranges;
     return this;
@@ -72,7 +96,7 @@ public final class StatedPartition {
   StatedPartition ledBy(int leader, Integer... isr) {
     placement =
         new Placement(
-            List.of(1, 2, 3),
+            replicas().stream().map(ReplicaSummary::nodeId).toList(),
             List.of(isr),
             List.of(),
             leader,
@@ -80,6 +104,13 @@ public final class StatedPartition {
             null,
             Set.of(1, 2, 3),
             Map.of());
+    return this;
+  }
+
+  /** The wrong replicas have never been the leader. */
+  StatedPartition onFollowers(FollowerReads reads) {
+    mayHaveLed = false;
+    placement = placement.with(reads);
     return this;
   }
 
@@ -99,18 +130,26 @@ public final class StatedPartition {
 
   public Assessment assess() {
     DifferingKeys differing =
-        new DifferingKeys(List.of(), 0, false, Disputes.of(keys, 20, Set.of()));
+        new DifferingKeys(
+            List.of(), 0, false, Disputes.of(keys, 20, Set.of()).withLeadership(mayHaveLed));
     return Assessment.of(
         new PartitionFacts(
             name,
-            null,
+            "topic id",
             replicas(),
             placement,
             findings,
             List.of(),
             Verdict.INCONSISTENT,
             new PartitionFacts.OfComparison(
-                null, false, notes, Coverage.NONE, List.of(), Premises.NONE, List.of(), differing),
+                "cluster id",
+                hasUnlistedFindings,
+                notes,
+                Coverage.NONE,
+                settings,
+                premises,
+                List.of(),
+                differing),
             PartitionFacts.OfCommand.NONE,
             SlimCopies.none()));
   }
@@ -120,11 +159,22 @@ public final class StatedPartition {
     List<ReplicaSummary> replicas = new ArrayList<>();
     for (String range : logs.split(" ")) {
       int node = replicas.size() + 1;
-      long start = Long.parseLong(range.split("-")[0]);
-      long end = Long.parseLong(range.split("-")[1]);
+      long[] offsets = Stream.of(range.split("-")).mapToLong(Long::parseLong).toArray();
+      long end = offsets[offsets.length - 1];
       replicas.add(
           new ReplicaSummary(
-              "k" + node, Path.of("k" + node), node, start, end, end, end, end, 1, 100, 0, null));
+              "k" + node,
+              Path.of("k" + node),
+              node,
+              offsets[0],
+              end,
+              end,
+              offsets[1],
+              end,
+              1,
+              100,
+              0,
+              offsets[1] < end ? new BeyondStable(1, 1, 1) : null));
     }
     return replicas;
   }
