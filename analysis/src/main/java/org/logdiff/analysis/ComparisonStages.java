@@ -49,7 +49,7 @@ final class ComparisonStages {
         first,
         postponed.isEmpty()
             ? Optional.empty()
-            : Optional.of(later -> stages.compare(postponed, losses, later)));
+            : Optional.of(later -> stages.compare(postponed, losses.postponingNothing(), later)));
   }
 
   private Result<ComparisonReport> compare(
@@ -83,7 +83,8 @@ final class ComparisonStages {
         .filter(
             each ->
                 each.draft()
-                    .filter(draft -> FurtherKeys.lackFindings(draft.findings()))
+                    .filter(
+                        draft -> FurtherKeys.lackFindings(draft.findings()) || draft.lacksAnswers())
                     .isPresent())
         .map(Unfinished::partition)
         .toList();

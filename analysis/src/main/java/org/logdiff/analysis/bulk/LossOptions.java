@@ -3,6 +3,7 @@ package org.logdiff.analysis.bulk;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -104,6 +105,19 @@ public record LossOptions(
         && (checksEachKey
             || !postponed.contains(Work.FINDINGS)
             || keys * LOG_BYTES_PER_FINDING <= logBytes);
+  }
+
+  /**
+   * Whether a partition's {@link Work#ANSWERS} are left out. The first of two stages leaves them
+   * only to a second stage that compares the partition anyway.
+   */
+  public boolean postponesAnswers(BooleanSupplier lacksFindings) {
+    return postponed.contains(Work.ANSWERS)
+        && (!postponed.contains(Work.FINDINGS) || lacksFindings.getAsBoolean());
+  }
+
+  public LossOptions postponingNothing() {
+    return new LossOptions(scratch, storesFindings, choices, fewKeys, isFirstRead, checksEachKey);
   }
 
   public LossOptions forFirstRead() {

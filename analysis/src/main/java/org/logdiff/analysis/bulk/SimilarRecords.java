@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.logdiff.format.Bytes;
 
 /**
@@ -35,6 +37,7 @@ public final class SimilarRecords<T extends Record> {
     CONSTANT
   }
 
+  private static final Object[] NO_ARGUMENTS = {};
   private static final int SHORT_LIST_BYTES = 64;
   private static final List<Tag> TAGS = List.of(Tag.values());
 
@@ -62,11 +65,47 @@ public final class SimilarRecords<T extends Record> {
         }
       };
 
+  /** A part of the model. It is taken apart only once, because reflection is slow. */
+  private static final class Model {
+    private static final Model NONE = new Model(null);
+
+    /** The model's lists can be too long for the heap. */
+    private static final int MOST_ELEMENTS = 256;
+
+    private final Object value;
+    private volatile Model[] parts;
+
+    Model(Object value) {
+      this.value = value;
+    }
+
+    /** A component or an element. The last element is also the model of any further ones. */
+    Model part(int index) {
+      if (parts == null) {
+        parts = partsOfValue().map(Model::new).toArray(Model[]::new);
+      }
+      return parts.length == 0 ? NONE : parts[Math.min(index, parts.length - 1)];
+    }
+
+    private Stream<?> partsOfValue() {
+      if (value instanceof Optional<?> optional) {
+        return optional.stream();
+      }
+      if (value instanceof List<?> list) {
+        return list.stream().limit(MOST_ELEMENTS);
+      }
+      return value instanceof Record
+          ? LAYOUTS.get(value.getClass()).accessors().stream()
+              .map(accessor -> component(value, accessor))
+          : Stream.empty();
+    }
+  }
+
   private final Scratch scratch;
   private final Class<T> type;
-  private final T model;
+  private final Model model;
 
-  /** Values of which there are few, such as enum constants, classes and the paths of segments. */
+  /** Values of which there are few, such as enum constants, layouts and the paths of segments. */
   private final List<Object> constants = new ArrayList<>();
 
   private final Map<Object, Integer> indexes = new HashMap<>();
@@ -74,7 +113,7 @@ public final class SimilarRecords<T extends Record> {
   public SimilarRecords(Scratch scratch, Class<T> type, T model) {
     this.scratch = scratch;
     this.type = type;
-    this.model = model;
+    this.model = new Model(model);
   }
 
   /** Returns the record's address. No other thread may use this object meanwhile. */
@@ -89,8 +128,8 @@ public final class SimilarRecords<T extends Record> {
     return type.cast(read(model, new Block(bytes.get()), bytes));
   }
 
-  private void write(Object value, Object like, Block out) {
-    if (Objects.equals(value, like)) {
+  private void write(Object value, Model like, Block out) {
+    if (Objects.equals(value, like.value)) {
       tag(Tag.AS_MODEL, out);
     } else if (value instanceof Long number) {
       tag(Tag.LONG, out).putLong(number);
@@ -101,36 +140,38 @@ public final class SimilarRecords<T extends Record> {
     } else if (value instanceof Bytes bytes) {
       tag(Tag.BYTES, out).putBytes(bytes);
     } else if (value instanceof Optional<?> optional) {
-      write(optional.orElse(null), content(like), tag(Tag.OPTIONAL, out));
+      write(optional.orElse(null), like.part(0), tag(Tag.OPTIONAL, out));
     } else if (value instanceof OptionalLong optional && optional.isPresent()) {
       tag(Tag.OPTIONAL_LONG, out).putLong(optional.getAsLong());
     } else if (value instanceof List<?> list) {
       int start = tag(Tag.LIST, out).putLong(list.size()).beginSection();
       for (int i = 0; i < list.size(); i++) {
-        write(list.get(i), element(like, i), out);
+        write(list.get(i), like.part(i), out);
       }
       out.endSection(start);
     } else if (value instanceof Record) {
-      tag(Tag.RECORD, out).putLong(indexOf(value.getClass()));
-      for (Method accessor : LAYOUTS.get(value.getClass()).accessors()) {
-        write(component(value, accessor), component(like, accessor), out);
+      int index = indexOf(value.getClass(), SimilarRecords::layoutOf);
+      tag(Tag.RECORD, out).putLong(index);
+      List<Method> accessors = ((Layout) constants.get(index)).accessors();
+      for (int i = 0; i < accessors.size(); i++) {
+        write(component(value, accessors.get(i)), like.part(i), out);
       }
     } else {
-      tag(Tag.CONSTANT, out).putLong(indexOf(value));
+      tag(Tag.CONSTANT, out).putLong(indexOf(value, same -> same));
     }
   }
 
   /**
    * @param source of the block's bytes; null to decode all lists at once
    */
-  private Object read(Object like, Block in, Supplier<byte[]> source) {
+  private Object read(Model like, Block in, Supplier<byte[]> source) {
     return switch (TAGS.get(in.getInt())) {
-      case AS_MODEL -> like;
+      case AS_MODEL -> like.value;
       case LONG -> Long.valueOf(in.getLong());
       case INT -> Integer.valueOf(in.getInt());
       case TEXT -> in.getText();
       case BYTES -> in.getBytes();
-      case OPTIONAL -> Optional.ofNullable(read(content(like), in, source));
+      case OPTIONAL -> Optional.ofNullable(read(like.part(0), in, source));
       case OPTIONAL_LONG -> OptionalLong.of(in.getLong());
       case LIST -> readList(like, in, source);
       case RECORD -> readRecord(like, in, source);
@@ -138,7 +179,7 @@ public final class SimilarRecords<T extends Record> {
     };
   }
 
-  private List<Object> readList(Object like, Block in, Supplier<byte[]> source) {
+  private List<Object> readList(Model like, Block in, Supplier<byte[]> source) {
     int size = in.getInt();
     int sizeBytes = in.getSectionBytes();
     int start = in.sizeBytes();
@@ -150,16 +191,18 @@ public final class SimilarRecords<T extends Record> {
         size, () -> readElements(size, like, new Block(source.get()).skip(start)));
   }
 
-  private List<Object> readElements(int size, Object like, Block in) {
+  private List<Object> readElements(int size, Model like, Block in) {
     Object[] elements = new Object[size];
-    Arrays.setAll(elements, i -> read(element(like, i), in, null));
+    Arrays.setAll(elements, i -> read(like.part(i), in, null));
     return Collections.unmodifiableList(Arrays.asList(elements));
   }
 
-  private Object readRecord(Object like, Block in, Supplier<byte[]> source) {
-    Layout layout = LAYOUTS.get((Class<?>) constants.get(in.getInt()));
+  private Object readRecord(Model like, Block in, Supplier<byte[]> source) {
+    Layout layout = (Layout) constants.get(in.getInt());
     Object[] components = new Object[layout.accessors().size()];
-    Arrays.setAll(components, i -> read(component(like, layout.accessors().get(i)), in, source));
+    for (int i = 0; i < components.length; i++) {
+      components[i] = read(like.part(i), in, source);
+    }
     try {
       return layout.constructor().newInstance(components);
     } catch (ReflectiveOperationException e) {
@@ -171,26 +214,23 @@ public final class SimilarRecords<T extends Record> {
     return out.putLong(tag.ordinal());
   }
 
-  private int indexOf(Object constant) {
-    return indexes.computeIfAbsent(
-        constant,
-        added -> {
-          constants.add(added);
-          return constants.size() - 1;
-        });
+  private <K> int indexOf(K key, Function<K, Object> constant) {
+    Integer index = indexes.get(key);
+    if (index == null) {
+      index = constants.size();
+      constants.add(constant.apply(key));
+      indexes.put(key, index);
+    }
+    return index;
   }
 
-  private static Object content(Object value) {
-    return value instanceof Optional<?> optional ? optional.orElse(null) : null;
-  }
-
-  private static Object element(Object value, int index) {
-    return value instanceof List<?> list && index < list.size() ? list.get(index) : null;
+  private static Layout layoutOf(Class<?> type) {
+    return LAYOUTS.get(type);
   }
 
   private static Object component(Object value, Method accessor) {
     try {
-      return accessor.getDeclaringClass().isInstance(value) ? accessor.invoke(value) : null;
+      return accessor.invoke(value, NO_ARGUMENTS);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot call " + accessor, e);
     }

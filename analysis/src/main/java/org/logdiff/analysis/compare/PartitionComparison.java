@@ -172,7 +172,10 @@ public final class PartitionComparison implements AutoCloseable {
     if (trial == null) {
       return;
     }
-    if (request.listing().options().postponed().contains(LossOptions.Work.ANSWERS)
+    if (request
+            .listing()
+            .options()
+            .postponesAnswers(() -> FurtherKeys.lackFindings(draft.findings()))
         && awaitsAnswer(draft)
         && Assessment.of(PartitionFacts.of(draft.toReport())).keyRepair().isPresent()) {
       draft.setAnswers(TriedAnswers.postponed(trial.check));

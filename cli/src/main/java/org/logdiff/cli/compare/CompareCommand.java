@@ -308,9 +308,18 @@ public final class CompareCommand extends ConsoleCommand {
     }
   }
 
-  /** Whether an output has the other ways to do a step of the plan, with all their words. */
+  /**
+   * Whether an output of the first stage has the other ways to do a step of the plan, with all
+   * their words.
+   */
   private boolean showsAlternatives(Detail detail) {
-    return detail.compareTo(Detail.SUMMARY) > 0 || output.wantsJson() || pages.wantsReport();
+    return detail.compareTo(Detail.SUMMARY) > 0
+        || (output.wantsJson() && !hasStageForJson())
+        || pages.wantsReport();
+  }
+
+  private boolean hasStageForJson() {
+    return isStaged && output.wantsJson() && !showsAll && !cluster.isGiven(spec.commandLine());
   }
 
   /** The fingerprints of a redacted report mute their findings only after the redaction. */
@@ -323,7 +332,7 @@ public final class CompareCommand extends ConsoleCommand {
   private StagedComparison<Progress> compare(ComparisonRequest request, EarlyNotices notices) {
     try (ProgressLine progress = console.progress()) {
       progress.use(notices);
-      return isStaged && output.wantsJson() && !showsAll
+      return hasStageForJson()
           ? Comparison.inStages(console.view(), request, progress)
           : new StagedComparison<>(comparison.apply(request, progress), Optional.empty());
     }

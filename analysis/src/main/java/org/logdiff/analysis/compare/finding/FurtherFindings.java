@@ -65,21 +65,27 @@ final class FurtherFindings {
 
   /**
    * @param address of the stored finding, or {@link #NONE}
+   * @param fingerprint of the stored finding; empty if there is none
    */
-  private record Row(Bytes key, long valueOffset, long address, long findingOffset) {
+  private record Row(
+      Bytes key, long valueOffset, long address, long findingOffset, String fingerprint) {
     void write(Block out) {
-      out.putBytes(key).putLong(valueOffset).putLong(address).putLong(findingOffset);
+      out.putBytes(key)
+          .putLong(valueOffset)
+          .putLong(address)
+          .putLong(findingOffset)
+          .putText(fingerprint);
     }
 
     static Row read(Block in) {
-      return new Row(in.getBytes(), in.getLong(), in.getLong(), in.getLong());
+      return new Row(in.getBytes(), in.getLong(), in.getLong(), in.getLong(), in.getText());
     }
 
     FurtherKeys.Member asMember(Form form, SimilarRecords<Finding> stored) {
       return new FurtherKeys.Member(
           key,
           valueOffset,
-          () -> form.fingerprint(KeyHash.of(key), valueOffset),
+          () -> address == NONE ? form.fingerprint(KeyHash.of(key), valueOffset) : fingerprint,
           address == NONE
               ? null
               : new FurtherKeys.Stored(
@@ -222,7 +228,8 @@ final class FurtherFindings {
                 groups.histories().bytesOf(key),
                 byOffset.get(row, 0),
                 whole.map(stored::put).orElse(NONE),
-                whole.map(Finding::offset).orElse(NONE)));
+                whole.map(Finding::offset).orElse(NONE),
+                whole.map(Finding::fingerprint).orElse("")));
         progress.advance(1);
       }
     }

@@ -165,6 +165,10 @@ public final class PartitionDraft implements Cloneable {
     return answers;
   }
 
+  public boolean lacksAnswers() {
+    return answers.isPostponed();
+  }
+
   public void setAnswers(TriedAnswers answers) {
     this.answers = answers;
   }

@@ -17,6 +17,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.MarkerLoss;
+import org.logdiff.analysis.transaction.RecentAnswers;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.format.batch.RecordBatchHeader;
 
@@ -25,6 +26,10 @@ import org.logdiff.format.batch.RecordBatchHeader;
  * sentence, each with how it is known. What is not known is left out.
  */
 final class Timeline {
+  /** The keys of one loss share most of their times. */
+  private static final RecentAnswers<Long, String> TIMES =
+      new RecentAnswers<>(ms -> Instant.ofEpochMilli(ms).toString());
+
   private final PartitionContext context;
 
   Timeline(PartitionContext context) {
@@ -106,13 +111,15 @@ final class Timeline {
     return List.of(
         new TimelineEntry(
             Confidence.INFERRED,
-            "%s was written between %s and %s, by the timestamps at offsets %d and %d"
-                .formatted(
-                    what,
-                    time(fromMs),
-                    time(untilMs),
-                    before,
-                    Math.max(last + 1, later.get().baseOffset())),
+            what
+                + " was written between "
+                + time(fromMs)
+                + " and "
+                + time(untilMs)
+                + ", by the timestamps at offsets "
+                + before
+                + " and "
+                + Math.max(last + 1, later.get().baseOffset()),
             null,
             fromMs,
             untilMs));
@@ -181,6 +188,6 @@ final class Timeline {
   }
 
   private static String time(long ms) {
-    return Instant.ofEpochMilli(ms).toString();
+    return TIMES.to(ms);
   }
 }

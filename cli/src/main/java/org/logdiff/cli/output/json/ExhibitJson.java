@@ -1,10 +1,12 @@
 package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
+import org.logdiff.analysis.transaction.RecentAnswers;
 
 /**
  * A place in the evidence.
@@ -24,6 +26,10 @@ public record ExhibitJson(
     HeaderJson header,
     @JsonInclude(JsonInclude.Include.NON_NULL) String bytes,
     String dumpCommand) {
+  /** The findings of a large loss cite the same few segments. */
+  private static final RecentAnswers<Path, Optional<String>> DUMP_COMMANDS =
+      new RecentAnswers<>(DumpCommand::of);
+
   public static ExhibitJson of(Exhibit exhibit) {
     Optional<ExhibitContent> content = Optional.ofNullable(exhibit.content());
     return new ExhibitJson(
@@ -39,6 +45,6 @@ public record ExhibitJson(
             .flatMap(ExhibitContent::bytes)
             .map(bytes -> Base64.getEncoder().encodeToString(bytes.toArray()))
             .orElse(null),
-        DumpCommand.of(exhibit.file()).orElse(null));
+        DUMP_COMMANDS.to(exhibit.file()).orElse(null));
   }
 }

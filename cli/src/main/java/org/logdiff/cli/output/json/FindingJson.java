@@ -2,6 +2,7 @@ package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.util.List;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.ListedFindings;
@@ -32,9 +33,9 @@ public record FindingJson(
     List<StepJson> reasoning,
     List<TimelineJson> timeline,
     List<String> assumptions,
-    List<ReadingJson> readings,
+    @JsonSerialize(using = RepeatedValue.class) List<ReadingJson> readings,
     List<EffectJson> effects,
-    List<String> remedy,
+    @JsonSerialize(using = RepeatedValue.class) List<String> remedy,
     List<ExhibitJson> exhibits,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LogLineJson> logLines,
     PictureJson picture,

@@ -27,13 +27,18 @@ public final class JsonDocument {
    * @param names gives the stored names for the fields that are marked with {@link BrokerName}
    */
   public static void write(Object document, BrokerNames names, Writer out) throws IOException {
-    ObjectWriter writer = WRITER.withAttribute(BrokerNames.class, names);
+    ObjectWriter ofParts = WRITER.withAttribute(BrokerNames.class, names);
+    ObjectWriter writer = ofParts.withAttribute(ObjectWriter.class, ofParts);
     if (out instanceof Utf8Writer ascii) {
       writer.writeValue(ascii.bytes(), document);
     } else {
       writer.writeValue(out, document);
     }
     out.write('\n');
+  }
+
+  static String lineBreak(int level) {
+    return "\n" + "  ".repeat(level);
   }
 
   private static ObjectWriter newWriter() {
@@ -51,15 +56,12 @@ public final class JsonDocument {
   /** Two blanks for each level. A third of a large document is these, so they are encoded once. */
   private static final class Indentation implements DefaultPrettyPrinter.Indenter {
     private final List<SerializedString> levels =
-        IntStream.range(0, 16).mapToObj(level -> new SerializedString(text(level))).toList();
-
-    private static String text(int level) {
-      return "\n" + "  ".repeat(level);
-    }
+        IntStream.range(0, 16).mapToObj(level -> new SerializedString(lineBreak(level))).toList();
 
     @Override
     public void writeIndentation(JsonGenerator out, int level) throws IOException {
-      out.writeRaw(level < levels.size() ? levels.get(level) : new SerializedString(text(level)));
+      out.writeRaw(
+          level < levels.size() ? levels.get(level) : new SerializedString(lineBreak(level)));
     }
 
     @Override
