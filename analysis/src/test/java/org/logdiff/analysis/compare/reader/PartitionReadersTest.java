@@ -411,6 +411,17 @@ class PartitionReadersTest {
             .toList());
   }
 
+  /** Every replica serves the aborted records at offsets 2 and 3. */
+  @ParameterizedTest
+  @CsvSource({"2, false", "3, true"})
+  void aGroupBeyondAMarkerThatAllLackMayHaveReadWrongRecords(long committed, boolean mayHaveRead)
+      throws IOException {
+    assertEquals(
+        mayHaveRead,
+        with("skipped-markers", committed, -1).background().readers().stream()
+            .anyMatch(each -> each.standing() == GroupStanding.Standing.MAY_HAVE_READ));
+  }
+
   private static List<GroupStanding.Standing> standings(Commits readers) {
     return result(readers).background().readers().stream().map(GroupStanding::standing).toList();
   }
