@@ -75,7 +75,11 @@ public final class GenerateReplicas {
   public static void generate(ReplicaOptions options) throws IOException {
     for (int replica = 0; replica < options.replicas(); replica++) {
       LogDirFiles files = new LogDirFiles(options, replica);
-      if (options.shape().hasOutage()) {
+      if (options.shape() == Shape.LARGE) {
+        for (int partition = 0; partition < options.partitions(); partition++) {
+          new CleanerCycleWriter(options, replica, partition).write(files);
+        }
+      } else if (options.shape().hasOutage()) {
         OutageWriter.writeAll(options, replica, files);
       } else {
         for (int partition = 0; partition < options.partitions(); partition++) {

@@ -46,10 +46,16 @@ public enum Shape {
   LOST_COMMITS,
 
   /** The loss of {@link #OUTAGE} in each partition of {@code foo}, without the other topics. */
-  BROKEN;
+  BROKEN,
+
+  /**
+   * Each key is inserted, and then random keys are updated or deleted. The three cleaners are at
+   * different points of their cycle, and broker 2 has missed five tombstones.
+   */
+  LARGE;
 
   boolean hasOutage() {
-    return losesTombstones() || this == LOST_ABORTS || this == LOST_COMMITS;
+    return losesTombstones() || this == LOST_ABORTS || this == LOST_COMMITS || this == LARGE;
   }
 
   boolean losesTombstones() {
@@ -77,7 +83,7 @@ public enum Shape {
   boolean isCleaned(int replica) {
     return switch (this) {
       case EQUAL -> false;
-      case REWRITTEN, SINGLE, UNEVEN, OUTAGE, LOST_ABORTS, LOST_COMMITS, BROKEN -> true;
+      case REWRITTEN, SINGLE, UNEVEN, OUTAGE, LOST_ABORTS, LOST_COMMITS, BROKEN, LARGE -> true;
       case BEHIND, TRANSACTIONS, CHANGELOG, CLUSTER -> replica == 0;
     };
   }

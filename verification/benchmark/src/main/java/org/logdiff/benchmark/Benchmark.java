@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 /** Generates replicas and measures programs on them: see {@code tools/benchmark --help}. */
@@ -58,26 +59,30 @@ public final class Benchmark {
       words.addAll(workload.options(options.scaleOf(workload)));
       GenerateReplicas.generate(GenerateReplicas.options(words.toArray(String[]::new)));
     }
-    readOnce(replicas.logs());
+    Optional<Replicas> cold = options.isCold() ? Optional.of(replicas) : Optional.empty();
+    if (cold.isEmpty()) {
+      readOnce(replicas.logs());
+    }
     System.out.printf(
         Locale.ROOT,
-        "## %s%n%n%s. `%s`: %.2f GiB in all. %s%n%n",
+        "## %s%n%n%s. `%s`: %.2f GiB in all, with a %s page cache. %s%n%n",
         workload,
         workload.words(),
         String.join(" ", workload.options(options.scaleOf(workload))),
         replicas.bytes() / (double) (1 << 30),
+        options.isCold() ? "cold" : "warm",
         Machine.load());
     List<Program> some = new ArrayList<>(programs.on(replicas));
     if (workload.hasOutage()) {
       some.addAll(programs.afterOutage(replicas));
     }
-    Map<String, List<Measurement>> results = measure(some);
+    Map<String, List<Measurement>> results = measure(some, cold);
     System.out.println(table(some, results));
     summary.add(workload, replicas.bytes(), Replicas.bytes(replicas.logs(2)), results);
     Path log = replicas.largestLog(2);
     System.out.println("A segment, shown record by record:\n");
     List<Program> showing = programs.showing(log);
-    Map<String, List<Measurement>> shown = measure(showing);
+    Map<String, List<Measurement>> shown = measure(showing, cold);
     System.out.println(table(showing, shown));
     summary.addShown(workload, Files.size(log), shown);
     if (!options.keeps()) {
@@ -86,12 +91,15 @@ public final class Benchmark {
   }
 
   /** All programs once, then all again: what disturbs one run should disturb all programs. */
-  private Map<String, List<Measurement>> measure(List<Program> some)
+  private Map<String, List<Measurement>> measure(List<Program> some, Optional<Replicas> cold)
       throws IOException, InterruptedException {
     Map<String, List<Measurement>> results = new HashMap<>();
     for (int run = 0; run < options.runs(); run++) {
       for (Program program : some) {
         if (run < program.runs() && options.wants(program)) {
+          if (cold.isPresent()) {
+            cold.get().evict();
+          }
           results.computeIfAbsent(program.name(), p -> new ArrayList<>()).add(program.run());
         }
       }
@@ -100,7 +108,7 @@ public final class Benchmark {
   }
 
   private Table table(List<Program> some) throws IOException, InterruptedException {
-    return table(some, measure(some));
+    return table(some, measure(some, Optional.empty()));
   }
 
   private static Table table(List<Program> some, Map<String, List<Measurement>> results) {

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param runs of each program
  * @param programs only those whose name starts with one of these; empty for all
  * @param keeps whether the replicas stay
+ * @param isCold whether the logs are evicted from the page cache before each run
  * @param logdiffOptions for the JVM of logdiff
  * @param beside the launcher of another build, whose comparison is measured in turn with this one's
  */
@@ -31,6 +32,7 @@ record BenchmarkOptions(
     int runs,
     List<String> programs,
     boolean keeps,
+    boolean isCold,
     String logdiffOptions,
     Optional<Path> beside) {
 
@@ -49,12 +51,17 @@ record BenchmarkOptions(
     Map<Workload, Double> scales = new EnumMap<>(Workload.class);
     int runs = 3;
     boolean keeps = false;
+    boolean isCold = false;
     String logdiffOptions = "";
     Optional<Path> beside = Optional.empty();
     for (int i = 2; i < arguments.length; i++) {
       String name = arguments[i];
       if (name.equals("--keep")) {
         keeps = true;
+        continue;
+      }
+      if (name.equals("--cold")) {
+        isCold = true;
         continue;
       }
       if (i + 1 == arguments.length) {
@@ -93,6 +100,7 @@ record BenchmarkOptions(
         runs,
         programs,
         keeps,
+        isCold,
         logdiffOptions,
         beside);
   }

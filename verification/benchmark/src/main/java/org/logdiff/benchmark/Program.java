@@ -16,7 +16,9 @@ import java.util.Map;
  * @param runs at most so many
  */
 record Program(String name, List<String> words, Map<String, String> environment, int runs) {
-  private static final String FORMAT = "%e %U %S %M %x";
+  /** Linux adds the bytes that a process has read to those of the parent that waits for it. */
+  private static final String MEASURE =
+      "/usr/bin/time -o \"$0\" -f '%e %U %S %M %x' \"$@\"; grep rchar /proc/$$/io >>\"$0\"";
 
   /** One that runs in a shell, output discarded. */
   static Program shell(String name, String command) {
@@ -51,8 +53,7 @@ record Program(String name, List<String> words, Map<String, String> environment,
   Measurement run() throws IOException, InterruptedException {
     Path times = Files.createTempFile("benchmark", ".time");
     try {
-      List<String> timed =
-          new ArrayList<>(List.of("/usr/bin/time", "-o", times.toString(), "-f", FORMAT));
+      List<String> timed = new ArrayList<>(List.of("bash", "-c", MEASURE, times.toString()));
       timed.addAll(words);
       ProcessBuilder builder = new ProcessBuilder(timed);
       builder.environment().putAll(environment);

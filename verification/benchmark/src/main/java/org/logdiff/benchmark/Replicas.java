@@ -65,6 +65,28 @@ record Replicas(Path directory) {
     return paths.stream().map(Path::toString).collect(Collectors.joining(separator));
   }
 
+  /** Evicts these logs, and no other files, from the page cache. Dirty pages would stay. */
+  void evict() throws IOException, InterruptedException {
+    String script =
+        "for log; do sync \"$log\" && dd if=\"$log\" iflag=nocache count=0 status=none || exit; done";
+    ProcessBuilder find =
+        new ProcessBuilder(
+            "find",
+            directory.toString(),
+            "-name",
+            "*.log",
+            "-exec",
+            "sh",
+            "-c",
+            script,
+            "sh",
+            "{}",
+            "+");
+    if (find.inheritIO().start().waitFor() != 0) {
+      throw new IOException(directory + ": the logs could not be evicted from the page cache");
+    }
+  }
+
   void delete() throws IOException {
     if (!Files.exists(directory)) {
       return;

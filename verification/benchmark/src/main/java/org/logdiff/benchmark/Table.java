@@ -8,8 +8,8 @@ final class Table {
   private final StringBuilder text = new StringBuilder();
 
   Table() {
-    text.append("| program | wall s | CPU s | runs, wall s | peak MiB | exit |\n");
-    text.append("|---|---:|---:|---|---:|---:|\n");
+    text.append("| program | wall s | CPU s | runs, wall s | peak MiB | read MiB | exit |\n");
+    text.append("|---|---:|---:|---|---:|---:|---:|\n");
   }
 
   void add(String program, List<Measurement> runs) {
@@ -20,12 +20,13 @@ final class Table {
     text.append(
         String.format(
             Locale.ROOT,
-            "| %s | %s | %s | %s | %.0f | %d |%n",
+            "| %s | %s | %s | %s | %.0f | %.0f | %d |%n",
             program,
             seconds(Measurement.median(runs, Measurement::wallSeconds)),
             seconds(Measurement.median(runs, Measurement::cpuSeconds)),
             each,
             Measurement.median(runs, Measurement::peakBytes) / (1 << 20),
+            Measurement.median(runs, Measurement::readBytes) / (1 << 20),
             runs.get(0).exit()));
   }
 

@@ -118,7 +118,16 @@ enum Workload {
   FEW_EPOCHS(
       2_000_000,
       "as many-epochs, with 3 leader epochs",
-      "--shape broken --records-per-batch 20 --producers 3");
+      "--shape broken --records-per-batch 20 --producers 3"),
+
+  /** (15) One large partition, of 2.3 GiB on all brokers together. */
+  LARGE(
+      9_000_000,
+      "4,000,000 keys with random updates, each cleaner at another point, and five lost tombstones",
+      "--shape large --records-per-batch 20 --value-bytes 107 --epochs 20"),
+
+  /** (15), of 9 GiB. */
+  LARGER(4 * LARGE.count, "as large, with 16,000,000 keys", LARGE.options);
 
   private static final int EPOCHS = 3_000;
 

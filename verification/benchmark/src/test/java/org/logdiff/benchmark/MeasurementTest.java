@@ -10,8 +10,9 @@ class MeasurementTest {
   void readsWhatTimeWrote() {
     Measurement run =
         Measurement.parse(
-            List.of("Command exited with non-zero status 1", "1.50 2.25 0.50 2048 1"));
-    assertEquals(new Measurement(1.5, 2.75, 2 << 20, 1), run);
+            List.of(
+                "Command exited with non-zero status 1", "1.50 2.25 0.50 2048 1", "rchar: 700"));
+    assertEquals(new Measurement(1.5, 2.75, 2 << 20, 700, 1), run);
   }
 
   @Test
@@ -27,14 +28,14 @@ class MeasurementTest {
     table.add("cmp", List.of(of(9), of(1), of(2)));
     assertEquals(
         """
-        | program | wall s | CPU s | runs, wall s | peak MiB | exit |
-        |---|---:|---:|---|---:|---:|
-        | cmp | 2.00 | 0.50 | 9.00, 1.00, 2.00 | 3 | 0 |
+        | program | wall s | CPU s | runs, wall s | peak MiB | read MiB | exit |
+        |---|---:|---:|---|---:|---:|---:|
+        | cmp | 2.00 | 0.50 | 9.00, 1.00, 2.00 | 3 | 5 | 0 |
         """,
         table.toString());
   }
 
   private static Measurement of(double wallSeconds) {
-    return new Measurement(wallSeconds, 0.5, 3 << 20, 0);
+    return new Measurement(wallSeconds, 0.5, 3 << 20, 5 << 20, 0);
   }
 }
