@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.replica.LogEnd;
+import org.logdiff.analysis.replica.SegmentOpener;
 import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.KafkaUuid;
@@ -13,6 +14,7 @@ import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.format.index.OffsetIndexLookup;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.privacy.Shown;
@@ -47,8 +49,15 @@ record RecordCount(
     SegmentCursor spans = SegmentCursor.ofHeaders();
     for (SegmentFiles segment :
         isExact ? segments : segments.subList(segments.size() - 1, segments.size())) {
-      try (ReadOnlyFile file = view.open(segment.log().path())) {
-        end = Math.max(end, LogEnd.of(file, segment.baseOffset(), Optional.empty()));
+      try (ReadOnlyFile file = view.open(segment.log().path());
+          OffsetIndexLookup index =
+              isExact
+                  ? null
+                  : segment
+                      .offsetIndex()
+                      .flatMap(each -> SegmentOpener.index(view, each.path()))
+                      .orElse(null)) {
+        end = Math.max(end, LogEnd.of(file, segment.baseOffset(), Optional.ofNullable(index)));
         spans.open(file, segment.baseOffset());
         for (SpanKind kind = spans.next(); isExact && kind != null; kind = spans.next()) {
           isExact = kind == SpanKind.PREALLOCATED || (kind == SpanKind.BATCH && !spans.isLegacy());
