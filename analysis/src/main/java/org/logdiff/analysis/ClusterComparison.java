@@ -423,6 +423,7 @@ public final class ClusterComparison {
         atOnce,
         job -> {
           job.run();
+          progress.compared(Shown.partition(job.partition()));
           job.draft()
               .filter(draft -> !draft.findings().isEmpty())
               .ifPresent(draft -> progress.found(draft.toReport()));

@@ -197,7 +197,7 @@ public final class Comparison {
       ClusterComparison cluster,
       List<TopicPartition> partitions,
       Progress progress) {
-    progress.planned(
+    progress.plannedInPasses(
         ": comparing",
         () ->
             partitions.stream()

@@ -25,6 +25,19 @@ public interface Progress {
   default void planned(String stepEnding, LongSupplier bytesTotal) {}
 
   /**
+   * As {@link #planned}, for partitions that may take further passes until they are {@link
+   * #compared}. Each step begins with its partition and a colon.
+   */
+  @Internal
+  default void plannedInPasses(String stepEnding, LongSupplier bytesTotal) {
+    planned(stepEnding, bytesTotal);
+  }
+
+  /** Told when the last pass over a partition has ended. */
+  @Internal
+  default void compared(String partition) {}
+
+  /**
    * Told how far a step has come that goes through keys or partitions, and not through bytes.
    *
    * @param unit in the plural, as in {@code keys}

@@ -41,6 +41,10 @@ public final class ProgressLine implements Progress, AutoCloseable {
   private final long startNanos = System.nanoTime();
   private final Map<String, Step> steps = new ConcurrentHashMap<>();
   private EarlyNotices notices = EarlyNotices.none();
+
+  /** Null unless partitions are compared. */
+  private volatile ComparedShare share;
+
   private ProgressBar bar;
   private boolean hasOwnLine;
   private String plannedEnding = "";
@@ -97,6 +101,10 @@ public final class ProgressLine implements Progress, AutoCloseable {
     if (!drawn) {
       return;
     }
+    ComparedShare compared = share;
+    if (compared != null) {
+      compared.advanced(step, bytesDone, bytesTotal);
+    }
     steps.merge(
         step,
         new Step(bytesDone, bytesTotal),
@@ -125,15 +133,29 @@ public final class ProgressLine implements Progress, AutoCloseable {
   }
 
   /**
-   * Further passes over a partition then show by their names only, so that the bar never goes back.
-   * When the bar is full, each step that is left shows its own progress in the bar's place.
+   * Other steps then show by their names only, so that the bar never goes back. When all planned
+   * bytes are read, each step that is left shows its own progress in the bar's place.
    */
   @Override
   public synchronized void planned(String stepEnding, LongSupplier bytesTotal) {
     notices.planned(bytesTotal);
     if (drawn) {
       plannedEnding = stepEnding;
+      share = null;
       plannedBytes = bytesTotal.getAsLong();
+    }
+  }
+
+  @Override
+  public synchronized void plannedInPasses(String stepEnding, LongSupplier bytesTotal) {
+    planned(stepEnding, bytesTotal);
+    share = new ComparedShare(stepEnding);
+  }
+
+  @Override
+  public synchronized void compared(String partition) {
+    if (share != null) {
+      share.compared(partition);
     }
   }
 
@@ -154,19 +176,27 @@ public final class ProgressLine implements Progress, AutoCloseable {
             .toList();
     long bytesDone = counted.stream().mapToLong(Step::bytesDone).sum();
     long bytesTotal = Math.max(plannedBytes, counted.stream().mapToLong(Step::bytesTotal).sum());
-    boolean isOnBar = steps.containsKey(step) && step.endsWith(plannedEnding);
+    boolean isOnBar =
+        share != null
+            ? share.isMovedBy(step)
+            : steps.containsKey(step) && step.endsWith(plannedEnding);
     if (!isOnBar && bytesDone >= bytesTotal * FULL) {
       closeBar();
       new Line().accept(ending(printable.text(ownProgress.get())));
       hasOwnLine = true;
       return;
     }
+    long bytesRead = bytesDone;
+    if (share != null) {
+      bytesRead = steps.values().stream().mapToLong(Step::bytesDone).sum();
+      bytesDone = Math.min(share.doneBytes(), bytesTotal);
+    }
     if (bar == null) {
       bar = newBar(bytesDone, bytesTotal, elapsed);
     }
     bar.maxHint(bytesTotal);
     bar.stepTo(bytesDone);
-    bar.setExtraMessage(" " + rate(bytesDone, elapsed) + " " + shortened(printable.text(step)));
+    bar.setExtraMessage(" " + rate(bytesRead, elapsed) + " " + shortened(printable.text(step)));
   }
 
   /** A topic's name can be longer than the line, and the numbers come last. */

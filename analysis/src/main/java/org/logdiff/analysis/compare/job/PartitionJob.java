@@ -129,7 +129,7 @@ public final class PartitionJob {
     return job;
   }
 
-  TopicPartition partition() {
+  public TopicPartition partition() {
     return partition;
   }
 
