@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,19 +70,6 @@ class GeneratedShapesTest {
     for (long memoryBytes : SHORT_BYTES) {
       assertEquals(expected, ReportText.of(compare(brokers, 2, memoryBytes, 16 << 10)));
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource({"changelog, false", "uneven, true", "behind, true"})
-  void logsAreReadAgainOnlyIfMoreThanAbortedRecordsDiffer(String shape, boolean isReadAgain)
-      throws IOException {
-    Set<String> steps = new HashSet<>();
-    ComparisonReport report =
-        Comparison.run(
-            request(generate(shape, "none", 1, false), 1, AMPLE_BYTES),
-            (step, doneBytes, totalBytes) -> steps.add(step));
-    assertEquals(Verdict.CONSISTENT, report.verdict());
-    assertEquals(isReadAgain, steps.stream().anyMatch(step -> step.contains("each key")));
   }
 
   @Test

@@ -31,6 +31,7 @@ import org.logdiff.analysis.compare.served.KeyDifferences;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
+import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Trust;
@@ -85,25 +86,26 @@ public final class PartitionComparison implements AutoCloseable {
         && evidence.details().isEmpty()
         && !evidence.suspects().differsBelowStableOffset()
         && !isAnyHeldBack()) {
+      scan.releaseNotes();
       return draft; // a healthy partition is not read again
     }
     if (request.listing().options().isFirstRead()
         && draft.findings().stream().anyMatch(Trust::isShakenBy)) {
+      scan.releaseNotes();
       return draft;
     }
+    if (!awaitsAnswer(draft)) {
+      scan.releaseHistories();
+    }
+    DifferingKeys keys = KeyDifferences.of(request, walk, evidence, scan, draft.findings());
+    scan.releaseNotes();
     if (!awaitsAnswer(draft)) {
       scan.releaseKeys();
     }
     draft.setFindings(
         new LostTransactions(evidence.context(), scan.coordinator())
             .addedTo(draft.findings(), request, walk));
-    draft.setDifferingKeys(
-        KeyDifferences.of(
-            request,
-            walk,
-            evidence.context().ranges(),
-            evidence.survey().byProducer,
-            draft.findings()));
+    draft.setDifferingKeys(keys);
     tryAnswers(draft);
     scan.releaseKeys();
     return draft;

@@ -36,7 +36,7 @@ public final class AbortIndex {
   }
 
   /** Whether an offset lies within an aborted transaction of a producer. By any thread. */
-  boolean covers(long producerId, long offset) {
+  public boolean covers(long producerId, long offset) {
     return firstEndingFrom(producerId, offset)
         .filter(entry -> entry.firstOffset() <= offset)
         .isPresent();

@@ -18,13 +18,13 @@ import org.logdiff.analysis.compare.scan.LonelyBatches;
 import org.logdiff.analysis.compare.scan.MarkerKeys;
 import org.logdiff.analysis.compare.scan.ProducerSequences;
 import org.logdiff.analysis.compare.scan.RecordGaps;
-import org.logdiff.analysis.compare.scan.SequenceScan;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.compare.scan.Suspects;
 import org.logdiff.analysis.config.OperatorStatement;
 import org.logdiff.analysis.replica.ByProducer;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.HashRange;
+import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.KeyNotes;
 import org.logdiff.analysis.replica.key.KeyTable;
 import org.logdiff.analysis.replica.key.LongTable;
@@ -49,12 +49,13 @@ import org.logdiff.analysis.transaction.VanishedTransaction;
 import org.logdiff.analysis.transaction.VanishedTransactions;
 import org.logdiff.analysis.transaction.leaderless.ComparedInterruptions;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.format.Bytes;
 import org.logdiff.format.message.InternalTopic;
 
 /**
- * Gathers the evidence of a partition: a pass that finds what differs; if keys are touched, a pass
- * for their final states; if any of these are suspicious, a pass for their histories. Owns the
- * memory of what it gives until it is closed.
+ * Gathers the evidence of a partition: a pass that finds what differs and notes the records, and if
+ * keys are suspicious, a pass for their histories. Between the two, the sieve reads what the notes
+ * leave out. Owns the memory of what it gives until it is closed.
  */
 public final class EvidenceScan implements AutoCloseable {
   private final ScanRequest request;
@@ -73,14 +74,13 @@ public final class EvidenceScan implements AutoCloseable {
   private List<LostOnAll> lostOnAll = List.of();
   private List<EndMissedByIndex> missedByIndex;
   private PartitionEvidence gathered;
+  private KeySieve sieve;
   private Suspects suspects;
   private KeyHistories histories;
   private UncontestedCommits uncontested;
   private KeyGroups groups;
   private LongTable samplesOfParts;
   private TakenForCommitted taken;
-
-  /** Each takes a pass over the logs, and every statement that is tried asks for the same. */
 
   /**
    * @param notes takes what could not be examined
@@ -102,7 +102,6 @@ public final class EvidenceScan implements AutoCloseable {
       gathered = gather();
       return gathered;
     } finally {
-      notedKeys.close();
       table.close();
     }
   }
@@ -159,13 +158,38 @@ public final class EvidenceScan implements AutoCloseable {
     releaseKeys();
   }
 
-  /** Gives back the memory of the suspicious keys. No diagnosis can follow. */
+  /** After {@link #run}, and until {@link #releaseKeys}. */
+  public KeySieve sieve() {
+    return sieve;
+  }
+
+  /** The bytes of a suspicious key; null for any other. Until {@link #releaseKeys}. */
+  public Bytes bytesOf(KeyHash hash) {
+    int key = suspects.numberOf(hash);
+    return key < 0 ? null : histories.bytesOf(key);
+  }
+
+  /** Gives back the memory of the records' notes. */
+  public void releaseNotes() {
+    notedKeys.close();
+  }
+
+  /** Gives back all memory of keys. */
   public void releaseKeys() {
+    releaseNotes();
+    releaseHistories();
     if (suspects != null) {
       suspects.close();
     }
     if (histories != null) {
       histories.close();
+    }
+  }
+
+  /** Gives back the memory of the suspicious keys' records. No diagnosis can follow. */
+  public void releaseHistories() {
+    if (histories != null) {
+      histories.releaseRecords();
     }
     if (samplesOfParts != null) {
       samplesOfParts.close();
@@ -207,8 +231,7 @@ public final class EvidenceScan implements AutoCloseable {
             request.observations());
     deletedSegments = new DeletedSegments(replicas, survey.events, notes, request.memory());
     judgeTransactions();
-    KeySieve sieve =
-        new KeySieve(request, walk, table, notedKeys, survey, ranges, transactions, stable);
+    sieve = new KeySieve(request, walk, table, notedKeys, survey, ranges, transactions, stable);
     suspects = sieve.suspects();
     sieve.sift();
     List<List<Entry>> missing = hideMissingSegments(context, isSuspicious());
@@ -321,8 +344,8 @@ public final class EvidenceScan implements AutoCloseable {
   private void survey() throws IOException {
     while (true) {
       table.restart(HashRange.ALL);
-      notedKeys.restart();
       close();
+      notedKeys.restart();
       survey = new Survey(replicas, request.memory());
       walk.walk(
           () -> survey.newScan(notedKeys),
@@ -346,8 +369,8 @@ public final class EvidenceScan implements AutoCloseable {
       isAny |= stable[r] < replicas.get(r).logEndOffset();
     }
     if (isAny) {
-      walk.walkFrom(
-          stable,
+      walk.walkOnly(
+          (replica, first, last) -> last >= stable[replica],
           () -> new BeyondStableScan(stable),
           all::add,
           request.progress().apply("counting records beyond the last stable offset"));
@@ -374,12 +397,14 @@ public final class EvidenceScan implements AutoCloseable {
     RecordGaps gaps = new RecordGaps(suspects.lowestOffset(), suspects.size());
     histories = new KeyHistories(suspects, request.memory());
     MarkerKeys markerKeys = new MarkerKeys();
+    ProducerSequences sequences = new ProducerSequences(replicas, transactions.offsetsInDoubt());
     walk.walk(
-        () -> new DetailScan(histories, ranges),
+        () -> new DetailScan(histories, ranges, survey.hasUnequalRecords, sequences.newScan()),
         scan -> {
           gaps.take(scan);
           markerKeys.addAll(scan.markerKeys);
           histories.take(scan);
+          sequences.take(scan.sequences);
         },
         request.progress().apply("reading key histories"));
     gaps.finish(ranges.stream().mapToLong(ReplicaRange::end).max().orElseThrow());
@@ -394,7 +419,9 @@ public final class EvidenceScan implements AutoCloseable {
       outages = groupKeys(context.with(ranges), gaps);
     }
     TransactionUse use = transactionUse();
-    taken = new TakenForCommitted(transactions, unprovenParts(), ranges, gaps, this::sequences);
+    taken =
+        new TakenForCommitted(
+            transactions, unprovenParts(), ranges, gaps, gapsOf -> sequences(gapsOf, sequences));
 
     return evaluated(
         outages, gaps, new UnseenRecords(ledger, ranges, gaps, use), use, markerKeys, vanished());
@@ -507,12 +534,13 @@ public final class EvidenceScan implements AutoCloseable {
     judgeTransactions();
   }
 
-  /** What sequences say of gaps, by producer; no pass if there is nothing to ask. */
-  private ProducerSequences sequences(Map<Long, OffsetRanges> gapsOf) throws IOException {
-    ProducerSequences sequences = new ProducerSequences(replicas);
-    if (!gapsOf.isEmpty()) {
-      walk.walk(
-          () -> new SequenceScan(gapsOf), sequences::take, request.progress().apply("sequences"));
+  /** What sequences say of gaps, by producer. Takes a pass only for gaps that were not foreseen. */
+  private ProducerSequences sequences(Map<Long, OffsetRanges> gapsOf, ProducerSequences foreseen)
+      throws IOException {
+    ProducerSequences sequences = foreseen;
+    if (!foreseen.covers(gapsOf)) {
+      sequences = new ProducerSequences(replicas, gapsOf);
+      walk.walk(sequences::newScan, sequences::take, request.progress().apply("sequences"));
     }
     sequences.finish();
     return sequences;

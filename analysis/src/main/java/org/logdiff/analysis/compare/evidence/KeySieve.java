@@ -5,8 +5,12 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.compare.scan.LeftRecordsScan;
 import org.logdiff.analysis.compare.scan.Survey;
 import org.logdiff.analysis.compare.scan.Suspects;
+import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.HashRange;
 import org.logdiff.analysis.replica.key.KeyFilter;
 import org.logdiff.analysis.replica.key.KeyNotes;
@@ -21,7 +25,7 @@ import org.logdiff.analysis.transaction.ProducerEvent;
  * Sifts all keys that a difference touches, millions of them, for those whose latest records need a
  * cause.
  */
-final class KeySieve {
+public final class KeySieve {
   private final ScanRequest request;
 
   private final ParallelWalk walk;
@@ -32,6 +36,7 @@ final class KeySieve {
   private final PartitionTransactions transactions;
   private final KeyViews views;
   private final Suspects suspects;
+  private boolean areAllRecordsNoted;
 
   KeySieve(
       ScanRequest request,
@@ -53,8 +58,9 @@ final class KeySieve {
     long stable = Arrays.stream(lastStableOffsets).max().orElseThrow();
     boolean isHeldBack = ranges.stream().anyMatch(range -> range.end() > stable);
     views =
-        new KeyViews(ranges.size(), survey.hasTransactions(), isHeldBack ? stable : Long.MAX_VALUE);
-    suspects = new Suspects(ranges, views.states(), request.memory());
+        new KeyViews(
+            ranges, transactions, survey.hasTransactions(), isHeldBack ? stable : Long.MAX_VALUE);
+    suspects = new Suspects(ranges, views.count(), request.memory());
   }
 
   /** Filled by {@link #sift}. The caller closes them. */
@@ -71,9 +77,51 @@ final class KeySieve {
         judgeKeysOfTable();
       }
     }
-    notedKeys.close();
+    if (survey.hasAmbiguousNotes || suspectsIfNoOtherKeyDiffers().isPresent()) {
+      notedKeys.close();
+    }
     table.close();
     suspects.finish();
+  }
+
+  /**
+   * The suspects, if their states are what consumers get, and no other key can differ for
+   * consumers. That takes logs without transactions, in which a replica differs from the others
+   * only by records that it is known to lack.
+   */
+  public Optional<Suspects> suspectsIfNoOtherKeyDiffers() {
+    boolean holds =
+        !survey.hasTransactions()
+            && !survey.hasUnequalRecords
+            && !suspects.doesOtherKeyDiffer()
+            && IntStream.range(0, ranges.size()).allMatch(this::isKnownThroughout);
+    return holds ? Optional.of(suspects) : Optional.empty();
+  }
+
+  private boolean isKnownThroughout(int r) {
+    Replica replica = survey.replicas.get(r);
+    ReplicaRange range = ranges.get(r);
+    return survey.unknown[r].isEmpty()
+        && !range.partsAtEnd()
+        && range.start() >= replica.logStartOffset()
+        && range.end() <= replica.logEndOffset();
+  }
+
+  /**
+   * The notes of all records, unless they did not fit or were released. Reads the records that the
+   * sieve did not need.
+   *
+   * @throws IOException if the disk fails or a file shrinks while it is read
+   */
+  public Optional<KeyNotes> notesOfAllRecords() throws IOException {
+    if (notedKeys.isKept() && !areAllRecordsNoted) {
+      try {
+        noteLeftRecords(KeyFilter.NONE);
+      } finally {
+        table.close();
+      }
+    }
+    return notedKeys.isKept() ? Optional.of(notedKeys) : Optional.empty();
   }
 
   /**
@@ -101,20 +149,21 @@ final class KeySieve {
       return;
     }
 
+    noteLeftRecords(survey.leavesMuch() ? KeyFilter.of(notedKeys) : KeyFilter.NONE);
+    if (notedKeys.isKept()) {
+      notedKeys.forEach(views, suspects.visitors(request.threads()));
+    }
+  }
+
+  private void noteLeftRecords(KeyFilter wanted) throws IOException {
     if (!survey.leavingRecords.isEmpty()) {
-      KeyFilter touched = survey.leavesMuch() ? KeyFilter.of(notedKeys) : KeyFilter.NONE;
       walk.walkSome(
           survey.leavingRecords,
-          () -> new KeyStateScan(notedKeys, touched, ranges, transactions, views),
+          () -> new LeftRecordsScan(survey, notedKeys, wanted),
           scan -> {},
           request.progress().apply("comparing the latest value of each key"));
     }
-    if (notedKeys.isKept()) {
-      notedKeys.forEach(
-          views.states(),
-          KeyStateScan.statesOfMet(ranges, views),
-          suspects.visitors(request.threads()));
-    }
+    areAllRecordsNoted = wanted == KeyFilter.NONE;
   }
 
   /** In as many rounds as the table's budget wants. */
@@ -123,10 +172,10 @@ final class KeySieve {
 
     for (int round = 1; ; round++) {
       if (!table.isEmpty()) {
-        table.giveStates(views.states(), request.threads());
+        table.giveStates(views.count(), request.threads());
         KeyFilter touched = KeyFilter.of(table);
         walk.walk(
-            () -> new KeyStateScan(table, touched, ranges, transactions, views),
+            () -> new KeyStateScan(table, touched, views),
             scan -> {},
             request
                 .progress()

@@ -11,11 +11,16 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.replica.ByProducer;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.Candidates;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.EndMissedByIndex;
 import org.logdiff.analysis.transaction.MarkerCase;
 import org.logdiff.analysis.transaction.MarkerCatchUp;
@@ -35,6 +40,8 @@ import org.logdiff.format.index.AbortedTxn;
 /** The transactions of a partition, the ends that replicas lack, and what follows for keys. */
 public final class PartitionTransactions implements Outcomes {
 
+  private static final int UNPROVEN_KEPT = 4096;
+
   private final TransactionLedger ledger;
   private final List<ReplicaRange> ranges;
   private final List<MarkerLoss> losses;
@@ -49,7 +56,7 @@ public final class PartitionTransactions implements Outcomes {
   private final Set<TransactionPart> keptParts = new HashSet<>();
 
   private final Queue<TransactionPart> disputed = new ConcurrentLinkedQueue<>();
-  private volatile boolean hasUnproven;
+  private final Queue<TransactionPart> someUnproven = new LinkedBlockingQueue<>(UNPROVEN_KEPT);
 
   /**
    * @param missedByIndex ends that replicas never received by their own transaction indexes
@@ -118,7 +125,7 @@ public final class PartitionTransactions implements Outcomes {
         disputed.add(part);
       }
       if (part.outcome() == Outcome.UNPROVEN) {
-        hasUnproven = true;
+        someUnproven.offer(part);
       }
       if (transaction.parts().size() == 1) {
         ledger.note(number, part.lastOffset(), sifted(part, isDisputed || isLost));
@@ -167,7 +174,24 @@ public final class PartitionTransactions implements Outcomes {
 
   /** Whether an end is missing, or it is not proven how a transaction ended. */
   boolean hasOpenQuestions() {
-    return !losses.isEmpty() || hasUnproven;
+    return !losses.isEmpty() || !someUnproven.isEmpty();
+  }
+
+  /**
+   * By producer id: the offsets of the parts that lack an end or are disputed, and of some that are
+   * unproven, each up to the producer's next batch.
+   */
+  Map<Long, OffsetRanges> offsetsInDoubt() {
+    return Stream.of(lossOf.keySet(), disputed, someUnproven)
+        .flatMap(Collection::stream)
+        .collect(
+            Collectors.groupingBy(
+                TransactionPart::producerId,
+                Collectors.mapping(
+                    part ->
+                        new OffsetRange(
+                            part.firstOffset(), Math.max(part.lastOffset(), part.nextOffset() - 1)),
+                    Collectors.collectingAndThen(Collectors.toList(), OffsetRanges::of))));
   }
 
   /**

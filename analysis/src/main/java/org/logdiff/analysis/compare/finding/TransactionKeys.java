@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import org.logdiff.analysis.replica.key.LongTable;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.Alignment;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.replica.walk.QuietScan;
 import org.logdiff.analysis.replica.walk.ReplicaCursor;
@@ -62,11 +62,9 @@ final class TransactionKeys implements AutoCloseable {
 
   Map<Data, LossDetail.Keys> read(
       ParallelWalk walk, List<ReplicaRange> ranges, LongConsumer progress) throws IOException {
-    long[] from = new long[ranges.size()];
-    Arrays.fill(
-        from, transactions.stream().mapToLong(each -> each.offsets.first()).min().orElseThrow());
-    walk.walkFrom(
-        from,
+    OffsetRanges wanted = OffsetRanges.of(transactions.stream().map(Data::offsets).toList());
+    walk.walkOnly(
+        (replica, first, last) -> wanted.intersects(first, last),
         Scan::new,
         scan ->
             scan.first.forEach(

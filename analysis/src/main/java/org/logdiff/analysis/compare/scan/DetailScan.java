@@ -14,7 +14,7 @@ import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
- * The third pass over one chunk, made only when keys are under suspicion: the whole history of
+ * The last full pass over one chunk, made only when keys are under suspicion: the whole history of
  * these keys, the offsets at which no replica has a record, and the sequences of idempotent
  * producers.
  */
@@ -25,8 +25,10 @@ public final class DetailScan implements AlignmentListener {
   private final KeyHistories histories;
   private final long lowestOffset;
   private final long[] ends;
+  private final boolean hasUnequalRecords;
 
   final LongTable records;
+  public final SequenceScan sequences;
 
   /**
    * Offsets without a record on any replica, those of empty batches included, but not those of
@@ -45,7 +47,16 @@ public final class DetailScan implements AlignmentListener {
   private long firstPresent = Long.MIN_VALUE;
   private long nextOffset = Long.MIN_VALUE;
 
-  public DetailScan(KeyHistories histories, List<ReplicaRange> ranges) {
+  /**
+   * @param hasUnequalRecords as the {@link Survey} has found
+   */
+  public DetailScan(
+      KeyHistories histories,
+      List<ReplicaRange> ranges,
+      boolean hasUnequalRecords,
+      SequenceScan sequences) {
+    this.hasUnequalRecords = hasUnequalRecords;
+    this.sequences = sequences;
     this.ends = ranges.stream().mapToLong(ReplicaRange::end).toArray();
     this.histories = histories;
     records = histories.newChunk();
@@ -54,6 +65,7 @@ public final class DetailScan implements AlignmentListener {
 
   @Override
   public void batch(int mask, ReplicaCursor first, Alignment alignment) {
+    sequences.batch(mask, first, alignment);
     SegmentCursor batch = first.span();
     if (batch.isControl() && batch.recordsCount() == 0 && batch.lastOffset() >= lowestOffset) {
       markersAfter.add(new OffsetRange(batch.baseOffset(), batch.lastOffset()));
@@ -79,7 +91,7 @@ public final class DetailScan implements AlignmentListener {
     }
     present(offset);
     for (int rest = mask; rest != 0; ) {
-      int agreeing = areEqualBytes ? rest : alignment.agreeingWithFirst(rest);
+      int agreeing = areEqualBytes || !hasUnequalRecords ? rest : alignment.agreeingWithFirst(rest);
       note(
           offset,
           agreeing,
@@ -164,4 +176,9 @@ public final class DetailScan implements AlignmentListener {
 
   @Override
   public void undecodable(ReplicaCursor cursor, String trouble) {}
+
+  @Override
+  public void end() {
+    sequences.end();
+  }
 }

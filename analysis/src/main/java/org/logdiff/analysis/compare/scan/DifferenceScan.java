@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.KeyHash;
+import org.logdiff.analysis.replica.key.KeyFilter;
 import org.logdiff.analysis.replica.key.KeyNotes;
-import org.logdiff.analysis.replica.key.KeyState;
-import org.logdiff.analysis.replica.key.KeyUpdates;
+import org.logdiff.analysis.replica.key.NoteWriter;
 import org.logdiff.analysis.replica.walk.Alignment;
 import org.logdiff.analysis.replica.walk.AlignmentListener;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
@@ -18,7 +17,6 @@ import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.FormatLimits;
-import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 
 /**
@@ -33,11 +31,21 @@ public final class DifferenceScan implements AlignmentListener {
   private static final int GAPS_KEPT = 1 << 18;
 
   private final KeyNotes notes;
-  private final KeyUpdates keys;
+  private final NoteWriter keys;
+  private final EarlyNoting early;
   private final int replicaCount;
 
-  /** Whether the keys' notes leave records to a further pass, see {@link KeyStateScan}. */
-  boolean leavesRecords;
+  /** The last offset that is left to {@link LeftRecordsScan}; MIN_VALUE for none. */
+  long lastLeftOffset = Long.MIN_VALUE;
+
+  /** Whether the current batch is decoded only because of {@link EarlyNoting}. */
+  private boolean isOnlyNoted;
+
+  /** See {@link Survey#hasUnequalRecords}. */
+  boolean hasUnequalRecords;
+
+  /** See {@link Survey#hasAmbiguousNotes}. */
+  boolean hasAmbiguousNotes;
 
   final ProducerEvents events;
 
@@ -46,7 +54,7 @@ public final class DifferenceScan implements AlignmentListener {
 
   boolean lacksNonTransactional;
 
-  /** The transactional batch that was noted last as lacked: its replica and base offset. */
+  /** The batch that was noted last as lacked: its replica and base offset. */
   private int lackedOf = -1;
 
   private long lackedAt;
@@ -96,11 +104,13 @@ public final class DifferenceScan implements AlignmentListener {
   /**
    * @param tables gives empty ones, and sees to it that they are closed
    */
-  DifferenceScan(List<Replica> replicas, KeyNotes notes, Supplier<EventTable> tables) {
+  DifferenceScan(
+      List<Replica> replicas, KeyNotes notes, EarlyNoting early, Supplier<EventTable> tables) {
     events = new ProducerEvents(tables.get());
     lackedTransactional = new ProducerEvents(tables.get());
     this.notes = notes;
-    this.keys = new KeyUpdates(notes);
+    this.early = early;
+    keys = new NoteWriter(notes, KeyFilter.NONE);
     replicaCount = replicas.size();
     agreeingBatchOf = new int[replicaCount];
     damagedBytes = new long[replicaCount];
@@ -139,7 +149,7 @@ public final class DifferenceScan implements AlignmentListener {
     if (unsure.sure(mask) != 0) {
       events.add(mask, first);
     }
-    leavesRecords |= batch.isTransactional() && !batch.isControl();
+
     long base = batch.baseOffset();
     long last = batch.lastOffset();
 
@@ -240,12 +250,16 @@ public final class DifferenceScan implements AlignmentListener {
   /** What is noted of a batch changes with its fields only; but transactions want each. */
   @Override
   public boolean isContentWithLastAlike(ReplicaCursor first) {
-    return !first.span().isTransactional();
+    return !first.span().isTransactional() && !notesAll();
+  }
+
+  private boolean notesAll() {
+    return early.isOn() && notes.isKept();
   }
 
   @Override
   public void alikeTo(ReplicaCursor last) {
-    leavesRecords = true;
+    lastLeftOffset = Math.max(lastLeftOffset, last.span().lastOffset());
     nextOffset = last.span().nextOffset();
     for (EpochOrder order : epochOrder) {
       order.add(last.span());
@@ -254,9 +268,28 @@ public final class DifferenceScan implements AlignmentListener {
 
   @Override
   public boolean wantsRecordsOf(int mask, ReplicaCursor first, Alignment alignment) {
-    boolean isWanted = isLackedBySome(mask, first, alignment);
-    leavesRecords |= !isWanted;
-    return isWanted;
+    isOnlyNoted = !isLackedBySome(mask, first, alignment);
+    if (!isOnlyNoted) {
+      return true;
+    }
+    if (!hasData(first.span())) {
+      return false;
+    }
+    if (notesAll()) {
+      return true;
+    }
+    lastLeftOffset = Math.max(lastLeftOffset, first.span().lastOffset());
+    return false;
+  }
+
+  /** The findings must not depend on when the early noting has begun. */
+  @Override
+  public boolean wantsTrouble() {
+    return !isOnlyNoted;
+  }
+
+  static boolean hasData(SegmentCursor batch) {
+    return !batch.isControl() && batch.recordsCount() > 0;
   }
 
   /** Of a batch that is equal on all replicas that have it. */
@@ -269,10 +302,15 @@ public final class DifferenceScan implements AlignmentListener {
   @Override
   public void record(long offset, int mask, boolean areEqualBytes, Alignment alignment) {
     int lowest = Alignment.lowestOf(mask);
+    if (areEqualBytes && isOnlyNoted) {
+      noteKey(mask, 0, alignment.cursor(lowest));
+      return;
+    }
     boolean agree =
         areEqualBytes
             || mask == 1 << lowest
             || (compare(offset, unsure.sure(mask), alignment) && unsure.sure(mask) == mask);
+    hasUnequalRecords |= !agree;
     int lackingMask = alignment.lacking(mask, offset);
     if (lackingMask == 0 && !notes.isKept()) {
       return;
@@ -282,40 +320,56 @@ public final class DifferenceScan implements AlignmentListener {
       noteLacking(offset, lackingMask, !first.records().hasKey() && !first.span().isControl());
     }
     if (agree) {
-      noteKey(offset, mask, lackingMask, first);
+      noteKey(mask, lackingMask, first);
       return;
     }
     for (int rest = mask; rest != 0; ) {
       int agreeing = alignment.agreeingWithFirst(rest);
-      noteKey(offset, agreeing, lackingMask, alignment.cursor(Alignment.lowestOf(rest)));
+      hasAmbiguousNotes |= !isOneRecord(agreeing, alignment);
+      noteKey(agreeing, lackingMask, alignment.cursor(Alignment.lowestOf(rest)));
       rest &= ~agreeing;
     }
   }
 
-  private void noteKey(long offset, int mask, int lackingMask, ReplicaCursor first) {
-    RecordCursor record = first.records();
-    if (!first.span().isControl() && record.hasKey()) {
-      boolean isDecided = !first.span().isTransactional();
-      if (isDecided) {
-        lacksNonTransactional |= lackingMask != 0;
-      } else if (lackingMask != 0) {
-        noteLackedBatch(mask, first);
-      } else {
-        return;
+  private static boolean isOneRecord(int mask, Alignment alignment) {
+    ReplicaCursor first = alignment.cursor(Alignment.lowestOf(mask));
+    for (int rest = mask & mask - 1; rest != 0; rest &= rest - 1) {
+      ReplicaCursor other = alignment.cursor(Alignment.lowestOf(rest));
+      if (!first.records().hasSameContent(other.records())
+          || !areNotedAlike(first.span(), other.span())) {
+        return false;
       }
-      keys.met(
-          KeyHash.of(record.array(), record.keyAt(), record.keyLength()),
-          isDecided ? mask : 0,
-          lackingMask != 0,
-          KeyState.of(offset, !record.hasValue()));
     }
+    return true;
+  }
+
+  private static boolean areNotedAlike(SegmentCursor x, SegmentCursor y) {
+    return x.isControl() == y.isControl()
+        && x.isTransactional() == y.isTransactional()
+        && (!x.isTransactional()
+            || (x.producerId() == y.producerId() && x.lastOffset() == y.lastOffset()));
+  }
+
+  private void noteKey(int mask, int lackingMask, ReplicaCursor first) {
+    if (first.span().isControl() || !first.records().hasKey()) {
+      return;
+    }
+    if (lackingMask != 0) {
+      noteLackedBatch(mask, first);
+    }
+    keys.write(first, mask, lackingMask != 0);
   }
 
   private void noteLackedBatch(int mask, ReplicaCursor first) {
     if (lackedOf != first.number() || lackedAt != first.span().baseOffset()) {
       lackedOf = first.number();
       lackedAt = first.span().baseOffset();
-      lackedTransactional.add(mask, first);
+      early.lacked(first, notes);
+      if (first.span().isTransactional()) {
+        lackedTransactional.add(mask, first);
+      } else {
+        lacksNonTransactional = true;
+      }
     }
   }
 
@@ -345,6 +399,7 @@ public final class DifferenceScan implements AlignmentListener {
         continue;
       }
       isSame &= a.span().isLegacy() || b.span().isLegacy() || hasSameProducer(a, b);
+      hasAmbiguousNotes |= isSame && !areNotedAlike(a.span(), b.span());
       if (isSame && hasSameEpoch(a.span(), b.span())) {
         agreeingBatchOf[r] = first;
       } else {

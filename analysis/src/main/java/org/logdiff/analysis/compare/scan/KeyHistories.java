@@ -179,11 +179,16 @@ public final class KeyHistories implements AutoCloseable {
         .mapToObj(this::of);
   }
 
-  @Override
-  public void close() {
+  /** Gives back the memory of all but the keys' bytes. */
+  public void releaseRecords() {
     ofChunks.forEach(LongTable::close);
-    keyBytes.close();
     byKey.close();
     records.close();
+  }
+
+  @Override
+  public void close() {
+    releaseRecords();
+    keyBytes.close();
   }
 }

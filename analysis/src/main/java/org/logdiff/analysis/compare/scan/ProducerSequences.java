@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.snapshot.ProducerEntry;
@@ -18,6 +19,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
 public final class ProducerSequences {
   private final Map<Long, List<SequenceScan.SequencedBatch>> byProducer = new HashMap<>();
   private final List<Replica> replicas;
+  private final Map<Long, OffsetRanges> asked;
   private final Map<Long, Optional<InSnapshot>> lastSnapshots = new HashMap<>();
 
   /**
@@ -25,8 +27,25 @@ public final class ProducerSequences {
    */
   private record InSnapshot(long offset, ProducerEntry entry) {}
 
-  public ProducerSequences(List<Replica> replicas) {
+  /**
+   * @param asked by producer id: the offsets within which gaps will be asked about
+   */
+  public ProducerSequences(List<Replica> replicas, Map<Long, OffsetRanges> asked) {
     this.replicas = replicas;
+    this.asked = asked;
+  }
+
+  public SequenceScan newScan() {
+    return new SequenceScan(asked);
+  }
+
+  /** Whether these gaps, by producer id, may be asked about. */
+  public boolean covers(Map<Long, OffsetRanges> gapsOf) {
+    return gapsOf.entrySet().stream()
+        .allMatch(
+            gaps ->
+                asked.containsKey(gaps.getKey())
+                    && gaps.getValue().without(asked.get(gaps.getKey())).isEmpty());
   }
 
   /** Takes the next chunk's batches. */

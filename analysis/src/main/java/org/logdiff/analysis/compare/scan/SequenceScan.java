@@ -34,7 +34,7 @@ public final class SequenceScan extends QuietScan {
   @Override
   public void batch(int mask, ReplicaCursor first, Alignment alignment) {
     SegmentCursor batch = first.span();
-    if (batch.isControl() || batch.baseSequence() < 0) {
+    if (gapsOf.isEmpty() || batch.isControl() || batch.baseSequence() < 0) {
       return;
     }
     OffsetRanges gaps = gapsOf.get(batch.producerId());

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -56,6 +58,18 @@ public final class Survey implements AutoCloseable {
   /** By number of chunk: which the keys' notes leave records of to a further pass. */
   public final BitSet leavingRecords = new BitSet();
 
+  /** By the first offset of each such chunk: the last offset that is left. */
+  final Map<Long, Long> lastLeftOffsets = new HashMap<>();
+
+  /** Whether replicas may have different records at some offset. */
+  public boolean hasUnequalRecords;
+
+  /**
+   * Whether one note stands for records that have the same key and offset, but differ otherwise.
+   */
+  public boolean hasAmbiguousNotes;
+
+  private final EarlyNoting early;
   private final PagePool memory;
 
   /** Closed with this, since a walk that fails leaves chunks that are never taken. */
@@ -74,6 +88,7 @@ public final class Survey implements AutoCloseable {
   public Survey(List<Replica> replicas, PagePool memory) {
     this.replicas = replicas;
     this.memory = memory;
+    early = new EarlyNoting(replicas);
     this.events = new EventTable(memory);
     lackedTransactional = new EventTable(memory);
     int n = replicas.size();
@@ -95,7 +110,7 @@ public final class Survey implements AutoCloseable {
 
   /** For one chunk; to be taken or dropped. May be called by several threads. */
   public DifferenceScan newScan(KeyNotes notes) {
-    return new DifferenceScan(replicas, notes, this::newTable);
+    return new DifferenceScan(replicas, notes, early, this::newTable);
   }
 
   private EventTable newTable() {
@@ -220,13 +235,22 @@ public final class Survey implements AutoCloseable {
     }
   }
 
-  /** Whether to know which keys are touched spares a further pass more than it takes. */
+  /**
+   * Whether to know which keys are touched spares a further pass more than it takes. With
+   * transactions, the records of the other keys may be needed later, so they are noted if they fit.
+   */
   public boolean leavesMuch() {
-    return leavingRecords.cardinality() > chunks / 4;
+    return (!early.isOn() || !hasTransactions()) && leavingRecords.cardinality() > chunks / 4;
   }
 
   private void join(DifferenceScan scan) {
-    leavingRecords.set(chunks++, scan.leavesRecords);
+    if (scan.lastLeftOffset != Long.MIN_VALUE) {
+      leavingRecords.set(chunks);
+      lastLeftOffsets.merge(scan.firstOffset(), scan.lastLeftOffset, Math::max);
+    }
+    chunks++;
+    hasUnequalRecords |= scan.hasUnequalRecords;
+    hasAmbiguousNotes |= scan.hasAmbiguousNotes;
     events.takeOver(scan.events.all());
     lackedTransactional.takeOver(scan.lackedTransactional.all());
     lacksNonTransactional |= scan.lacksNonTransactional;

@@ -41,9 +41,10 @@ public final class Suspects implements AutoCloseable {
   private KeyIndex index;
   private long lowestOffset = Long.MAX_VALUE;
   private volatile boolean differsBelowStableOffset;
+  private volatile boolean doesOtherKeyDiffer;
 
   /**
-   * @param states of each key, as {@code KeyStateScan} gives them
+   * @param states of each key, as {@code KeyViews} has them
    */
   public Suspects(List<ReplicaRange> ranges, int states, PagePool memory) {
     this.ranges = ranges;
@@ -76,7 +77,35 @@ public final class Suspects implements AutoCloseable {
     }
     if (offset != Long.MAX_VALUE) {
       keep(hash, states, offset);
+    } else if (lacksLaterRecord(states)) {
+      doesOtherKeyDiffer = true;
     }
+  }
+
+  private boolean lacksLaterRecord(long[] states) {
+    for (int r = 0; r < replicaCount; r++) {
+      for (int other = 0; other < replicaCount; other++) {
+        if (states[other] > states[r]
+            && (KeyState.isValue(states[other]) || KeyState.isValue(states[r]))
+            && ranges.get(r).covers(KeyState.offset(states[other]))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Whether the value of a key that is not suspicious differs in the first view, and neither lag
+   * nor a log start explains that.
+   */
+  public boolean doesOtherKeyDiffer() {
+    return doesOtherKeyDiffer;
+  }
+
+  /** A replica's latest record of a key in the first view, as a {@link KeyState}. */
+  public long stateOf(int key, int replica) {
+    return rows.get(rowOf(key), STATES + replica);
   }
 
   private List<KeyJudgement> judgeView(long[] states, int from) {
@@ -141,7 +170,7 @@ public final class Suspects implements AutoCloseable {
   }
 
   /** -1 for a key that is not suspicious. */
-  int numberOf(KeyHash hash) {
+  public int numberOf(KeyHash hash) {
     return index.numberOf(hash);
   }
 

@@ -8,7 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.KeyState;
+import org.logdiff.analysis.replica.key.RecordViews;
 import org.logdiff.analysis.replica.key.ReplicaRange;
+import org.logdiff.analysis.replica.walk.Alignment;
 import org.logdiff.analysis.transaction.EventsByProducer;
 import org.logdiff.analysis.transaction.ServedTransactions;
 import org.logdiff.format.batch.SegmentCursor;
@@ -21,7 +23,7 @@ import org.logdiff.format.batch.SegmentCursor;
  *
  * <p>In the views {@link #ofLogs}, no LSO holds a consumer back.
  */
-final class ConsumerViews {
+final class ConsumerViews implements RecordViews {
   /** Low bits of a state that name the lowest replica with the same record. */
   private static final int REPLICA_BITS = 4;
 
@@ -111,17 +113,68 @@ final class ConsumerViews {
 
   /** The views of one replica in which a data batch of that replica is served. */
   int serving(int replica, SegmentCursor batch) {
-    if (batch.isTransactional()
-        && transactions[replica].isAborted(batch.producerId(), batch.lastOffset())) {
+    return batch.isTransactional()
+        ? serving(replica, batch.producerId(), batch.lastOffset())
+        : reaching(replica, batch.lastOffset());
+  }
+
+  private int serving(int replica, long producerId, long lastOffset) {
+    if (transactions[replica].isAborted(producerId, lastOffset)) {
       return 0;
     }
-    if (isOfLogs
-        && batch.isTransactional()
-        && isOpen(replica, batch.producerId(), batch.lastOffset())) {
-      return isOpenEverywhere(batch.producerId(), batch.lastOffset()) ? 0 : 1 << replicas + replica;
+    if (isOfLogs && isOpen(replica, producerId, lastOffset)) {
+      return isOpenEverywhere(producerId, lastOffset) ? 0 : 1 << replicas + replica;
     }
-    boolean isStable = isOfLogs || batch.lastOffset() < transactions[replica].firstOpenOffset();
+    return reaching(replica, lastOffset);
+  }
+
+  /** The views of one replica that its LSO does not hold back before an offset. */
+  private int reaching(int replica, long offset) {
+    boolean isStable = isOfLogs || offset < transactions[replica].firstOpenOffset();
     return (isStable ? 1 << replica : 0) | 1 << replicas + replica;
+  }
+
+  boolean hasOpenTransaction() {
+    return Arrays.stream(transactions).anyMatch(each -> !each.openTransactions().isEmpty());
+  }
+
+  @Override
+  public int count() {
+    return 2 * replicas;
+  }
+
+  @Override
+  public long ofTransactional(long producerId, long baseOffset, long lastOffset) {
+    int views = 0;
+    for (int r = 0; r < replicas; r++) {
+      views |= serving(r, producerId, lastOffset);
+    }
+    return views;
+  }
+
+  /** No transaction begins within such a record's batch, so any offset of the batch will do. */
+  @Override
+  public long ofNonTransactional(long offset) {
+    int views = 0;
+    for (int r = 0; r < replicas; r++) {
+      views |= reaching(r, offset);
+    }
+    return views;
+  }
+
+  @Override
+  public long ofHolders(int holders, long offset) {
+    return (holders | holders << replicas) & covering(offset);
+  }
+
+  @Override
+  public boolean wantsOnlyLacked() {
+    return false;
+  }
+
+  @Override
+  public boolean wantsKey(long views, long offset) {
+    return isMissed((int) views, offset);
   }
 
   /** The views of the replicas whose log covers an offset. */
@@ -154,8 +207,14 @@ final class ConsumerViews {
    * A view's latest record of a key; a later record is a larger number, and 0 is none. Logs that
    * have diverged can have different records at one offset, so the state names a holder.
    */
-  static long state(long offset, boolean isTombstone, int lowestHolder) {
-    return KeyState.of(offset, isTombstone) << REPLICA_BITS | lowestHolder;
+  @Override
+  public long state(long offset, boolean isTombstone, int holders) {
+    return KeyState.of(offset, isTombstone) << REPLICA_BITS | Alignment.lowestOf(holders);
+  }
+
+  /** The lowest replica that has the record. */
+  static int holder(long state) {
+    return (int) state & (1 << REPLICA_BITS) - 1;
   }
 
   /** -1 for none. */
@@ -174,7 +233,10 @@ final class ConsumerViews {
    * @param countsLag whether a replica that is behind may never get the key's last record
    */
   boolean dispute(long[] states, int first, boolean countsLag) {
-    long last = Arrays.stream(states, first, first + replicas).max().orElseThrow();
+    long last = 0;
+    for (int view = first; view < first + replicas; view++) {
+      last = Math.max(last, states[view]);
+    }
     for (int r = 0; r < replicas; r++) {
       long own = states[first + r];
       if (own != last

@@ -1,37 +1,28 @@
 package org.logdiff.analysis.compare.served;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Deque;
 import java.util.List;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.logdiff.analysis.bulk.Block;
 import org.logdiff.analysis.bulk.ListWriter;
+import org.logdiff.analysis.compare.evidence.EvidenceScan;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
-import org.logdiff.analysis.replica.Replica;
-import org.logdiff.analysis.replica.key.HashRange;
 import org.logdiff.analysis.replica.key.KeyBytes;
-import org.logdiff.analysis.replica.key.KeyFilter;
 import org.logdiff.analysis.replica.key.KeyHash;
-import org.logdiff.analysis.replica.key.KeyTable;
-import org.logdiff.analysis.replica.key.KeyUpdates;
 import org.logdiff.analysis.replica.key.LongTable;
-import org.logdiff.analysis.replica.key.TouchedKeys;
+import org.logdiff.analysis.replica.walk.Alignment;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
+import org.logdiff.analysis.replica.walk.QuietScan;
+import org.logdiff.analysis.replica.walk.ReplicaCursor;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
-import org.logdiff.format.batch.SegmentCursor;
 
 /**
- * Finds the keys on which consumers of the replicas disagree (docs/internals/semantics.md, 7). One
- * pass notes the keys of the records that some replica does not serve, and a second finds the
- * latest record of these keys in each view. Keys that do not fit into memory are worked off in
- * rounds. The bytes of the listed keys are then read from the chunks that hold them.
+ * Finds the keys on which consumers of the replicas disagree (docs/internals/semantics.md, 7).
+ * {@link LatestServed} gives their latest records. The bytes of the suspicious keys are known, and
+ * those of any others are read from the chunks that hold them.
  */
 final class KeyComparison {
   /** The lowest offset at which a replica serves the key's latest value. */
@@ -42,12 +33,18 @@ final class KeyComparison {
   private static final int FLAGS = 3;
   private static final int STATES = 4;
 
+  /** In the table of the keys that are read: the replica to read, and the row of the key. */
+  private static final int HOLDER = 1;
+
+  private static final int ROW = 2;
+
   private static final int READ_COMMITTED_DISAGREE = 1;
   private static final int CONSUMERS_DISAGREE = 2;
   private static final int DISPUTED = 4;
 
   private final ScanRequest request;
   private final ParallelWalk walk;
+  private final EvidenceScan scan;
   private final ConsumerViews views;
   private final Predicate<KeyHash> countsLag;
 
@@ -56,11 +53,6 @@ final class KeyComparison {
 
   /** A row for each key that differs. */
   private final LongTable differences;
-
-  private final List<Chunk> chunks = new ArrayList<>();
-
-  /** The offsets of the first and the last record that is served from a chunk of the walk. */
-  private record Chunk(long first, long last) {}
 
   /**
    * A key that differs.
@@ -85,9 +77,14 @@ final class KeyComparison {
    * @param countsLag the keys whose last record a replica that is behind may never get
    */
   KeyComparison(
-      ScanRequest request, ParallelWalk walk, ConsumerViews views, Predicate<KeyHash> countsLag) {
+      ScanRequest request,
+      ParallelWalk walk,
+      EvidenceScan scan,
+      ConsumerViews views,
+      Predicate<KeyHash> countsLag) {
     this.request = request;
     this.walk = walk;
+    this.scan = scan;
     this.views = views;
     this.countsLag = countsLag;
     keptViews = (views.isOfLogs() ? 2 : 1) * views.replicas();
@@ -98,37 +95,10 @@ final class KeyComparison {
    * @throws IOException if the disk fails or a file shrinks while it is read
    */
   List<Row> run() throws IOException {
-    KeyTable table =
-        new KeyTable(
-            request.memory(), request.replicas().stream().mapToLong(Replica::sizeBytes).sum());
-    try {
-      Deque<HashRange> rounds = new ArrayDeque<>(List.of(HashRange.ALL));
-      while (!rounds.isEmpty()) {
-        table.restart(rounds.poll());
-        compare(table);
-        rounds.addAll(table.postponed());
-      }
-      table.close();
+    try (differences) {
+      new LatestServed(request, walk, views).forEach(scan.sieve(), this::judge);
       return listed();
-    } finally {
-      table.close();
-      differences.close();
     }
-  }
-
-  private void compare(KeyTable table) throws IOException {
-    walk.walk(() -> new MissedRecords(table), scan -> {}, progress());
-    if (table.isEmpty()) {
-      return;
-    }
-    table.giveStates(2 * views.replicas(), request.threads());
-    KeyFilter noted = KeyFilter.of(table);
-    chunks.clear();
-    walk.walk(
-        () -> new LatestRecords(table, noted),
-        scan -> chunks.add(new Chunk(scan.first, scan.last)),
-        progress());
-    table.forEach(this::judge);
   }
 
   private void judge(KeyHash key, long[] states) {
@@ -146,6 +116,10 @@ final class KeyComparison {
       return;
     }
     int first = doConsumersDisagree && !isReadCommitted && !views.isOfLogs() ? views.replicas() : 0;
+    keep(key, flags, states, first);
+  }
+
+  private synchronized void keep(KeyHash key, int flags, long[] states, int first) {
     int row = differences.addRow(Long.MAX_VALUE, key.high(), key.low(), flags);
     for (int view = 0; view < keptViews; view++) {
       long state = states[first + view];
@@ -159,21 +133,46 @@ final class KeyComparison {
 
   private List<Row> listed() throws IOException {
     differences.sort();
-    BitSet holding = new BitSet();
-    for (int i = 0; i < chunks.size(); i++) {
-      holding.set(i, hasOneIn(chunks.get(i).first(), chunks.get(i).last()));
-    }
+
     ListWriter<Row> listed =
         new ListWriter<>(request.listing().scratch(), KeyComparison::write, KeyComparison::read);
     try (KeyBytes bytes = new KeyBytes(request.memory(), differences.size())) {
-      if (!holding.isEmpty()) {
-        walk.walkSome(holding, () -> new DifferingRecords(bytes), scan -> {}, progress());
-      }
+      readUnknown(bytes);
       for (int row = 0; row < differences.size(); row++) {
-        listed.add(keyIn(row, bytes.get(row)));
+        Bytes read = bytes.get(row);
+        listed.add(keyIn(row, read == null ? scan.bytesOf(hashIn(row)) : read));
       }
     }
     return listed.toList();
+  }
+
+  /**
+   * Reads each key's latest record, because a stuck replica differs in the keys of the log's tail.
+   */
+  private void readUnknown(KeyBytes into) throws IOException {
+    try (LongTable wanted = new LongTable(request.memory(), ROW + 1)) {
+      for (int row = 0; row < differences.size(); row++) {
+        if (scan.bytesOf(hashIn(row)) == null) {
+          long latest = 0;
+          for (int view = 0; view < keptViews; view++) {
+            latest = Math.max(latest, differences.get(row, STATES + view));
+          }
+          wanted.addRow(ConsumerViews.offset(latest), ConsumerViews.holder(latest), row);
+        }
+      }
+      if (wanted.size() > 0) {
+        wanted.sort();
+        walk.walkOnly(
+            (replica, first, last) -> hasOneIn(wanted, 1 << replica, first, last),
+            () -> new WantedRecords(wanted, into),
+            done -> {},
+            request.progress().apply("listing the keys that differ"));
+      }
+    }
+  }
+
+  private KeyHash hashIn(int row) {
+    return new KeyHash(differences.get(row, HASH_HIGH), differences.get(row, HASH_LOW));
   }
 
   private Row keyIn(int row, Bytes key) throws IOException {
@@ -194,111 +193,55 @@ final class KeyComparison {
     return new Row(new KeyEvidence(in.getBytes()), in.getInt(), in.getList(in::getLong));
   }
 
-  private boolean hasOneIn(long first, long last) {
-    int row = differences.firstAtOrAbove(first);
-    return row < differences.size() && differences.get(row, OFFSET) <= last;
-  }
-
-  private LongConsumer progress() {
-    return request.progress().apply("listing the keys that differ");
-  }
-
-  /** Notes the keys of the records that one replica serves and another does not. */
-  private final class MissedRecords extends ServedScan {
-    private final KeyUpdates keys;
-
-    MissedRecords(KeyTable table) {
-      super(KeyComparison.this.views);
-      keys = new KeyUpdates(table);
-    }
-
-    @Override
-    boolean wants(int serving, SegmentCursor batch) {
-      return isMissed(serving, batch.baseOffset()) || isMissed(serving, batch.lastOffset());
-    }
-
-    private boolean isMissed(int serving, long offset) {
-      return views.isMissed(serving & views.covering(offset), offset);
-    }
-
-    @Override
-    void served(RecordCursor record, int serving, int holder) {
-      if (views.isMissed(serving, record.offset())) {
-        keys.add(keyOf(record));
+  private static boolean hasOneIn(LongTable wanted, int holders, long first, long last) {
+    for (int i = wanted.firstAtOrAbove(first);
+        i < wanted.size() && wanted.get(i, OFFSET) <= last;
+        i++) {
+      if ((holders & 1 << wanted.getInt(i, HOLDER)) != 0) {
+        return true;
       }
     }
-
-    @Override
-    public void end() {
-      keys.flush();
-    }
+    return false;
   }
 
-  /** Finds the latest record of each noted key, in each view. */
-  private final class LatestRecords extends ServedScan {
-    private final TouchedKeys keys;
-    private long first = Long.MAX_VALUE;
-    private long last = Long.MIN_VALUE;
-
-    LatestRecords(KeyTable table, KeyFilter noted) {
-      super(KeyComparison.this.views);
-      keys = new TouchedKeys(new KeyUpdates(table), noted);
-    }
-
-    @Override
-    boolean wants(int serving, SegmentCursor batch) {
-      return true;
-    }
-
-    @Override
-    void served(RecordCursor record, int serving, int holder) {
-      long offset = record.offset();
-      first = Math.min(first, offset);
-      last = Math.max(last, offset);
-      keys.raise(keyOf(record), serving, ConsumerViews.state(offset, !record.hasValue(), holder));
-    }
-
-    @Override
-    public void end() {
-      keys.flush();
-    }
-  }
-
-  /** Reads the bytes of the keys that differ. */
-  private final class DifferingRecords extends ServedScan {
+  /** Reads the bytes of the keys in a table. */
+  private final class WantedRecords extends QuietScan {
+    private final LongTable wanted;
     private final KeyBytes into;
 
-    /** The first row at or above the offset that was served last. */
+    /** The first row at or above the offset that was read last. */
     private int next;
 
     private long lastOffset = Long.MAX_VALUE;
 
-    DifferingRecords(KeyBytes into) {
-      super(KeyComparison.this.views);
+    WantedRecords(LongTable wanted, KeyBytes into) {
+      this.wanted = wanted;
       this.into = into;
     }
 
     @Override
-    boolean wants(int serving, SegmentCursor batch) {
-      return hasOneIn(batch.baseOffset(), batch.lastOffset());
+    public boolean wantsRecordsOf(int mask, ReplicaCursor first, Alignment alignment) {
+      return hasOneIn(wanted, mask, first.span().baseOffset(), first.span().lastOffset());
     }
 
     @Override
-    void served(RecordCursor record, int serving, int holder) {
-      if (record.offset() < lastOffset) {
-        next = differences.firstAtOrAbove(record.offset());
+    public void record(long offset, int mask, boolean areEqualBytes, Alignment alignment) {
+      if (offset < lastOffset) {
+        next = wanted.firstAtOrAbove(offset);
       }
-      lastOffset = record.offset();
-      while (next < differences.size() && differences.get(next, OFFSET) < lastOffset) {
+      lastOffset = offset;
+      while (next < wanted.size() && wanted.get(next, OFFSET) < offset) {
         next++;
       }
       // Logs that have diverged can have different keys at one offset.
-      for (int row = next;
-          row < differences.size() && differences.get(row, OFFSET) == lastOffset;
-          row++) {
-        KeyHash key = keyOf(record);
-        if (key.high() == differences.get(row, HASH_HIGH)
-            && key.low() == differences.get(row, HASH_LOW)) {
+      for (int i = next; i < wanted.size() && wanted.get(i, OFFSET) == offset; i++) {
+        int holder = wanted.getInt(i, HOLDER);
+        int row = wanted.getInt(i, ROW);
+        RecordCursor record =
+            alignment.cursor(areEqualBytes ? Alignment.lowestOf(mask) : holder).records();
+        if ((mask & 1 << holder) != 0
+            && record.hasKey()
+            && ServedScan.keyOf(record).equals(hashIn(row))) {
           into.put(row, record);
         }
       }

@@ -9,6 +9,8 @@ import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.bulk.LazyList;
+import org.logdiff.analysis.compare.evidence.EvidenceScan;
+import org.logdiff.analysis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.compare.served.KeyComparison.Row;
 import org.logdiff.analysis.replica.key.KeyHash;
@@ -18,7 +20,6 @@ import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.ParallelWalk;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.transaction.EventsByProducer;
 import org.logdiff.format.Bytes;
 
 /**
@@ -34,23 +35,25 @@ public final class KeyDifferences {
   public static DifferingKeys of(
       ScanRequest request,
       ParallelWalk walk,
-      List<ReplicaRange> ranges,
-      EventsByProducer events,
+      PartitionEvidence evidence,
+      EvidenceScan scan,
       List<Finding> findings)
       throws IOException {
-    ConsumerViews views = new ConsumerViews(request.replicas(), ranges, events);
+    List<ReplicaRange> ranges = evidence.context().ranges();
+    ConsumerViews views =
+        new ConsumerViews(request.replicas(), ranges, evidence.survey().byProducer);
     List<Bytes> atRisk =
         FurtherKeys.keys(findings.stream().filter(KeyDifferences::mayBeOfLag).toList());
     try (KeyIndex index = new KeyIndex(PagePool.unlimited(), atRisk.size())) {
       atRisk.forEach(key -> index.add(KeyHash.of(key)));
       Predicate<KeyHash> countsLag = key -> !atRisk.isEmpty() && index.numberOf(key) >= 0;
-      List<Row> served = new KeyComparison(request, walk, views, countsLag).run();
+      List<Row> served = new KeyComparison(request, walk, scan, views, countsLag).run();
       List<Row> disagreeing = LazyList.filter(served, Row::doConsumersDisagree);
       Set<Integer> stuck = views.stuck();
       List<Row> inLogs =
           stuck.isEmpty() && disagreeing.stream().allMatch(Row::isReadCommitted)
               ? served
-              : new KeyComparison(request, walk, views.ofLogs(), countsLag).run();
+              : new KeyComparison(request, walk, scan, views.ofLogs(), countsLag).run();
       int replicas = views.replicas();
       return new DifferingKeys(
           LazyList.map(disagreeing, KeyDifferences::forConsumers),

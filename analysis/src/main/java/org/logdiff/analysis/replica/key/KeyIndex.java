@@ -7,6 +7,9 @@ package org.logdiff.analysis.replica.key;
 public final class KeyIndex implements AutoCloseable {
   private static final long TAG = -1L << Integer.SIZE;
 
+  /** With few keys, nearly every search for another key then ends at its first slot. */
+  private static final int FEWEST_SLOTS = 256;
+
   private final LongTable hashes;
 
   /** Open addressing. A used slot has 32 bits of the hash, and the key's number plus one. */
@@ -18,7 +21,7 @@ public final class KeyIndex implements AutoCloseable {
   public KeyIndex(PagePool pool, int mostKeys) {
     hashes = new LongTable(pool, 2);
     slots = new LongTable(pool, 1);
-    slots.add(Math.multiplyExact(2, mostKeys));
+    slots.add(mostKeys == 0 ? 0 : Math.max(FEWEST_SLOTS, Math.multiplyExact(2, mostKeys)));
   }
 
   /** Returns whether the key is new. */

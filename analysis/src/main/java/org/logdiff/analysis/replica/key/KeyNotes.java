@@ -10,17 +10,18 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 
 /**
- * What passes over the logs have to say of keys, written down one after another off the heap and
- * summed up at the end, stripe by stripe. The keys of a stripe fit into the processor's cache; a
- * {@link KeyTable} is waited for with each record. And what is noted here of a record in the first
- * pass need not be read again in the second.
+ * A {@link KeyNote} for each record, written one after another off the heap, so that the latest
+ * records of keys can be found without reading the logs again. The notes are summed up stripe by
+ * stripe. The keys of a stripe fit into the processor's cache, while a {@link KeyTable} is waited
+ * for with each record.
  *
- * <p>This takes {@link KeyChange#WORDS} words for each record. If that is more than a part of the
- * budget, the touched keys go into the table, the notes are thrown away, and all further ones too.
+ * <p>If the notes take more than a part of the budget, the keys of the lacked records go into the
+ * table, and the notes are thrown away, as are all further ones.
  */
 public final class KeyNotes {
   /**
@@ -32,6 +33,7 @@ public final class KeyNotes {
   private final KeyTable table;
   private final PagePool pool;
   private final int pageWords;
+  private final NotedBatches batches;
 
   /** By number; null while the system is asked for one. Under the lock of this. */
   private final List<ByteBuffer> pages = new ArrayList<>();
@@ -50,7 +52,8 @@ public final class KeyNotes {
   public KeyNotes(KeyTable table, PagePool pool) {
     this.table = table;
     this.pool = pool;
-    pageWords = pool.pageBytes() / Long.BYTES / KeyChange.WORDS * KeyChange.WORDS;
+    batches = new NotedBatches(pool);
+    pageWords = pool.pageBytes() / Long.BYTES / KeyNote.WORDS * KeyNote.WORDS;
     blocks = new Blocks[table.stripeCount()];
     Arrays.setAll(blocks, i -> new Blocks());
   }
@@ -72,7 +75,7 @@ public final class KeyNotes {
 
     private int[] fields = {};
     private int count;
-    private int words;
+
     private int added;
 
     void add(int page, int at, int length) {
@@ -83,7 +86,6 @@ public final class KeyNotes {
       fields[count * FIELDS + 1] = at;
       fields[count * FIELDS + 2] = length;
       count++;
-      words += length;
     }
   }
 
@@ -104,10 +106,36 @@ public final class KeyNotes {
 
   /** Gives the memory back. */
   public void close() {
-    Arrays.setAll(blocks, i -> new Blocks());
+    isKept.set(false);
+    if (!pages.isEmpty()) {
+      Arrays.setAll(blocks, i -> new Blocks());
+    }
     pages.stream().filter(Objects::nonNull).forEach(pool::release);
     pages.clear();
     partlyFilled.clear();
+    batches.close();
+  }
+
+  /** Whether so many records, and so many transactional batches, would fit. */
+  public boolean wouldHold(double records, double transactionalBatches) {
+    return records * KeyNote.WORDS * Long.BYTES + transactionalBatches * NotedBatches.BATCH_BYTES
+        <= (double) pool.budgetBytes() / BUDGET_PART;
+  }
+
+  /** Returns the number of a new transactional batch. */
+  int addBatch(long producerId, long baseOffset, long lastOffset) {
+    int number = batches.add(producerId, baseOffset, lastOffset);
+    if (!wouldHold(0, number)) {
+      giveUp();
+    }
+    return number;
+  }
+
+  /** Leaves the keys to the table. Not under the lock of a stripe. */
+  void giveUp() {
+    if (isKept() && isKept.compareAndSet(true, false)) {
+      moveToTable();
+    }
   }
 
   /** See {@link KeyUpdates.Taker}. */
@@ -144,8 +172,8 @@ public final class KeyNotes {
         leave(page);
       }
     }
-    for (int at = from + KeyChange.WHAT; at < to; at += KeyChange.WORDS) {
-      blocks[stripe].added += KeyChange.isAdded(changes[at]) ? 1 : 0;
+    for (int at = from + KeyNote.AFTER_HASH; at < to; at += KeyNote.WORDS) {
+      blocks[stripe].added += KeyNote.isLacked(changes[at]) ? 1 : 0;
     }
     return true;
   }
@@ -176,18 +204,18 @@ public final class KeyNotes {
   }
 
   private boolean hasRoom() {
-    long bytes = (pages.size() + 1L) * pool.pageBytes();
+    long bytes = (pages.size() + 1L) * pool.pageBytes() + batches.sizeBytes();
     return bytes <= pool.budgetBytes() / BUDGET_PART && pool.leftBytes() > pool.budgetBytes() / 2;
   }
 
   /** By one thread, while the others go on. */
   private void moveToTable() {
-    long[] notes = {};
+    long[] buffer = new long[pageWords];
     for (int stripe = 0; stripe < blocks.length; stripe++) {
       table.stripe(stripe).lock().lock();
       try {
-        notes = read(stripe, notes);
-        addTouched(stripe, notes, 0, blocks[stripe].words);
+        int number = stripe;
+        read(stripe, buffer, length -> addTouched(number, buffer, 0, length));
       } finally {
         table.stripe(stripe).lock().unlock();
       }
@@ -196,75 +224,82 @@ public final class KeyNotes {
   }
 
   private void addTouched(int stripe, long[] changes, int from, int to) {
-    for (int at = from; at < to; at += KeyChange.WORDS) {
-      if (KeyChange.isAdded(changes[at + KeyChange.WHAT])) {
+    for (int at = from; at < to; at += KeyNote.WORDS) {
+      if (KeyNote.isLacked(changes[at + KeyNote.AFTER_HASH])) {
         table.stripe(stripe).add(changes[at], changes[at + 1]);
       }
     }
   }
 
-  /** The notes of a stripe, in the array given or a larger one. */
-  private long[] read(int stripe, long[] into) {
+  /**
+   * Copies the notes of a stripe into a buffer of a page's size, piece by piece. One key can have
+   * most of all notes.
+   *
+   * @param reader is told the length of each piece, in words
+   */
+  private void read(int stripe, long[] buffer, IntConsumer reader) {
     Blocks all = blocks[stripe];
-    long[] notes = into.length < all.words ? new long[all.words + all.words / 4] : into;
-    int to = 0;
+    int filled = 0;
     for (int i = 0; i < all.count * Blocks.FIELDS; i += Blocks.FIELDS) {
-      LongBuffer page = page(all.fields[i]).asLongBuffer();
-      page.get(all.fields[i + 1], notes, to, all.fields[i + 2]);
-      to += all.fields[i + 2];
+      int length = all.fields[i + 2];
+      if (filled + length > buffer.length) {
+        reader.accept(filled);
+        filled = 0;
+      }
+      page(all.fields[i]).asLongBuffer().get(all.fields[i + 1], buffer, filled, length);
+      filled += length;
     }
-    return notes;
+    reader.accept(filled);
   }
 
   private synchronized ByteBuffer page(int number) {
     return pages.get(number);
   }
 
-  /** Keys that were added; one that was several times counts as often. */
+  /** The number of lacked records, whose keys count as added. */
   public long added() {
     return Arrays.stream(blocks).mapToLong(all -> all.added).sum();
   }
 
   /** Tells the first word of each added key's hash. Not while other threads write. */
   void forEachAdded(LongConsumer visitor) {
-    long[] notes = {};
+    long[] notes = new long[pageWords];
     for (int stripe = 0; stripe < blocks.length; stripe++) {
-      notes = read(stripe, notes);
-      for (int at = 0; at < blocks[stripe].words; at += KeyChange.WORDS) {
-        if (KeyChange.isAdded(notes[at + KeyChange.WHAT])) {
-          visitor.accept(notes[at]);
-        }
-      }
+      read(
+          stripe,
+          notes,
+          length -> {
+            for (int at = 0; at < length; at += KeyNote.WORDS) {
+              if (KeyNote.isLacked(notes[at + KeyNote.AFTER_HASH])) {
+                visitor.accept(notes[at]);
+              }
+            }
+          });
     }
   }
 
-  /** Which states a record raises that was met. */
-  public interface StatesOfMet {
-    /** A mask as {@link KeyUpdates#raise} takes. */
-    long mask(int replicas, long offset);
-  }
-
   /**
-   * Tells all keys that were added, and their states, each to one of several visitors, which work
-   * side by side. Not while other threads write.
+   * Tells the wanted keys and their states, each to one of several visitors, which work side by
+   * side. Not while other threads write.
    *
-   * @param states of each key
    * @throws IOException if this thread is interrupted
    */
-  public void forEach(
-      int states, StatesOfMet statesOfMet, List<? extends KeyTable.Visitor> visitors)
+  public void forEach(RecordViews views, List<? extends KeyTable.Visitor> visitors)
       throws IOException {
     int each = visitors.size();
+    batches.judge(views, each);
     WorkThreads.share(
         each,
         each,
         v -> {
-          KeyRows rows = new KeyRows(states);
-          long[] notes = {};
+          KeyRows rows = new KeyRows(views, batches);
+          long[] notes = new long[pageWords];
           for (int stripe = v; stripe < blocks.length; stripe += each) {
-            notes = read(stripe, notes);
-            rows.sumUp(notes, blocks[stripe].words, blocks[stripe].added, statesOfMet);
-            rows.forEach(visitors.get(v));
+            if ((views.wantsOnlyLacked() ? blocks[stripe].added : blocks[stripe].count) > 0) {
+              read(stripe, notes, length -> rows.addWanted(notes, length));
+              read(stripe, notes, length -> rows.raise(notes, length));
+              rows.drainTo(visitors.get(v));
+            }
           }
         });
   }

@@ -15,6 +15,9 @@ public final class KeyUpdates {
   private final Taker taker;
   private final int[] count;
 
+  /** Of a {@link KeyChange}, or of a {@link KeyNote}. */
+  private final int words;
+
   /** Changes that are collected for each stripe. */
   private int most;
 
@@ -24,7 +27,7 @@ public final class KeyUpdates {
   /** Takes the changes to keys of one stripe. */
   interface Taker {
     /**
-     * @param changes {@link KeyChange#WORDS} for each
+     * @param changes the words of each
      * @param from where the first begins
      * @param to where the last ends
      */
@@ -32,14 +35,15 @@ public final class KeyUpdates {
   }
 
   public KeyUpdates(KeyTable table) {
-    this(table, table::take);
+    this(table, table::take, KeyChange.WORDS);
   }
 
-  public KeyUpdates(KeyNotes notes) {
-    this(notes.table(), notes::take);
+  KeyUpdates(KeyNotes notes) {
+    this(notes.table(), notes::take, KeyNote.WORDS);
   }
 
-  private KeyUpdates(KeyTable table, Taker taker) {
+  private KeyUpdates(KeyTable table, Taker taker, int words) {
+    this.words = words;
     this.table = table;
     this.taker = taker;
     count = new int[table.stripeCount()];
@@ -47,7 +51,7 @@ public final class KeyUpdates {
   }
 
   private int changesPerStripe(int bufferBytes) {
-    return Math.max(1, bufferBytes / (count.length * KeyChange.WORDS * Long.BYTES));
+    return Math.max(1, bufferBytes / (count.length * words * Long.BYTES));
   }
 
   /** See {@link KeyTable#add}. */
@@ -60,14 +64,9 @@ public final class KeyUpdates {
     change(hash, mask, toState);
   }
 
-  /**
-   * A record that counts whatever became of transactions; only for {@link KeyNotes}.
-   *
-   * @param replicas that have it
-   * @param isTouched whether its key is to be added
-   */
-  public void met(KeyHash hash, int replicas, boolean isTouched, long state) {
-    change(hash, KeyChange.met(replicas, isTouched), state);
+  /** Only for {@link KeyNotes}. */
+  void note(KeyHash hash, long note) {
+    change(hash, note, KeyState.NONE);
   }
 
   private void change(KeyHash hash, long what, long state) {
@@ -75,14 +74,16 @@ public final class KeyUpdates {
       return;
     }
     if (changes == null) {
-      changes = new long[count.length * most * KeyChange.WORDS];
+      changes = new long[count.length * most * words];
     }
     int stripe = table.stripeOf(hash.high());
-    int at = (stripe * most + count[stripe]++) * KeyChange.WORDS;
+    int at = (stripe * most + count[stripe]++) * words;
     changes[at] = hash.high();
     changes[at + 1] = hash.low();
     changes[at + KeyChange.WHAT] = what;
-    changes[at + KeyChange.STATE] = state;
+    if (words > KeyChange.STATE) {
+      changes[at + KeyChange.STATE] = state;
+    }
     if (count[stripe] == most) {
       flush(stripe);
       grow();
@@ -108,8 +109,8 @@ public final class KeyUpdates {
   }
 
   private void flush(int stripe) {
-    int from = stripe * most * KeyChange.WORDS;
-    taker.take(stripe, changes, from, from + count[stripe] * KeyChange.WORDS);
+    int from = stripe * most * words;
+    taker.take(stripe, changes, from, from + count[stripe] * words);
     count[stripe] = 0;
   }
 }

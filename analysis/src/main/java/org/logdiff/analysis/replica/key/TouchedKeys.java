@@ -32,6 +32,11 @@ public final class TouchedKeys {
     }
   }
 
+  /** See {@link KeyUpdates#note}. */
+  void note(KeyHash hash, long note) {
+    raise(hash, note, KeyState.NONE);
+  }
+
   private void sift() {
     for (long left = filter.mayHave(highs, count); left != 0; left &= left - 1) {
       int i = Long.numberOfTrailingZeros(left);

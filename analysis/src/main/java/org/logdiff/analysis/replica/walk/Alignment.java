@@ -69,7 +69,7 @@ public final class Alignment {
     }
     while (true) {
       long offset = lowest(baseOffset);
-      if (offset == Long.MAX_VALUE) {
+      if (offset == Long.MAX_VALUE || listener.isDoneAt(offset)) {
         listener.end();
         return;
       }
@@ -290,7 +290,7 @@ public final class Alignment {
       cursor.openRecords();
       RecordCursor records = cursor.records();
       records(mask, records);
-      if (records.trouble() != null) {
+      if (records.trouble() != null && listener.wantsTrouble()) {
         for (int r = first; r < cursors.length; r++) {
           if ((mask & 1 << r) != 0) {
             listener.undecodable(cursors[r], records.trouble());

@@ -45,6 +45,11 @@ public interface AlignmentListener {
    */
   boolean wantsRecordsOf(int mask, ReplicaCursor first, Alignment alignment);
 
+  /** Whether it is to be told if the records that were just wanted cannot be read. */
+  default boolean wantsTrouble() {
+    return true;
+  }
+
   /**
    * An offset at which the replicas of the mask have a record.
    *
@@ -61,6 +66,11 @@ public interface AlignmentListener {
 
   /** A batch whose checksum holds and whose records cannot be read. */
   void undecodable(ReplicaCursor cursor, String trouble);
+
+  /** Whether the rest of the chunk, from the batches at this offset on, need not be read. */
+  default boolean isDoneAt(long baseOffset) {
+    return false;
+  }
 
   /** The end of the chunk. */
   default void end() {}

@@ -1,6 +1,8 @@
 package org.logdiff.analysis.replica.walk;
 
+import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.replica.Replica;
 
 /**
  * A range of offsets of a partition that is worked on by itself: on each replica a stretch between
@@ -16,14 +18,17 @@ record Chunk(int parts, List<Place> from, List<Place> to, long sizeBytes) {
     to = List.copyOf(to);
   }
 
-  /** Whether some replica can have a batch here that reaches its offset. */
-  boolean reaches(long[] offsets) {
-    for (int r = 0; r < offsets.length; r++) {
-      if (to.get(r).expectedOffset() > offsets[r]) {
-        return true;
+  /** The same without the stretches that are not wanted. */
+  Chunk only(ParallelWalk.Wanted wanted, List<Replica> replicas) {
+    List<Place> starts = new ArrayList<>(from);
+    List<Place> ends = new ArrayList<>(to);
+    for (int r = 0; r < replicas.size(); r++) {
+      if (!wanted.hasAny(r, from.get(r).expectedOffset(), to.get(r).expectedOffset() - 1)) {
+        starts.set(r, Place.endOf(replicas.get(r)));
+        ends.set(r, starts.get(r));
       }
     }
-    return false;
+    return new Chunk(parts, starts, ends, ChunkPlan.size(replicas, starts, ends));
   }
 
   /** This chunk and the one after it as one. */

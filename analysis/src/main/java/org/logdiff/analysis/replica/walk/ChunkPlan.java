@@ -62,7 +62,8 @@ final class ChunkPlan {
     cuts.add(replicas.stream().map(Place::endOf).toList());
     List<Chunk> chunks = new ArrayList<>();
     for (int i = 0; i + 1 < cuts.size(); i++) {
-      chunks.add(new Chunk(1, cuts.get(i), cuts.get(i + 1), size(cuts.get(i), cuts.get(i + 1))));
+      chunks.add(
+          new Chunk(1, cuts.get(i), cuts.get(i + 1), size(replicas, cuts.get(i), cuts.get(i + 1))));
     }
     return chunks;
   }
@@ -143,7 +144,7 @@ final class ChunkPlan {
     return baseOffset;
   }
 
-  private long size(List<Place> from, List<Place> to) {
+  static long size(List<Replica> replicas, List<Place> from, List<Place> to) {
     long size = 0;
     for (int r = 0; r < replicas.size(); r++) {
       size += bytesBefore(replicas.get(r), to.get(r)) - bytesBefore(replicas.get(r), from.get(r));

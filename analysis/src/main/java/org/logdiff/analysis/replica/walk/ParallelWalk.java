@@ -90,17 +90,27 @@ public final class ParallelWalk {
     walk(numbers.stream().mapToObj(chunks::get).toList(), newListener, taker, progress);
   }
 
+  /** The offsets that a walk needs of each replica. */
+  public interface Wanted {
+    /** Both offsets are inclusive. */
+    boolean hasAny(int replica, long firstOffset, long lastOffset);
+  }
+
   /**
-   * Walks what can hold batches that reach a replica's offset, and some of what lies before.
+   * Reads of each chunk only the replicas that can have a wanted offset there. The listener cannot
+   * tell what a replica lacks.
    *
-   * @param offsets per replica
    * @throws IOException as {@link #walk}
    */
-  public <L extends AlignmentListener> void walkFrom(
-      long[] offsets, Supplier<L> newListener, Consumer<L> taker, LongConsumer progress)
+  public <L extends AlignmentListener> void walkOnly(
+      Wanted wanted, Supplier<L> newListener, Consumer<L> taker, LongConsumer progress)
       throws IOException {
-    List<Chunk> reaching = chunks.stream().filter(chunk -> chunk.reaches(offsets)).toList();
-    walk(reaching, newListener, taker, progress);
+    List<Chunk> narrowed =
+        chunks.stream()
+            .map(chunk -> chunk.only(wanted, replicas))
+            .filter(chunk -> chunk.sizeBytes() > 0)
+            .toList();
+    walk(narrowed, newListener, taker, progress);
   }
 
   private <L extends AlignmentListener> void walk(

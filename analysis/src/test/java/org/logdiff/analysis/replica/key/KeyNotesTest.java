@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 
@@ -64,6 +65,55 @@ class KeyNotesTest {
     assertEquals(0, notes.added());
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 70368744177664", "false, -2", "true, 524288"})
+  void leaveTheKeysToTheTableIfAnOffsetDoesNotFit(boolean isTransactional, long offset) {
+    PagePool pool = new PagePool(AMPLE_BYTES);
+    KeyTable table = new KeyTable(pool);
+    KeyNotes notes = new KeyNotes(table, pool);
+    NoteWriter writer = new NoteWriter(notes, KeyFilter.NONE);
+    writer.write(hash(1), 0, 1, false, false, true);
+    writer.flush();
+    writer.enterBatch(1, 0, offset);
+    writer.write(hash(2), offset, 1, isTransactional, false, true);
+    writer.flush();
+    assertFalse(notes.isKept());
+    assertEquals(2, table.size());
+  }
+
+  /** A producer's id is the mask of the views in which its batches count. */
+  private static final class ByProducerId implements RecordViews {
+    @Override
+    public int count() {
+      return STATES;
+    }
+
+    @Override
+    public long ofTransactional(long producerId, long baseOffset, long lastOffset) {
+      return producerId;
+    }
+
+    @Override
+    public long ofNonTransactional(long offset) {
+      return -1;
+    }
+
+    @Override
+    public long ofHolders(int holders, long offset) {
+      return holders;
+    }
+
+    @Override
+    public boolean wantsOnlyLacked() {
+      return true;
+    }
+
+    @Override
+    public long state(long offset, boolean isTombstone, int holders) {
+      return KeyState.of(offset, isTombstone);
+    }
+  }
+
   /** The same of all keys whatever the order, so that each thread may say a part. */
   private void write(KeyNotes notes) throws IOException {
     WorkThreads.share(
@@ -71,19 +121,21 @@ class KeyNotesTest {
         THREADS,
         thread -> {
           Random random = new Random(thread);
-          KeyUpdates updates = new KeyUpdates(notes);
+          NoteWriter updates = new NoteWriter(notes, KeyFilter.NONE);
           for (int i = 0; i < CHANGES / THREADS; i++) {
             int key = random.nextInt(KEYS);
             long state = KeyState.of(random.nextInt(CHANGES), random.nextBoolean());
             int mask = random.nextInt(1 << STATES);
             boolean isTouched = key % 3 == 0 && random.nextInt(3) == 0;
-            if (mask > 0 && random.nextBoolean()) {
-              updates.raise(hash(key), mask, state);
-              isTouched = false;
-            } else {
-              updates.met(hash(key), mask, isTouched, state);
+            long offset = KeyState.offset(state);
+            boolean isTransactional = i % 8 == 0;
+            int producerId = random.nextInt(1 << STATES);
+            if (isTransactional) {
+              updates.enterBatch(producerId, offset / 2, offset);
             }
-            note(hash(key), mask, isTouched, state);
+            updates.write(
+                hash(key), offset, mask, isTransactional, KeyState.isTombstone(state), isTouched);
+            note(hash(key), isTransactional ? mask & producerId : mask, isTouched, state);
           }
           updates.flush();
         });
@@ -106,7 +158,7 @@ class KeyNotesTest {
             .toList();
     List<KeyTable.Visitor> visitors = new ArrayList<>();
     parts.forEach(part -> visitors.add((key, states) -> part.put(key, list(states))));
-    notes.forEach(STATES, (replicas, offset) -> replicas, visitors);
+    notes.forEach(new ByProducerId(), visitors);
     Map<KeyHash, List<Long>> all = new HashMap<>(parts.get(0));
     all.putAll(parts.get(1));
     assertEquals(parts.get(0).size() + parts.get(1).size(), all.size(), "each key once");
