@@ -18,6 +18,7 @@ import java.nio.file.PathMatcher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,6 +34,7 @@ import org.logdiff.cli.Program;
 import org.logdiff.cli.Released;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.WatchedCluster;
+import org.logdiff.cli.decide.ScriptStep;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.ClusterState;
@@ -80,6 +82,10 @@ class ReleasedTest {
 
   static List<Path> evidence() throws IOException {
     return recorded("{evidence*,export,ticket,incident}.json");
+  }
+
+  static List<Path> disputedKeys() throws IOException {
+    return recorded("disputed-keys.jsonl");
   }
 
   static List<Path> slimCopies() throws IOException {
@@ -272,6 +278,46 @@ class ReleasedTest {
     for (String field : List.of("fingerprint", "wrong", "right")) {
       assertEquals(ofOriginals.findValues(field), ofCopies.findValues(field), field);
     }
+  }
+
+  /** After a rebuild, such a file can be the only place that still has a value. */
+  @ParameterizedTest
+  @MethodSource("disputedKeys")
+  void savedValuesCanBePutBack(Path file, @TempDir Path work) throws IOException {
+    Path saved = Files.copy(file, work.resolve("saved.jsonl"));
+    Files.writeString(work.resolve("scope"), "foo 0 1000000 - 1\n");
+    for (JsonNode line : documents(Files.readString(file))) {
+      String key = line.at("/key/text").asText();
+      String value = line.path("replicas").findValuesAsText("text").get(0);
+      succeeding(
+          ScriptStep.OPTION,
+          "decide",
+          "--saved=" + saved,
+          "--work=" + work,
+          "--store=" + work.resolve("store"),
+          "--put-back=" + key);
+      String[] row = Files.readString(work.resolve("decided")).split("\t");
+      assertEquals(
+          List.of(key, value),
+          List.of(row[4], new String(Base64.getDecoder().decode(row[6]), StandardCharsets.UTF_8)));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("disputedKeys")
+  void disputedKeysKeepTheirFields(Path file) throws IOException {
+    String today =
+        ending(
+            1,
+            "samples/captured/vanished-abort-tv2-killed-cleaned",
+            "-p",
+            "foo-0",
+            "--also-decided",
+            "--disputed-keys",
+            "-");
+    Set<String> gone = fields(documents(Files.readString(file)));
+    gone.removeAll(fields(documents(today)));
+    assertEquals(Set.of(), gone);
   }
 
   @ParameterizedTest
