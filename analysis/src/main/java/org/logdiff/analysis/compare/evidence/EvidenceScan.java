@@ -214,7 +214,9 @@ public final class EvidenceScan implements AutoCloseable {
       lostOnAll =
           request
               .lostOnAll()
-              .among(ComparedInterruptions.of(replicas, ranges, survey.byProducer, survey.nobody));
+              .among(
+                  ComparedInterruptions.of(
+                      replicas, ranges, survey.byProducer, survey.firstBatchOffset, survey.nobody));
     }
     long[] stable = readTransactions();
     PartitionContext context =

@@ -80,6 +80,9 @@ public final class Survey implements AutoCloseable {
   /** What damage at the logs' ends is; known when the survey is finished. */
   public DamagedTails tails;
 
+  /** Of the first batch that any replica has. {@link #nobody} begins after it. */
+  public long firstBatchOffset = Long.MAX_VALUE;
+
   private long next = Long.MIN_VALUE;
 
   /**
@@ -133,6 +136,7 @@ public final class Survey implements AutoCloseable {
         nobody.add(next, scan.firstOffset() - 1);
       }
       nobody.addAll(scan.nobody);
+      firstBatchOffset = Math.min(firstBatchOffset, scan.firstOffset());
       next = Math.max(next, scan.nextOffset());
     }
   }

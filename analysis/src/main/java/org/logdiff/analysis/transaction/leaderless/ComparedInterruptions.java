@@ -18,12 +18,14 @@ public final class ComparedInterruptions {
   /**
    * A marker counts on any replica, even in a diverged tail. Data counts only in the shared log.
    *
-   * @param nobody the offsets at which no replica has a batch
+   * @param firstBatchOffset above the log start offset, if compaction has removed the first batches
+   * @param nobody the later offsets at which no replica has a batch
    */
   public static List<InterruptedData> of(
       List<Replica> replicas,
       List<ReplicaRange> ranges,
       EventsByProducer events,
+      long firstBatchOffset,
       OffsetRanges nobody)
       throws IOException {
     Replica longest =
@@ -34,7 +36,9 @@ public final class ComparedInterruptions {
                     Comparator.comparingLong((Integer r) -> ranges.get(r).end())
                         .thenComparingInt(r -> replicas.get(r).leaderEpochs().latest().orElse(-1)))
                 .orElseThrow());
-    long start = ranges.stream().mapToLong(ReplicaRange::start).min().orElseThrow();
+    long start =
+        Math.max(
+            firstBatchOffset, ranges.stream().mapToLong(ReplicaRange::start).min().orElseThrow());
     InterruptionScan scan =
         new InterruptionScan(
             (after, before) ->
