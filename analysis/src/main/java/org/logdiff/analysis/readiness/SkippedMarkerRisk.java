@@ -46,8 +46,8 @@ record SkippedMarkerRisk(
     if (!maySkipMarkers()) {
       return Optional.empty();
     }
-    Map<Integer, Election> coordinators = new TreeMap<>();
-    Map<TopicPartition, Election> offline = new TreeMap<>();
+    Map<Integer, FencingOrders> coordinators = new TreeMap<>();
+    Map<TopicPartition, FencingOrders> offline = new TreeMap<>();
     for (TopicHistory topic : cluster.metadata().topics()) {
       for (int number : topic.partitions().keySet()) {
         TopicPartition partition = new TopicPartition(topic.name(), number);
@@ -55,21 +55,21 @@ record SkippedMarkerRisk(
           stateOf(partition).ifPresent(state -> coordinators.put(number, state));
         } else if (mayBeOffline(partition, topic.partitions().get(number).last().leader())) {
           stateOf(partition)
-              .filter(state -> !state.hasLeader())
+              .filter(orders -> orders.mayBe(state -> !state.hasLeader()))
               .ifPresent(state -> offline.put(partition, state));
         }
       }
     }
-    if (offline.values().stream().noneMatch(this::staysOffline)) {
+    if (offline.values().stream().noneMatch(orders -> orders.mayBe(this::staysOffline))) {
       return Optional.empty();
     }
     Map<TopicPartition, List<MarkerSafeOrder.Open>> open = openIn(offline, coordinators);
     List<TopicPartition> left =
         open.keySet().stream()
-            .filter(each -> staysOffline(offline.get(each)))
             .filter(
                 each ->
                     open.get(each).stream()
+                        .filter(one -> staysOffline(one.partition()))
                         .anyMatch(one -> one.mayLoseMarkerInSomeOrder(this::wasShutdownClean)))
             .toList();
     return left.stream()
@@ -95,7 +95,7 @@ record SkippedMarkerRisk(
   }
 
   /** A running cluster is more recent than the metadata log of a stopped broker. */
-  private Optional<Election> stateOf(TopicPartition partition) {
+  private Optional<FencingOrders> stateOf(TopicPartition partition) {
     Optional<DescribedPartition> running =
         request.config().described(partition).filter(now -> now.atMs() != null);
     return Election.of(partition, cluster.metadata(), request.config())
@@ -112,10 +112,8 @@ record SkippedMarkerRisk(
                                 Election.NOBODY,
                                 now.leader() < 0 ? Set.of() : Set.copyOf(now.isr()),
                                 logged.way()))
-                    .orElseGet(
-                        () ->
-                            logged.afterStops(
-                                logged.replicas().stream().filter(this::isStopped).toList())));
+                    .map(now -> FencingOrders.of(now, any -> false))
+                    .orElseGet(() -> FencingOrders.of(logged, this::isStopped)));
   }
 
   private Stream<BrokerLogDirs> given(int node) {
@@ -138,7 +136,7 @@ record SkippedMarkerRisk(
 
   /** By the coordinators' logs, and by producer snapshots if some of those logs were not given. */
   private Map<TopicPartition, List<MarkerSafeOrder.Open>> openIn(
-      Map<TopicPartition, Election> offline, Map<Integer, Election> coordinators)
+      Map<TopicPartition, FencingOrders> offline, Map<Integer, FencingOrders> coordinators)
       throws IOException {
     Map<Integer, Map<String, TransactionLogRecord.State>> latest = new TreeMap<>();
     Set<Integer> read =
@@ -165,14 +163,14 @@ record SkippedMarkerRisk(
                 .forEach(
                     partition ->
                         open.computeIfAbsent(partition, any -> new ArrayList<>())
-                            .add(
-                                new MarkerSafeOrder.Open(
-                                    offline.get(partition),
-                                    List.of(coordinator),
-                                    state.status().isPrepare())));
+                            .addAll(
+                                offline
+                                    .get(partition)
+                                    .withTransaction(
+                                        List.of(coordinator), state.status().isPrepare())));
           }
         });
-    List<Election> unread =
+    List<FencingOrders> unread =
         coordinators.keySet().stream()
             .filter(number -> !read.contains(number))
             .map(coordinators::get)
@@ -181,7 +179,7 @@ record SkippedMarkerRisk(
     for (TopicPartition partition : offline.keySet()) {
       if (!unread.isEmpty() && !known.containsAll(openBySnapshots(partition))) {
         open.computeIfAbsent(partition, any -> new ArrayList<>())
-            .add(new MarkerSafeOrder.Open(offline.get(partition), unread, false));
+            .addAll(offline.get(partition).withTransaction(unread, false));
       }
     }
     return open;

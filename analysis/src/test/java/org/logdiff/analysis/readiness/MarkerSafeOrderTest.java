@@ -50,6 +50,32 @@ class MarkerSafeOrderTest {
             .toList());
   }
 
+  /** All brokers have crashed at once, and the metadata log still shows different leaders. */
+  @Test
+  void theControllerFencesInOneOrderForAllPartitions() {
+    assertEquals(
+        List.of(false, true),
+        Stream.of(crashed(2, 1, 3), crashed(2, 1))
+            .map(
+                coordinator ->
+                    crashed(1, 2, 3).withTransaction(List.of(coordinator), false).stream()
+                        .anyMatch(open -> open.mayLoseMarkerInSomeOrder(node -> false)))
+            .toList());
+  }
+
+  private static FencingOrders crashed(Integer... isr) {
+    return FencingOrders.of(
+        new Election(
+            new Election.Rules(List.of(isr), true, 1, false),
+            isr[0],
+            Set.of(isr),
+            Set.of(),
+            Election.NOBODY,
+            Set.of(isr),
+            Election.Way.FROM_ISR_OR_ELR),
+        any -> true);
+  }
+
   @Test
   void noOrderHelpsIfEachLeaderBringsBackTheCoordinator() {
     assertEquals(Optional.empty(), order(waitingFor(1, 2, 3), false));
