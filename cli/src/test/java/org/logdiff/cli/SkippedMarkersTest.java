@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -205,18 +206,34 @@ class SkippedMarkersTest {
   void compactionBlamesNoReplica() throws IOException {
     List<Path> brokers = without("table-0/.*\\.(time)?index");
     for (Path broker : brokers) {
-      Path segment = broker.resolve("table-0").resolve(SEGMENT);
-      ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(segment));
-      try (OutputStream kept = Files.newOutputStream(segment)) {
-        for (int at = 0, size; at < log.limit(); at += size) {
-          size = RecordBatchHeader.read(log.array(), at).sizeBytes();
-          if (log.getLong(at) > 4 || log.getLong(at) < (broker.endsWith("kafka1") ? 2 : 4)) {
-            kept.write(log.array(), at, size);
-          }
+      keepBatches(
+          broker.resolve("table-0"),
+          offset -> offset > 4 || offset < (broker.endsWith("kafka1") ? 2 : 4));
+    }
+    assertEquals(List.of(ID), ids("compare", brokers, "table-0"));
+  }
+
+  /** The older client's first transaction was committed, and its second one aborted. */
+  @Test
+  void theFirstDataThatIsLeftNeedNotBeOfTheFirstTransaction() throws IOException {
+    List<Path> brokers = without("foo-3/.*\\.(time)?index");
+    for (Path broker : brokers) {
+      keepBatches(broker.resolve("foo-3"), offset -> offset >= 2);
+    }
+    assertTrue(ids("compare", brokers, "foo-3").contains(ID));
+  }
+
+  private static void keepBatches(Path partition, LongPredicate byBaseOffset) throws IOException {
+    Path segment = partition.resolve(SEGMENT);
+    ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(segment));
+    try (OutputStream kept = Files.newOutputStream(segment)) {
+      for (int at = 0, size; at < log.limit(); at += size) {
+        size = RecordBatchHeader.read(log.array(), at).sizeBytes();
+        if (byBaseOffset.test(log.getLong(at))) {
+          kept.write(log.array(), at, size);
         }
       }
     }
-    assertEquals(List.of(ID), ids("compare", brokers, "table-0"));
   }
 
   @Test
@@ -238,6 +255,13 @@ class SkippedMarkersTest {
         JsonRun.of("start", stopped(3), "--beside", stopped(1), stopped(2), stopped(100))
             .path("answer")
             .asText());
+  }
+
+  @Test
+  void noOrderBeginsWithABrokerThatMustNotStart() throws IOException {
+    Path copies = SAMPLE.copyTo(folder.resolve("copy")).directory().resolve("stages/all-stopped");
+    Files.delete(copies.resolve("kafka3/foo-0/partition.metadata"));
+    assertSays(text("start", List.of(copies)), "DO NOT START", "no order of starts is sure");
   }
 
   @Test

@@ -68,7 +68,9 @@ public final class Action {
     return new Action(type, phase, broker, some, started, leftStopped);
   }
 
-  /** The brokers that a move of the leadership or a reassignment starts first. */
+  /**
+   * The brokers that a move of the leadership, a reassignment or an order of starts starts first.
+   */
   public List<Broker> started() {
     return started;
   }

@@ -81,7 +81,7 @@ public final class Planner {
   }
 
   private Plan plan() {
-    List<Action> sorted = new ArrayList<>(actions);
+    List<Action> sorted = new ArrayList<>(EarlyStarts.fitted(actions));
     sorted.removeIf(action -> action.type() == START_BROKER && isRebuilt(action.broker()));
     // A broker starts with all its partitions, and so only once they are all ready for that.
     sorted.removeIf(action -> action.type() == CATCH_UP && starts.staysStopped(action.broker()));

@@ -65,6 +65,16 @@ record ElectionWords(Subject subject) {
         .build();
   }
 
+  Advice copyOtherPartitions() {
+    return new AdviceBuilder(
+            "Copy " + subject.partitions() + " on each broker before any broker starts")
+        .say(
+            "A broker that starts for the election can truncate its other partitions. After such a start, export the records from these copies.",
+            BrokerFiles.copy(subject.directories()))
+        .on(Nodes.REPLICAS)
+        .build();
+  }
+
   private String covered(SafeElection election) {
     return subject.partitions(target -> election.covers(target.assessment()));
   }

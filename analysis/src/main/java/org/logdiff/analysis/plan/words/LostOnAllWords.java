@@ -126,11 +126,7 @@ record LostOnAllWords(Subject subject) {
   }
 
   Advice startLeadersFirst() {
-    List<String> order =
-        subject.targets().get(0).shortIsrs().stream()
-            .flatMap(each -> each.awaited().stream())
-            .map(node -> "broker " + node)
-            .toList();
+    List<String> order = subject.action().started().stream().map(each -> each.name()).toList();
     return new AdviceBuilder(
             order.isEmpty()
                 ? "Keep the transactional producers stopped until all brokers run and logdiff txns --open is clean; no order of starts is sure to keep all markers"
@@ -139,8 +135,8 @@ record LostOnAllWords(Subject subject) {
                     + " before any other broker, so that each open transaction's partition has a leader in time")
         .say(
             order.isEmpty()
-                ? "In each order that was tried, a coordinator returns before a partition of its transaction has a leader. The shorter that time is, the less likely is a loss."
-                : "Each of those brokers must have joined the cluster before the next one begins. If logdiff start says DO NOT START for one of them, that verdict and its plan come first.")
+                ? "A coordinator can return before a partition of its transaction has a leader. The shorter that time is, the less likely is a loss. If other steps say when a broker may start, follow them."
+                : "Each of those brokers must have joined the cluster before the next one begins. Brokers that are also controllers join only once a majority runs, so they may not keep this order. If logdiff start says DO NOT START for one of them, that verdict and its plan come first.")
         .say(
             "Keep the transactional producers stopped until all partitions have leaders. Then list the open transactions. A skipped marker can be written as long as its producer has not ended another transaction there.",
             ClusterWords.fromCluster("logdiff txns").and("--open", "--plan"))

@@ -105,6 +105,7 @@ record NoteWords(Subject subject) {
       case HOLD_PRODUCER -> new LostOnAllWords(subject).holdProducer();
       case SAVE_WRONG_OUTCOMES -> new LostOnAllWords(subject).save();
       case CORRECT_WRONG_OUTCOMES -> new LostOnAllWords(subject).correct();
+      case COPY_BEFORE_ELECTION -> new ElectionWords(subject).copyOtherPartitions();
       case START_LEADERS_FIRST -> new LostOnAllWords(subject).startLeadersFirst();
       case CHECK_LATER_MARKER -> new TransactionWords(subject).checkLaterMarker();
       case RELEASE_CONSUMERS -> new TransactionWords(subject).releaseConsumers();

@@ -1,0 +1,88 @@
+package org.logdiff.analysis.plan;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Broker;
+
+/**
+ * Fits the steps that start brokers before any repair to the rest of the plan. A broker starts with
+ * all its partitions, also with those for which another step keeps it stopped.
+ */
+final class EarlyStarts {
+  private final List<Action> actions;
+
+  private EarlyStarts(List<Action> actions) {
+    this.actions = actions;
+  }
+
+  /**
+   * @param actions merged over all partitions
+   */
+  static List<Action> fitted(List<Action> actions) {
+    EarlyStarts starts = new EarlyStarts(actions);
+    return Stream.concat(
+            actions.stream().map(starts::withAllowedOrder), starts.copyBeforeElection().stream())
+        .toList();
+  }
+
+  /** The election's own step copies only the partitions that it elects in. */
+  private Optional<Action> copyBeforeElection() {
+    Set<String> copied = new HashSet<>();
+    targets(ClusterAction.ELECT_COMPLETE_REPLICA).forEach(each -> copied.add(each.partition()));
+    if (copied.isEmpty()) {
+      return Optional.empty();
+    }
+    Note copy = Note.COPY_BEFORE_ELECTION;
+    List<Target> others = new ArrayList<>();
+    for (Target target : targets(ClusterAction.KEEP_STOPPED)) {
+      if (target.assessment().topicPartition().isPresent() && copied.add(target.partition())) {
+        others.add(target.as(ClusterAction.KEEP_STOPPED, copy));
+      }
+    }
+    return others.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Action(copy, copy.phase(), null, others));
+  }
+
+  /**
+   * A skipped marker can be written again, and truncated records cannot. So the order that keeps
+   * the markers is given only if no other step contradicts it.
+   */
+  private Action withAllowedOrder(Action action) {
+    if (action.type() != Note.START_LEADERS_FIRST) {
+      return action;
+    }
+    List<Integer> order =
+        action.targets().get(0).shortIsrs().stream()
+            .flatMap(each -> each.awaited().stream())
+            .toList();
+    return actions.stream().anyMatch(other -> contradicts(other, order))
+        ? action
+        : action.after(
+            order.stream().map(node -> new Broker("broker " + node, node)).toList(), List.of());
+  }
+
+  private static boolean contradicts(Action action, List<Integer> order) {
+    if (action.type() == ClusterAction.START_IN_ORDER) {
+      return !StartOrder.advised(action.assessments()).stream()
+          .map(Broker::nodeId)
+          .limit(order.size())
+          .toList()
+          .equals(order);
+    }
+    return action.type() == ClusterAction.ELECT_COMPLETE_REPLICA
+        || (action.type() == ClusterAction.KEEP_STOPPED
+            && order.contains(action.broker().nodeId()));
+  }
+
+  private List<Target> targets(ActionType type) {
+    return actions.stream()
+        .filter(action -> action.type() == type)
+        .flatMap(action -> action.targets().stream())
+        .toList();
+  }
+}
