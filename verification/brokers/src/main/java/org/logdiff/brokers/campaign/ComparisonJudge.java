@@ -10,8 +10,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.logdiff.brokers.campaign.Recording.View;
 import org.logdiff.brokers.cluster.Cluster;
-import org.logdiff.brokers.cluster.DataFiles;
-import org.logdiff.brokers.cluster.EvidenceCopy;
 
 /**
  * Holds the comparison at the end of a history against what consumers read from each replica.
@@ -32,36 +30,31 @@ record ComparisonJudge(Recording recording, Set<String> electedUncleanly) {
       List<Integer> wrong) {}
 
   static void judge(
-      Path directory, Recording recording, List<Integer> pair, Questions questions, Tally tally)
+      Path directory, Recording recording, int leftOut, Questions questions, Tally tally)
       throws Exception {
     Path end = directory.resolve(Recording.END);
-    Path bare = questions.folder().resolve("without-metadata");
-    for (int broker : Cluster.BROKERS) {
-      EvidenceCopy.copyTree(Questions.logDir(end, broker), Questions.logDir(bare, broker));
-      DataFiles.delete(Questions.logDir(bare, broker).resolve("__cluster_metadata-0"));
-    }
     ComparisonJudge judge =
         new ComparisonJudge(
             recording, LogFiles.electedUncleanly(Questions.logDir(end, Cluster.CONTROLLER)));
-    for (List<Integer> given : List.of(Cluster.BROKERS, pair)) {
-      for (boolean hasMetadata : List.of(true, false)) {
-        String question =
-            "comparison of %d log dirs %s the metadata log"
-                .formatted(given.size(), hasMetadata ? "with" : "without");
-        Questions.Answer answer =
-            questions.ask(
-                "compare-" + given.size() + (hasMetadata ? "" : "-bare"),
-                List.of(),
-                hasMetadata ? end : bare,
-                given);
-        for (String partition : recording.views().keySet()) {
-          if (given.stream().filter(recording.views().get(partition)::containsKey).count() > 1) {
-            tally.add(
-                question,
-                answer.file(),
-                partition,
-                judge.outcome(partition, given, hasMetadata, claim(answer.json(), partition)));
-          }
+    for (Given given : Given.variants(leftOut)) {
+      Questions.Answer answer =
+          questions.ask(
+              "compare" + given.suffix(),
+              List.of(),
+              given.folder(end, questions.folder()),
+              given.brokers());
+      for (String partition : recording.views().keySet()) {
+        if (given.brokers().stream().filter(recording.views().get(partition)::containsKey).count()
+            > 1) {
+          tally.add(
+              "comparison of " + given,
+              answer.file(),
+              partition,
+              judge.outcome(
+                  partition,
+                  given.brokers(),
+                  given.hasMetadata(),
+                  claim(answer.json(), partition)));
         }
       }
     }

@@ -35,7 +35,8 @@ record ElectionReplay(Path directory, Recording recording, Questions questions) 
       return;
     }
     Questions.Answer answer =
-        questions.start(worst.folder(), directory.resolve(worst.folder()), worst.broker());
+        questions.start(
+            worst.folder(), directory.resolve(worst.folder()), worst.broker(), Given.ALL);
     try (Site site = new Site(questions.folder(), recording.release(), archives)) {
       site.resume(directory.resolve(worst.folder()), worst.running());
       Set<String> open = new HashSet<>(destroyed.keySet());
@@ -67,7 +68,9 @@ record ElectionReplay(Path directory, Recording recording, Questions questions) 
     Map<String, List<Recording.Write>> destroyed = new TreeMap<>();
     for (String partition : recording.writes().keySet()) {
       if (!start.leadersBefore().containsKey(partition) && !partition.contains(".unclean")) {
-        destroyed.put(partition, new StartJudge(directory, recording, start).destroyed(partition));
+        destroyed.put(
+            partition,
+            new StartJudge(directory, recording, start).destroyed(partition, Cluster.BROKERS));
       }
     }
     destroyed
@@ -95,12 +98,13 @@ record ElectionReplay(Path directory, Recording recording, Questions questions) 
           operation.path("type").asText().equals("start") ? brokers : List.<Integer>of()) {
         String name = "before-" + broker;
         site.copyTo(questions.folder().resolve(name));
-        Questions.Answer again = questions.start(name, questions.folder().resolve(name), broker);
+        Questions.Answer again =
+            questions.start(name, questions.folder().resolve(name), broker, Given.ALL);
         open.removeIf(partition -> StartJudge.refuses(StartJudge.idsAbout(partition, again)));
         site.start(List.of(broker));
       }
     }
-    KafkaTools tools = site.tools(questions.folder());
+    KafkaTools tools = site.tools(questions.folder(), site.cluster.release());
     // The history's copies are the backup, and the starts have been simulated.
     for (String command : Questions.commands(action)) {
       if (!command.contains("BROKER_LOG_DIR")) {

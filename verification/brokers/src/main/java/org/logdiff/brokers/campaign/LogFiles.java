@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.logdiff.brokers.cluster.DataFiles;
 
@@ -52,6 +54,16 @@ final class LogFiles {
       batches.addAll(batchesIn(segment));
     }
     return batches;
+  }
+
+  static boolean has(RecordBatch batch, Recording.Write write) {
+    for (Record record : batch.isControlBatch() ? List.<Record>of() : batch) {
+      if (record.offset() == write.offset()) {
+        return write.key().equals(Utils.utf8(record.key()))
+            && Objects.equals(write.value(), record.hasValue() ? Utils.utf8(record.value()) : null);
+      }
+    }
+    return false;
   }
 
   /**

@@ -11,6 +11,8 @@ enum Outcome {
   DESTRUCTIVE_START_ALLOWED(true),
   LOSS_WITH_ACKS_1_FORETOLD(false),
   LOSS_WITH_ACKS_1_NOT_FORETOLD(true),
+  /** The new leader, or every replica with the records, was not given. */
+  LOSS_NEEDS_THE_THIRD_LOG_DIR(false),
 
   SOUND_AND_CONSISTENT(false),
   SOUND_BUT_UNDETERMINED(false),

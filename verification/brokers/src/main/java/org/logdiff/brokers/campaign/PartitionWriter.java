@@ -33,6 +33,10 @@ final class PartitionWriter {
 
   final TopicPartition partition;
   final List<Write> writes = new ArrayList<>();
+
+  /** The offsets that its transactions commit: the key is the partition, the value the metadata. */
+  final List<Write> offsetCommits = new ArrayList<>();
+
   private final Workload.Topic topic;
   private final Kind kind;
   private final Workload workload;
@@ -87,7 +91,10 @@ final class PartitionWriter {
       if (!send(own, Fate.ABORTED)) {
         crash();
       } else if (kind == Kind.TRANSACTIONS_WITH_OFFSETS) {
-        own.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(0)), workload.group());
+        String metadata = partition + "/" + offsetCommits.size();
+        offsetCommits.add(new Write(partition.toString(), metadata, -1, true, Fate.ABORTED));
+        own.sendOffsetsToTransaction(
+            Map.of(partition, new OffsetAndMetadata(0, metadata)), workload.group());
       }
     } catch (KafkaException | IllegalStateException e) {
       crash();
@@ -102,9 +109,9 @@ final class PartitionWriter {
     openFrom = -1;
     try {
       if (random.nextBoolean()) {
-        open.replaceAll(write -> write.with(Fate.UNKNOWN));
+        note(open, Fate.UNKNOWN);
         own.commitTransaction();
-        open.replaceAll(write -> write.with(Fate.COMMITTED));
+        note(open, Fate.COMMITTED);
       } else if (kind == Kind.TRANSACTIONS_THAT_TIME_OUT) {
         crash();
       } else {
@@ -112,6 +119,14 @@ final class PartitionWriter {
       }
     } catch (KafkaException | IllegalStateException e) {
       crash();
+    }
+  }
+
+  private void note(List<Write> open, Fate fate) {
+    open.replaceAll(write -> write.with(fate));
+    if (kind == Kind.TRANSACTIONS_WITH_OFFSETS) {
+      int last = offsetCommits.size() - 1;
+      offsetCommits.set(last, offsetCommits.get(last).with(fate));
     }
   }
 

@@ -6,14 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.trial.LoadedLogdiff;
 
 /** Asks one build of logdiff about copies of log dirs, and keeps the answers in a folder. */
 record Questions(LoadedLogdiff logdiff, Path folder) {
-  static final List<Integer> ALL_NODES =
-      Stream.concat(Cluster.BROKERS.stream(), Stream.of(Cluster.CONTROLLER)).toList();
 
   record Answer(Path file, JsonNode json) {
     List<JsonNode> actions() {
@@ -37,12 +34,18 @@ record Questions(LoadedLogdiff logdiff, Path folder) {
     return copies.resolve("kafka" + node);
   }
 
-  Answer start(String name, Path copies, int broker) throws Exception {
+  Answer start(String name, Path copies, int broker, Given given) throws Exception {
+    Path logDirs = given.folder(copies, folder);
+    List<Integer> beside = new ArrayList<>(given.brokers());
+    beside.removeIf(node -> node == broker);
+    if (given.hasMetadata()) {
+      beside.add(Cluster.CONTROLLER);
+    }
     return ask(
-        name,
-        List.of("start", logDir(copies, broker), "--beside"),
-        copies,
-        ALL_NODES.stream().filter(node -> node != broker).toList());
+        name + given.suffix(),
+        List.of("start", logDir(logDirs, broker), "--beside"),
+        logDirs,
+        beside);
   }
 
   /**

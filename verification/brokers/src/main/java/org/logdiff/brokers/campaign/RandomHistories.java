@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.DataFiles;
 import org.logdiff.brokers.server.ClassArchives;
 import org.logdiff.brokers.trial.LoadedLogdiff;
@@ -53,13 +52,13 @@ public final class RandomHistories {
       if (recording.views().isEmpty()) {
         throw new IllegalStateException(directory + " has a history that broke off");
       }
+      recording = FailedCommits.settled(recording, directory.resolve(Recording.END));
       if (parts.contains("answers")) {
         Questions questions = new Questions(logdiff, emptied(directory.resolve("answers")));
         for (Recording.Start start : recording.starts()) {
           new StartJudge(directory, recording, start).judge(questions, tally);
         }
-        List<Integer> pair = Cluster.BROKERS.stream().filter(node -> node != 1 + seed % 3).toList();
-        ComparisonJudge.judge(directory, recording, pair, questions, tally);
+        ComparisonJudge.judge(directory, recording, 1 + (int) (seed % 3), questions, tally);
       }
       if (parts.contains("elections")) {
         new ElectionReplay(

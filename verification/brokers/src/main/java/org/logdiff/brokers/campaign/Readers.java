@@ -1,5 +1,7 @@
 package org.logdiff.brokers.campaign;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,7 +21,8 @@ import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.server.Server;
 
 /**
- * Reads the applications' partitions with real consumers, with each replica as the leader in turn.
+ * Reads the applications' partitions and committed offsets with real clients, with each replica as
+ * the leader in turn.
  */
 final class Readers {
   private Readers() {}
@@ -33,7 +36,7 @@ final class Readers {
         .forEach(
             (partition, state) ->
                 assigned.put(partition, new ArrayList<>(Site.ids(state.replicas()))));
-    assigned.keySet().removeIf(partition -> partition.topic().startsWith("__"));
+    assigned.keySet().removeIf(partition -> partition.topic().equals("__transaction_state"));
     Map<String, Map<Integer, Recording.View>> views = new TreeMap<>();
     for (int turn = 0; turn < Cluster.BROKERS.size(); turn++) {
       int done = turn;
@@ -69,7 +72,24 @@ final class Readers {
           new Recording.View(
               values, hidden, committed.ends.get(partition) < all.ends.get(partition)));
     }
+    if (views.containsKey(Workload.OFFSETS)) {
+      views.put(
+          Workload.OFFSETS,
+          new Recording.View(
+              committedOffsets(site), Set.of(), views.get(Workload.OFFSETS).stuck()));
+    }
     return views;
+  }
+
+  /** The metadata of each offset that the group coordinator has loaded, by partition. */
+  private static Map<String, String> committedOffsets(Site site) throws Exception {
+    Map<String, String> committed = new TreeMap<>();
+    site.admin()
+        .listConsumerGroupOffsets(Workload.GROUP)
+        .partitionsToOffsetAndMetadata()
+        .get()
+        .forEach((partition, offset) -> committed.put(partition.toString(), offset.metadata()));
+    return committed;
   }
 
   private record Read(
@@ -93,9 +113,24 @@ final class Readers {
                         .computeIfAbsent(each, any -> new ArrayList<>())
                         .addAll(polled.records(each)));
             return partitions.stream()
-                .allMatch(each -> consumer.position(each) >= read.ends.get(each));
+                .allMatch(
+                    each ->
+                        consumer.position(each) >= read.ends.get(each)
+                            || (polled.isEmpty()
+                                && hasNothingFrom(consumer.position(each), each, site)));
           });
       return read;
+    }
+  }
+
+  /** A follower that truncates into a compacted gap ends at an offset that no consumer reaches. */
+  private static boolean hasNothingFrom(long offset, TopicPartition partition, Site site) {
+    Path logDir = site.cluster.node(site.partitions().get(partition).leader().id()).home();
+    try {
+      return LogFiles.batches(logDir.resolve(partition.toString())).stream()
+          .allMatch(batch -> batch.lastOffset() < offset);
+    } catch (IOException e) {
+      return false; // the cleaner has replaced a segment, and the caller asks again
     }
   }
 

@@ -25,6 +25,7 @@ import org.logdiff.brokers.cluster.Control;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.server.ClassArchives;
+import org.logdiff.brokers.server.KafkaRelease;
 
 /**
  * Runs the script of the plan for a whole cluster, answers it truthfully, and reads every replica
@@ -44,24 +45,18 @@ record Repair(Path directory, Recording recording, Questions questions) {
     try (Site site = new Site(work, recording.release(), archives)) {
       site.resume(directory.resolve(History.STOPPED), Cluster.BROKERS);
       site.elect(ElectionType.PREFERRED, site.partitions().keySet());
-      KafkaTools tools = site.tools(work);
-      tools.archiveClasses();
-      for (int round = 1; round <= MOST_ROUNDS; round++) {
-        String name = "round-" + round;
-        site.copyTo(work.resolve(name));
-        Questions.Answer plan =
-            questions.ask(
-                name,
-                List.of("--plan-script", work.resolve(name + ".sh")),
-                work.resolve(name),
-                Cluster.BROKERS);
-        lowerMinIsr(plan, site);
-        follow(tools.start("bash " + name + ".sh --execute"), plan, tools, site);
-        site.settle();
+      KafkaTools tools = site.tools(work, KafkaRelease.current());
+      Running host = tools.hostInOneJvm();
+      try {
+        for (int round = 1; round <= MOST_ROUNDS; round++) {
+          carryOutPlan("round-" + round, tools, site);
+        }
+      } finally {
+        host.kill();
       }
       Map<String, Map<Integer, View>> after = Readers.ofEachReplica(site);
       new Recording(recording.release(), recording.writes(), List.of(), after).write(work);
-      for (String partition : after.keySet()) {
+      for (String partition : recording.views().keySet()) {
         tally.add(
             "plan of the comparison",
             work.resolve("round-1.json"),
@@ -69,6 +64,17 @@ record Repair(Path directory, Recording recording, Questions questions) {
             outcome(recording, partition, after.get(partition)));
       }
     }
+  }
+
+  private void carryOutPlan(String name, KafkaTools tools, Site site) throws Exception {
+    Path copies = questions.folder().resolve(name);
+    Path script = questions.folder().resolve(name + ".sh");
+    site.copyTo(copies);
+    Questions.Answer plan =
+        questions.ask(name, List.of("--plan-script", script), copies, Cluster.BROKERS);
+    lowerMinIsr(plan, site);
+    follow(tools.start("bash '" + script + "' --execute"), plan, tools, site);
+    site.settle();
   }
 
   /** A question to which the operator cannot truthfully say yes ends the script. */

@@ -127,9 +127,9 @@ final class Site implements AutoCloseable {
   }
 
   /** Kafka's tools and logdiff, as an operator's shell has them. */
-  KafkaTools tools(Path directory) throws IOException {
+  KafkaTools tools(Path directory, KafkaRelease release) throws IOException {
     KafkaTools tools =
-        new KafkaTools(directory.resolve("bin"), cluster.release(), cluster.bootstrapServers());
+        new KafkaTools(directory.resolve("bin"), release, cluster.bootstrapServers());
     KafkaTools.writeScript(
         tools.directory().resolve("logdiff"),
         "exec '" + System.getProperty("logdiff.launcher") + "' \"$@\"\n");

@@ -5,12 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.utils.Utils;
 import org.logdiff.brokers.cluster.Cluster;
 
 /** Holds the answer of {@code logdiff start} against the leaders that Kafka then elected. */
@@ -23,18 +20,33 @@ record StartJudge(Path directory, Recording recording, Recording.Start start) {
   private static final Set<String> REFUSALS = Set.of("start-loses-records", "conflicting-record");
 
   void judge(Questions questions, Tally tally) throws Exception {
-    Questions.Answer answer =
-        questions.start(start.folder(), directory.resolve(start.folder()), start.broker());
-    for (String partition : recording.writes().keySet()) {
-      if (Files.exists(replica(start.broker(), partition))) {
-        List<String> ids = idsAbout(partition, answer);
-        tally.add(
-            "start, for each partition of the broker",
-            answer.file(),
-            partition,
-            outcome(destroyed(partition), ids));
+    for (Given given : Given.variants(start.broker() % Cluster.BROKERS.size() + 1)) {
+      Questions.Answer answer =
+          questions.start(start.folder(), directory.resolve(start.folder()), start.broker(), given);
+      for (String partition : recording.writes().keySet()) {
+        // A committed offset has no known place in the log.
+        if (Files.exists(replica(start.broker(), partition))
+            && !partition.equals(Workload.OFFSETS.toString())) {
+          tally.add(
+              "start, for each partition of the broker, given " + given,
+              answer.file(),
+              partition,
+              outcome(partition, given, idsAbout(partition, answer)));
+        }
       }
     }
+  }
+
+  /** Silence about a loss fails, unless only files that were withheld show that loss. */
+  private Outcome outcome(String partition, Given given, List<String> ids) throws IOException {
+    Outcome outcome = outcome(destroyed(partition, Cluster.BROKERS), ids);
+    if (!outcome.isFailure) {
+      return outcome;
+    }
+    if (!outcome(destroyed(partition, given.brokers()), ids).isFailure) {
+      return Outcome.LOSS_NEEDS_THE_THIRD_LOG_DIR;
+    }
+    return outcome;
   }
 
   static List<String> idsAbout(String partition, Questions.Answer answer) {
@@ -69,17 +81,19 @@ record StartJudge(Path directory, Recording recording, Recording.Start start) {
    * The acknowledged records that a replica had before the start, that the leader after the start
    * lacked, and that no consumer got at the end. Those of other brokers count only if this start's
    * election has doomed them.
+   *
+   * @param brokers only their replicas count, as the leader too
    */
-  List<Recording.Write> destroyed(String partition) throws IOException {
+  List<Recording.Write> destroyed(String partition, List<Integer> brokers) throws IOException {
     Integer leader = start.leadersAfter().get(partition);
-    if (leader == null) {
+    if (leader == null || !brokers.contains(leader)) {
       return List.of();
     }
     boolean isElected = !leader.equals(start.leadersBefore().get(partition));
     List<RecordBatch> led = LogFiles.batches(replica(leader, partition));
     int lastEpoch = led.stream().mapToInt(RecordBatch::partitionLeaderEpoch).max().orElse(-1);
     List<Recording.Write> destroyed = new ArrayList<>();
-    for (int broker : Cluster.BROKERS) {
+    for (int broker : brokers) {
       for (RecordBatch batch : LogFiles.batches(replica(broker, partition))) {
         boolean counts =
             broker == start.broker() || (isElected && batch.partitionLeaderEpoch() >= lastEpoch);
@@ -115,18 +129,9 @@ record StartJudge(Path directory, Recording recording, Recording.Start start) {
   }
 
   private List<Recording.Write> writesIn(String partition, RecordBatch batch) {
-    List<Recording.Write> found = new ArrayList<>();
-    for (Record record : batch.isControlBatch() ? List.<Record>of() : batch) {
-      String value = record.hasValue() ? Utils.utf8(record.value()) : null;
-      recording.writes().get(partition).stream()
-          .filter(
-              write ->
-                  write.offset() == record.offset()
-                      && write.key().equals(Utils.utf8(record.key()))
-                      && Objects.equals(write.value(), value))
-          .forEach(found::add);
-    }
-    return found;
+    return recording.writes().get(partition).stream()
+        .filter(write -> LogFiles.has(batch, write))
+        .toList();
   }
 
   private Path replica(int broker, String partition) {

@@ -31,6 +31,8 @@ import org.logdiff.brokers.server.Server;
 /** Topics with different settings and assignments, and a writer for each of their partitions. */
 final class Workload implements AutoCloseable {
   static final long DELETE_RETENTION_MS = 1000;
+  static final String GROUP = "readers";
+  static final TopicPartition OFFSETS = new TopicPartition("__consumer_offsets", 0);
 
   /** The partitions of a topic take these in turn. */
   private static final List<Kind> KINDS =
@@ -107,12 +109,12 @@ final class Workload implements AutoCloseable {
     }
     site.admin().createTopics(topics).all().get();
     // These requests have Kafka create the coordinators' topics.
-    site.admin().listConsumerGroupOffsets("readers").all().get();
+    site.admin().listConsumerGroupOffsets(GROUP).all().get();
     site.admin().fenceProducers(List.of("first")).all().get();
     site.settle();
     shared.put(Kind.ACKS_ALL, producer(Map.of("acks", "all", "linger.ms", 100)));
     shared.put(Kind.ACKS_ONE, producer(Map.of("acks", "1", "linger.ms", 100)));
-    try (KafkaConsumer<String, String> consumer = Readers.consumer(site, "group.id", "readers")) {
+    try (KafkaConsumer<String, String> consumer = Readers.consumer(site, "group.id", GROUP)) {
       group = consumer.groupMetadata();
     }
   }
@@ -219,6 +221,9 @@ final class Workload implements AutoCloseable {
   Map<String, List<Recording.Write>> writes() {
     Map<String, List<Recording.Write>> writes = new TreeMap<>();
     writers.forEach(writer -> writes.put(writer.partition.toString(), writer.writes));
+    writes.put(
+        OFFSETS.toString(),
+        writers.stream().flatMap(writer -> writer.offsetCommits.stream()).toList());
     return writes;
   }
 

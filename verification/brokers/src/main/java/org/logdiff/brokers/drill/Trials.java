@@ -21,6 +21,7 @@ import org.logdiff.brokers.trial.ProductionTrial;
 import org.logdiff.brokers.trial.RepairTrial;
 import org.logdiff.brokers.trial.SecuredRepairTrial;
 import org.logdiff.brokers.trial.SkippedMarkerTrial;
+import org.logdiff.brokers.trial.StartOrderTrial;
 import org.logdiff.brokers.trial.StateTrial;
 import org.logdiff.brokers.trial.TransactionTrial;
 import org.logdiff.brokers.trial.WatchTrial;
@@ -138,6 +139,11 @@ final class Trials {
               "",
               "carries out the plan for markers that a coordinator has skipped",
               SkippedMarkerTrial::main),
+          new Trial(
+              "start-order",
+              "",
+              "starts a stopped cluster as start says, with open transactions and a tail of acks=1",
+              StartOrderTrial::main),
           new Trial(
               "large-cluster",
               "SCALE SMALL_VOLUME",
