@@ -48,8 +48,8 @@ record Repair(Path directory, Recording recording, Questions questions) {
       KafkaTools tools = site.tools(work, KafkaRelease.current());
       Running host = tools.hostInOneJvm();
       try {
-        for (int round = 1; round <= MOST_ROUNDS; round++) {
-          carryOutPlan("round-" + round, tools, site);
+        boolean isDone = false;
+for (int round = 1; round <= MOST_ROUNDS && !isDone; round++) { isDone = carryOutPlan("round-" + round, tools, site);
         }
       } finally {
         host.kill();
@@ -66,15 +66,18 @@ record Repair(Path directory, Recording recording, Questions questions) {
     }
   }
 
-  private void carryOutPlan(String name, KafkaTools tools, Site site) throws Exception {
+  /** Whether the script says that nothing is left for another round. */
+private boolean carryOutPlan(String name, KafkaTools tools, Site site) throws Exception {
     Path copies = questions.folder().resolve(name);
     Path script = questions.folder().resolve(name + ".sh");
     site.copyTo(copies);
     Questions.Answer plan =
         questions.ask(name, List.of("--plan-script", script), copies, Cluster.BROKERS);
     lowerMinIsr(plan, site);
-    follow(tools.start("bash '" + script + "' --execute"), plan, tools, site);
-    site.settle();
+    Running running = tools.start("bash '" + script + "' --execute");
+follow(running, plan, tools, site);
+site.settle();
+return running.hasSaid("The plan is carried out");
   }
 
   /** A question to which the operator cannot truthfully say yes ends the script. */
