@@ -70,6 +70,19 @@ class NextElectionTest {
             .asText());
   }
 
+  @ParameterizedTest
+  @CsvSource({"true,undetermined", "false,safe"})
+  void aFollowerNeedsTheLogOfALeaderThatWasElectedUncleanly(boolean isUnclean, String answer)
+      throws IOException {
+    cluster.ledBy(3, isUnclean);
+    assertEquals(
+        answer,
+        JsonRun.of("start", cluster.broker(2), "--beside", cluster.broker(1))
+            .path("answer")
+            .asText());
+    assertEquals("safe", start(2).path("answer").asText());
+  }
+
   /** Only broker 1, which wrote the records, is known to have had them. */
   @ParameterizedTest
   @CsvSource({"1,not-safe", "3,undetermined"})

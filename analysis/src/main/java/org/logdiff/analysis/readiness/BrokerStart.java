@@ -701,7 +701,7 @@ final class BrokerStart {
           .filter(any -> !isShort)
           .ifPresent(hazard -> tell(hazard, partition.toString()));
     }
-    elections.note().ifPresent(notes::add);
+    notes.addAll(elections.notes());
   }
 
   /** A directory without records and without a topic id is as good as none. */

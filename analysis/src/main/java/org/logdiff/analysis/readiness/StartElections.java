@@ -22,6 +22,7 @@ import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
 import org.logdiff.analysis.witness.TopicHistory;
 import org.logdiff.format.KafkaUuid;
@@ -43,6 +44,7 @@ final class StartElections {
   private final Map<Path, LogDir> logDirs = new HashMap<>();
   private final Map<String, ElectionForecast> forecasts = new HashMap<>();
   private final List<String> withUnseenLeader = new ArrayList<>();
+  private final List<String> afterUnseenElection = new ArrayList<>();
 
   StartElections(
       EvidenceView view, BrokerLogDirs own, BrokerStart.Cluster cluster, GivenConfig given) {
@@ -75,6 +77,12 @@ final class StartElections {
       return Optional.empty();
     }
     Election state = known.get().afterStop(node);
+    if (state.hasLeader()
+        && hasMissedUncleanElection(partition)
+        && own.inUse(partition).isPresent()
+        && !isAnyGiven(partition, state.isr())) {
+      afterUnseenElection.add(Shown.partition(partition));
+    }
     if (state.hasLeader() || state.replicas().size() == 1 || !(isShort || needsLogs(state))) {
       return Optional.empty();
     }
@@ -100,6 +108,27 @@ final class StartElections {
         .get()
         .gravestOf(withLater)
         .flatMap(loss -> ElectionHazard.of(loss, node, directory, this::name));
+  }
+
+  /** Whether another broker was elected uncleanly since this one was last in the ISR. */
+  private boolean hasMissedUncleanElection(TopicPartition partition) {
+    boolean hasMissed = false;
+    for (PartitionEvent event : history(partition)) {
+      hasMissed = event.isOutOfSync(node) && (hasMissed || event.isUnclean());
+    }
+    return hasMissed;
+  }
+
+  private List<PartitionEvent> history(TopicPartition partition) {
+    return cluster.metadata().partition(partition).map(PartitionHistory::events).orElse(List.of());
+  }
+
+  private boolean isAnyGiven(TopicPartition partition, Set<Integer> nodes) {
+    return cluster.nodes().stream()
+        .anyMatch(
+            each ->
+                each.nodeId().filter(nodes::contains).isPresent()
+                    && each.inUse(partition).isPresent());
   }
 
   private boolean needsUnseenLog(Election elected, Set<Integer> seen) {
@@ -130,10 +159,7 @@ final class StartElections {
           }
         }
       }
-      return ElectionForecast.of(
-          state,
-          cluster.metadata().partition(partition).map(PartitionHistory::events).orElse(List.of()),
-          replicas);
+      return ElectionForecast.of(state, history(partition), replicas);
     } finally {
       for (Replica replica : replicas) {
         replica.close();
@@ -171,16 +197,23 @@ final class StartElections {
     return forecasts;
   }
 
-  Optional<NotExamined> note() {
-    return withUnseenLeader.isEmpty()
+  List<NotExamined> notes() {
+    return Stream.of(
+            note(withUnseenLeader, "this start sets off an unclean election"),
+            note(afterUnseenElection, "this broker has missed an unclean election"))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<NotExamined> note(List<String> partitions, String election) {
+    return partitions.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new NotExamined(
                 own.name(),
-                "what the replicas of "
-                    + Words.some(withUnseenLeader, PARTITIONS_NAMED)
-                    + " truncate",
-                "this start sets off an unclean election, whose leader may lack committed records. Give the other nodes' log dirs with --beside",
+                "what the replicas of " + Words.some(partitions, PARTITIONS_NAMED) + " truncate",
+                election
+                    + ", whose leader may lack committed records. Give the other nodes' log dirs with --beside",
                 true));
   }
 }

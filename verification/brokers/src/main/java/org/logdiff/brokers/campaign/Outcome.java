@@ -13,6 +13,8 @@ enum Outcome {
   LOSS_WITH_ACKS_1_NOT_FORETOLD(true),
   /** The new leader, or every replica with the records, was not given. */
   LOSS_NEEDS_THE_THIRD_LOG_DIR(false),
+  /** The start sets off an election, and no given file shows who can be elected. */
+  LOSS_NEEDS_THE_METADATA_LOG(false),
 
   SOUND_AND_CONSISTENT(false),
   SOUND_BUT_UNDETERMINED(false),

@@ -49,7 +49,8 @@ record Repair(Path directory, Recording recording, Questions questions) {
       Running host = tools.hostInOneJvm();
       try {
         boolean isDone = false;
-for (int round = 1; round <= MOST_ROUNDS && !isDone; round++) { isDone = carryOutPlan("round-" + round, tools, site);
+        for (int round = 1; round <= MOST_ROUNDS && !isDone; round++) {
+          isDone = carryOutPlan("round-" + round, tools, site);
         }
       } finally {
         host.kill();
@@ -67,7 +68,7 @@ for (int round = 1; round <= MOST_ROUNDS && !isDone; round++) { isDone = carryOu
   }
 
   /** Whether the script says that nothing is left for another round. */
-private boolean carryOutPlan(String name, KafkaTools tools, Site site) throws Exception {
+  private boolean carryOutPlan(String name, KafkaTools tools, Site site) throws Exception {
     Path copies = questions.folder().resolve(name);
     Path script = questions.folder().resolve(name + ".sh");
     site.copyTo(copies);
@@ -75,9 +76,9 @@ private boolean carryOutPlan(String name, KafkaTools tools, Site site) throws Ex
         questions.ask(name, List.of("--plan-script", script), copies, Cluster.BROKERS);
     lowerMinIsr(plan, site);
     Running running = tools.start("bash '" + script + "' --execute");
-follow(running, plan, tools, site);
-site.settle();
-return running.hasSaid("The plan is carried out");
+    follow(running, plan, tools, site);
+    site.settle();
+    return running.hasSaid("The plan is carried out");
   }
 
   /** A question to which the operator cannot truthfully say yes ends the script. */

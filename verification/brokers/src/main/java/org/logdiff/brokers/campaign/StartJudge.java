@@ -31,22 +31,29 @@ record StartJudge(Path directory, Recording recording, Recording.Start start) {
               "start, for each partition of the broker, given " + given,
               answer.file(),
               partition,
-              outcome(partition, given, idsAbout(partition, answer)));
+              outcome(partition, given, answer));
         }
       }
     }
   }
 
-  /** Silence about a loss fails, unless only files that were withheld show that loss. */
-  private Outcome outcome(String partition, Given given, List<String> ids) throws IOException {
+  /**
+   * Silence about a loss fails, unless only withheld files show that loss and the answer is not
+   * green.
+   */
+  private Outcome outcome(String partition, Given given, Questions.Answer answer)
+      throws IOException {
+    List<String> ids = idsAbout(partition, answer);
     Outcome outcome = outcome(destroyed(partition, Cluster.BROKERS), ids);
-    if (!outcome.isFailure) {
+    if (!outcome.isFailure || answer.json().path("answer").asText().equals("safe")) {
       return outcome;
     }
     if (!outcome(destroyed(partition, given.brokers()), ids).isFailure) {
       return Outcome.LOSS_NEEDS_THE_THIRD_LOG_DIR;
     }
-    return outcome;
+    return !given.hasMetadata() && !start.leadersBefore().containsKey(partition)
+        ? Outcome.LOSS_NEEDS_THE_METADATA_LOG
+        : outcome;
   }
 
   static List<String> idsAbout(String partition, Questions.Answer answer) {

@@ -49,9 +49,11 @@ public final class Running {
     return null;
   }
 
-  public boolean hasSaid(String text) { return said.indexOf(text) >= 0; }
+  public boolean hasSaid(String text) {
+    return said.indexOf(text) >= 0;
+  }
 
-public void type(String line) throws IOException {
+  public void type(String line) throws IOException {
     System.out.println("  > " + line);
     process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
     process.getOutputStream().flush();
