@@ -98,7 +98,7 @@ public final class StartOrderTrial {
     LogdiffRun answer = askStart("killed");
     expect(
         true,
-        answer.json().toString().contains("Starting broker 3 first does not keep them"),
+        answer.json().toString().contains("truncates these records when broker 2 is elected"),
         "whether the loss is foretold in " + answer.text());
     KafkaTools tools =
         new KafkaTools(work.resolve("bin"), stage.release(), stage.bootstrapServers());
