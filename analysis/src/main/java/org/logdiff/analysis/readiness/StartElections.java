@@ -43,8 +43,8 @@ final class StartElections {
   private final int node;
   private final Map<Path, LogDir> logDirs = new HashMap<>();
   private final Map<String, ElectionForecast> forecasts = new HashMap<>();
-  private final List<String> withUnseenLeader = new ArrayList<>();
-  private final List<String> afterUnseenElection = new ArrayList<>();
+  private final List<TopicPartition> withUnseenLeader = new ArrayList<>();
+  private final List<TopicPartition> afterUnseenElection = new ArrayList<>();
 
   StartElections(
       EvidenceView view, BrokerLogDirs own, BrokerStart.Cluster cluster, GivenConfig given) {
@@ -72,7 +72,7 @@ final class StartElections {
                           && now.replicas().size() > 1
                           && now.elr().equals(List.of(node)))
               .isPresent()) {
-        withUnseenLeader.add(Shown.partition(partition));
+        withUnseenLeader.add(partition);
       }
       return Optional.empty();
     }
@@ -81,7 +81,7 @@ final class StartElections {
         && hasMissedUncleanElection(partition)
         && own.inUse(partition).isPresent()
         && !isAnyGiven(partition, state.isr())) {
-      afterUnseenElection.add(Shown.partition(partition));
+      afterUnseenElection.add(partition);
     }
     if (state.hasLeader() || state.replicas().size() == 1 || !(isShort || needsLogs(state))) {
       return Optional.empty();
@@ -93,7 +93,7 @@ final class StartElections {
     forecasts.put(partition.toString(), forecast.get());
     List<Election> elections = forecast.get().electionsAtStartOf(node, cluster.starting());
     if (elections.stream().anyMatch(each -> needsUnseenLog(each, forecast.get().logs().keySet()))) {
-      withUnseenLeader.add(Shown.partition(partition));
+      withUnseenLeader.add(partition);
     }
     Path directory =
         own.inUse(partition).orElseGet(() -> own.first().resolve(partition.toString()));
@@ -205,13 +205,16 @@ final class StartElections {
         .toList();
   }
 
-  private Optional<NotExamined> note(List<String> partitions, String election) {
+  private Optional<NotExamined> note(List<TopicPartition> partitions, String election) {
     return partitions.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new NotExamined(
                 own.name(),
-                "what the replicas of " + Words.some(partitions, PARTITIONS_NAMED) + " truncate",
+                "what the replicas of "
+                    + Words.some(
+                        partitions.stream().map(Shown::partition).toList(), PARTITIONS_NAMED)
+                    + " truncate",
                 election
                     + ", whose leader may lack committed records. Give the other nodes' log dirs with --beside",
                 true));
