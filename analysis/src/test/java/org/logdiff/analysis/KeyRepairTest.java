@@ -97,6 +97,28 @@ class KeyRepairTest {
     assertEquals(Set.of(), partition.disputes().stuck());
   }
 
+  /** The finding lasts until compaction resumes, which waits for the last comparison. */
+  @Test
+  void theLastComparisonAcceptsTheLostMarkerOfTheSourceOnEveryReplica() {
+    String loss =
+        " | p%1$d: begin k%1$d=1 | cut %1$d | p%1$d: abort | f=1 | clean | back %1$d | p%1$d: begin j%1$d=1 commit | f=2";
+    Assessment partition =
+        assess(life("replicas 2 | brokers 4" + loss.formatted(2) + loss.formatted(1)));
+    String source = partition.keyRepair().orElseThrow().sources().get(0).name();
+    List<String> accepted =
+        Planner.resultOf(partition.facts()).actions().stream()
+            .filter(action -> action.type() == ClusterAction.COMPARE)
+            .flatMap(action -> action.targets().get(0).replacedMarkers().stream())
+            .toList();
+    assertEquals(2, accepted.size());
+    assertEquals(
+        List.of(source),
+        partition.findings().stream()
+            .filter(each -> accepted.contains(each.fingerprint()))
+            .map(Finding::replica)
+            .toList());
+  }
+
   @Test
   void twoWrongReplicasAreRepairedByWriting() {
     RealLife life =

@@ -73,6 +73,23 @@ public final class Aliases {
     groups = combinations(parts(Marker::cause));
   }
 
+  /** The fingerprints that the lost markers of a source get on a replica that is a copy of it. */
+  public static Stream<String> ofCopy(
+      Assessment partition, AssessedReplica source, AssessedReplica copy) {
+    String node = Fingerprint.node(Optional.ofNullable(copy.broker().nodeId()), copy.name());
+    return EachMarker.in(partition.findings()).stream()
+        .filter(each -> isMarker(each) && source.name().equals(each.replica()))
+        .map(
+            each ->
+                Fingerprint.of(
+                    each.kind(),
+                    partition.partition(),
+                    partition.topicId(),
+                    node,
+                    null,
+                    firstOffset(each)));
+  }
+
   /** By replica, for those findings of a partition that are lost markers. */
   public static Map<String, Aliases> byReplica(List<Finding> findings) {
     return byReplica(findings, UnaryOperator.identity());

@@ -189,6 +189,22 @@ public record Target(
     if (assessment.facts().comparison().coverage().replicasNotCompared() > 0) {
       return List.of();
     }
+    return Stream.concat(lackedByAllNow(), lackedByAllAfterRebuild()).toList();
+  }
+
+  /**
+   * If every replica has missed some marker, the rebuild copies the source's loss to the others.
+   */
+  private Stream<String> lackedByAllAfterRebuild() {
+    return assessment.keyRepair().stream()
+        .filter(repair -> repair.rebuilt().size() == assessment.replicas().size() - 1)
+        .flatMap(
+            repair ->
+                assessment.replicas().stream()
+                    .flatMap(each -> Aliases.ofCopy(assessment, repair.sources().get(0), each)));
+  }
+
+  private Stream<String> lackedByAllNow() {
     return FindingGroup.of(assessment.findings()).stream()
         .flatMap(
             group -> {
@@ -199,8 +215,7 @@ public record Target(
               return group.isMany() && replaced.size() == group.findings().size()
                   ? Stream.of(Aliases.lasting(group))
                   : FurtherKeys.fingerprints(replaced).stream();
-            })
-        .toList();
+            });
   }
 
   /** Any replica stands for all if the action is about no single one. */
