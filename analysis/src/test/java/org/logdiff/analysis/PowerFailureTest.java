@@ -6,6 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +36,20 @@ class PowerFailureTest {
     assertEquals(
         List.of("conflicting-record on kafka2 at 2", "conflicting-record on kafka3 at 2"),
         ComparedHistory.findings(report));
+  }
+
+  /** Offset 1 held the truncated marker, and then a record that compaction has removed. */
+  @Test
+  void aGapInTheNewLeaderEpochDoesNotMakeATruncatedMarkerAMissedOne() {
+    History history =
+        History.history(
+            "brokers 4 | p1: begin k=1 commit | wait 5000 | power 1 | back 2 3 | x=1 | p1: begin x=2 commit | f=1 | clean");
+    assertEquals(
+        Set.of(FindingKind.LAST_KNOWN_LEADER_ELECTED, FindingKind.HARMLESS_MARKER_LOSS),
+        new RealLife(history, 0)
+            .compare(Knowledge.METADATA).partitions().get(0).findings().stream()
+                .map(Finding::kind)
+                .collect(Collectors.toSet()));
   }
 
   @ParameterizedTest

@@ -193,7 +193,11 @@ final class Coordinator {
             .inSyncMs();
     List<LostOnAll> losses =
         ofCluster()
-            .lostOnAll(partition, history, interrupted, List.of(ReplicaEnd.of(replica, inSyncMs)));
+            .lostOnAll(
+                partition,
+                history,
+                interrupted,
+                List.of(ReplicaEnd.of(replica, inSyncMs, interrupted)));
     if (losses.stream().noneMatch(LostOnAll::isOpen)) {
       return new LostOnAllCheck.Judged(losses, List.of());
     }

@@ -297,7 +297,8 @@ public final class Witnesses {
                         each,
                         ReplicaAge.of(
                                 each, -1, copyTimes.inSyncUntilMs(each, partition, metadata()))
-                            .inSyncMs()))
+                            .inSyncMs(),
+                        suspects))
             .toList();
     return new LostOnAllJudge(
             partition, history, ends, coordinator().forOneTask(), siblings.wordFor(partition))

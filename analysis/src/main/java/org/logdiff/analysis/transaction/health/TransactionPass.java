@@ -19,6 +19,7 @@ import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.transaction.StableOffset;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.InterruptionScan;
 import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
 import org.logdiff.format.TopicPartition;
@@ -334,6 +335,7 @@ public final class TransactionPass {
     }
     open.sort(Comparator.comparingLong(OpenData::firstOffset));
     absentUntil = nextOffset < replica.logEndOffset() ? replica.logEndOffset() : absentUntil;
+    List<InterruptedData> interrupted = interruptions.finish(replica);
     return new ReplicaFacts(
         replica.logStartOffset(),
         replica.logEndOffset(),
@@ -344,8 +346,8 @@ public final class TransactionPass {
         aborted,
         ofPartition.isEmpty() ? null : ofPartition,
         byProducer,
-        interruptions.finish(replica),
-        ReplicaEnd.of(replica, age.inSyncMs()));
+        interrupted,
+        ReplicaEnd.of(replica, age.inSyncMs(), interrupted));
   }
 
   private OpenData openData(RunningTransaction open, List<PendingOffsets> pending)

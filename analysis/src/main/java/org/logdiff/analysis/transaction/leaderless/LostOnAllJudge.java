@@ -145,7 +145,7 @@ public record LostOnAllJudge(
                 || (endsEpoch(data, last) && (data.isOpen() || isLossLikelierThanLateData())));
       }
       if (completedMs(owner) == Long.MAX_VALUE
-          || (last.hasGapAfter() && !isSkipped(TOLERANCE_MS))) {
+          || (last.hasGapAfter() && !isSkipped(TOLERANCE_MS) && !isTruncated())) {
         return false;
       }
       if (endsEpoch(data, last) || last.isAtLogEnd()) {
@@ -202,6 +202,25 @@ public record LostOnAllJudge(
     /** Whether no leader can have taken the marker, with a margin for the clocks. */
     private boolean isSkipped(long marginMs) {
       return line.isPresent() || outages.stream().anyMatch(each -> isSkippedIn(each, marginMs));
+    }
+
+    /**
+     * Whether an unclean election followed the transaction's end, and the new leader's epoch begins
+     * right after the data. A gap then lies in that epoch or a later one, and never held the
+     * marker.
+     */
+    private boolean isTruncated() {
+      int nextEpoch =
+          ends.stream()
+              .mapToInt(end -> end.epochsAfterData().getOrDefault(last.offsets().last(), -1))
+              .max()
+              .orElse(-1);
+      return outages.stream()
+          .anyMatch(
+              each ->
+                  each.isUnclean()
+                      && each.election().leaderEpoch() <= nextEpoch
+                      && completedMs(owner) + TOLERANCE_MS < each.untilMs());
     }
 
     private boolean isSkippedIn(Outage outage, long marginMs) {

@@ -1,5 +1,8 @@
 package org.logdiff.analysis.transaction.leaderless;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.logdiff.analysis.replica.Replica;
 
 /**
@@ -7,16 +10,30 @@ import org.logdiff.analysis.replica.Replica;
  *
  * @param nodeId -1 if unknown
  * @param inSyncMs when the replica was last known to be in the ISR; -1 if that is unknown
+ * @param epochsAfterData by the last offset of interrupted data that a gap follows, the leader
+ *     epoch of the next offset
  */
 public record ReplicaEnd(
-    int nodeId, long logEndOffset, long inSyncMs, boolean isFetched, boolean isStoppedCleanly) {
+    int nodeId,
+    long logEndOffset,
+    long inSyncMs,
+    boolean isFetched,
+    boolean isStoppedCleanly,
+    Map<Long, Integer> epochsAfterData) {
 
-  public static ReplicaEnd of(Replica replica, long inSyncMs) {
+  public static ReplicaEnd of(Replica replica, long inSyncMs, List<InterruptedData> interrupted) {
+    Map<Long, Integer> epochs = new HashMap<>();
+    interrupted.stream()
+        .flatMap(data -> data.stretches().stream())
+        .filter(InterruptedData.Stretch::hasGapAfter)
+        .map(each -> each.offsets().last())
+        .forEach(last -> epochs.put(last, replica.leaderEpochs().epochAt(last + 1).orElse(-1)));
     return new ReplicaEnd(
         replica.nodeId().orElse(-1),
         replica.logEndOffset(),
         inSyncMs,
         replica.fetched().isPresent(),
-        replica.lastStop().isKnownClean());
+        replica.lastStop().isKnownClean(),
+        Map.copyOf(epochs));
   }
 }
