@@ -224,18 +224,24 @@ public final class Causes {
             .flatMap(cause -> cause.findings().stream())
             .toList();
     // The id alone would not tell that records can be lost.
-    if (told.isEmpty()
-        && !rest.isEmpty()
-        && rest.stream()
-            .allMatch(each -> each.finding().kind() == FindingKind.LAST_KNOWN_LEADER_ELECTED)) {
+    Map<Boolean, List<PlacedFinding>> byElection =
+        rest.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    each -> each.finding().kind() == FindingKind.LAST_KNOWN_LEADER_ELECTED));
+    List<PlacedFinding> elections = byElection.get(true);
+    if (paragraphCount() == 0 && !elections.isEmpty()) {
       return Optional.of(
-          "In %s, %s.%s"
+          "In %s, %s.%s%s"
               .formatted(
-                  rest.get(0).partition(),
-                  rest.get(0).finding().summary(),
-                  rest.size() == 1
+                  elections.get(0).partition(),
+                  elections.get(0).finding().summary(),
+                  elections.size() == 1
                       ? ""
-                      : " There was such an election in " + rest.size() + " partitions."));
+                      : " There was such an election in " + elections.size() + " partitions.",
+                  byElection.get(false).isEmpty()
+                      ? ""
+                      : " Also found: " + counted(byElection.get(false)) + "."));
     }
     return rest.isEmpty()
         ? Optional.empty()
