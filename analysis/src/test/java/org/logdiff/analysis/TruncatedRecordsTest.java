@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.assess.KindTable;
@@ -24,12 +25,16 @@ import org.logdiff.samples.Effort;
 class TruncatedRecordsTest {
   private static final int COUNT = Integer.getInteger("logdiff.truncations", Effort.of(40, 600));
 
+  /** Compaction has removed an aborted tombstone that a later COMMIT had made visible. */
+  private static final long RARE_SEED = 469;
+
   @ParameterizedTest
   @EnumSource(names = {"METADATA", "NO_METADATA"})
   void noReplicaIsJudgedAgainstWhatTheProducersWereTold(Knowledge knowledge) {
     List<String> problems = new ArrayList<>();
     int differing = 0;
-    for (long seed = 0; seed < COUNT; seed++) {
+    for (long seed :
+        LongStream.concat(LongStream.range(0, COUNT), LongStream.of(RARE_SEED)).toArray()) {
       TruncatedHistory truncated = TruncatedHistory.of(seed);
       RealLife life = new RealLife(truncated.history(), seed);
       Map<String, Set<String>> wrongKeys = new TreeMap<>();

@@ -1,9 +1,11 @@
 package org.logdiff.analysis.compare.diagnosis.cause;
 
 import static org.logdiff.analysis.compare.diagnosis.Support.ORDINARY;
+import static org.logdiff.analysis.compare.diagnosis.Support.POSSIBLE;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.compare.diagnosis.Cause;
 import org.logdiff.analysis.compare.diagnosis.CauseEvidence;
 import org.logdiff.analysis.compare.diagnosis.CauseWords;
@@ -12,10 +14,12 @@ import org.logdiff.analysis.compare.diagnosis.Inquiry;
 import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.compare.diagnosis.Tombstone;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.compare.evidence.TransactionUse;
 import org.logdiff.analysis.compare.scan.KeyRecord;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.transaction.TransactionPart;
+import org.logdiff.analysis.witness.PartitionEvent;
 
 /**
  * A transaction was aborted, and some cleaners removed its records. A replica with those records
@@ -25,8 +29,9 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * <p><b>In the files:</b> only some replicas have a transactional value or tombstone, and a leader
  * epoch begins between that record and the marker that seems to commit it.
  *
- * <p><b>Ruled out</b> if the leader did not change within the transaction, or if nothing points to
- * an unclean election.
+ * <p><b>Ruled out</b> unless an unclean election within the transaction is recorded, or all
+ * replicas are known to lack its marker. A leader that is merely killed within a transaction leaves
+ * a new epoch there too.
  *
  * <pre>
  * given: metadata log
@@ -57,6 +62,26 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
     }
   }
 
+  /**
+   * The losers' cleaners have since removed the value, the aborted tombstone and its transaction.
+   */
+  @Override
+  public void ifTombstoneFits(Inquiry inquiry, Tombstone.Fits tombstone) {
+    PartitionContext context = evidence.context();
+    Difference difference = inquiry.difference();
+    long firstGap = tombstone.place().candidates().get(0).first();
+    boolean haveHoldersTruncatedAboveGap =
+        uncleanEpochsAfter(difference.offset())
+            .filter(epoch -> firstGap < context.startOfEpoch(epoch))
+            .anyMatch(
+                epoch ->
+                    difference.holders().noneMatch(r -> context.receivedAllSinceEpoch(r, epoch)));
+    if (haveHoldersTruncatedAboveGap
+        && evidence.details().transactionUse() == TransactionUse.IN_PARTITION) {
+      inquiry.addForLosers(POSSIBLE, new Event());
+    }
+  }
+
   @Override
   public void ifNoTombstoneFits(Inquiry inquiry, Tombstone.NoneFits none) throws IOException {
     if (mayBeAborted(inquiry.difference(), inquiry.difference().offset(), none.losers())) {
@@ -70,8 +95,25 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
     KeyRecord record = difference.key().history.at(offset);
     TransactionPart transaction = difference.key().partOf(record);
     return transaction != null
-        && context.startOfEpoch(context.epochAt(offset) + 1) <= transaction.nextOffset()
+        && (isAbortLostOnAll(transaction, offset)
+            || uncleanEpochsAfter(offset)
+                .anyMatch(epoch -> context.startOfEpoch(epoch) <= transaction.nextOffset()))
         && evidence.elections().pointToTruncationAbove(record, lacking);
+  }
+
+  private IntStream uncleanEpochsAfter(long offset) {
+    PartitionContext context = evidence.context();
+    return context.cluster().leadership().uncleanElectionsAfter(context.epochAt(offset)).stream()
+        .mapToInt(PartitionEvent::leaderEpoch);
+  }
+
+  private boolean isAbortLostOnAll(TransactionPart transaction, long offset) {
+    return evidence.transactions().lostOnAll().stream()
+        .anyMatch(
+            loss ->
+                loss.producerId() == transaction.producerId()
+                    && loss.offsets().contains(offset)
+                    && !Boolean.TRUE.equals(loss.isCommit()));
   }
 
   record Event() implements ReplicaEvent.WrongAssumption {
