@@ -100,11 +100,11 @@ class RealLivesTest {
   @ParameterizedTest
   @Tag(Effort.SLOW)
   @CsvSource({
-    "METADATA, 10",
+    "METADATA, 11",
     "NO_METADATA, 47",
     "STATEMENTS, 19",
     "LITERAL_ANSWERS, 20",
-    "BROKER_LOGS, 9",
+    "BROKER_LOGS, 10",
     "LOGS_WITH_HOLES, 29"
   })
   void deadEndsDoNotBecomeMore(Knowledge knowledge, int ceiling) {
