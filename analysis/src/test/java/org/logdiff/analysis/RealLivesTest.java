@@ -96,6 +96,15 @@ class RealLivesTest {
     assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
   }
 
+  @Test
+  @Tag(Effort.SLOW)
+  void aReplicaAtRiskIsNotRebuiltFromALeaderThatWasNotCompared() {
+    Tally tally = new Tally();
+    LongStream.of(2319, 2855)
+        .forEach(seed -> tally.addSubsets(seed, RealLife.of(seed), Knowledge.METADATA));
+    assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
+  }
+
   /** Doubt does no harm, so it needs a bound of its own. Who lowers a count lowers its ceiling. */
   @ParameterizedTest
   @Tag(Effort.SLOW)

@@ -102,8 +102,11 @@ public record Leaders(Assessment assessment) {
   boolean mustMove() {
     Placement placement = assessment.placement();
     List<AssessedReplica> lacking = assessment.wrong();
-    if (!assessment.isCompared() || candidates().isEmpty() || lacking.isEmpty()) {
+    if (!assessment.isCompared() || candidates().isEmpty()) {
       return false;
+    }
+    if (lacking.isEmpty()) {
+      return !assessment.replicas(ReplicaState.AT_RISK).isEmpty() && mayCopyUnseen();
     }
     // A stopped replica that is rebuilt is correct by the time it can lead.
     boolean isRebuilt = !assessment.sources().isEmpty();
@@ -116,14 +119,25 @@ public record Leaders(Assessment assessment) {
         isRebuilt
             ? candidates().stream().noneMatch(each -> placement.isLeader(each.broker()))
             : lacking.stream().anyMatch(each -> placement.isLeader(each.broker()));
-    // Kafka hands the leadership back to the preferred leader, also in the middle of a rebuild.
-    boolean mayCopyUnseen =
-        isRebuilt
-            && assessment.unseen().includePreferredLeader()
-            && placement.isr().contains(assigned().get(0));
+
     return leadsWrongly
-        || mayCopyUnseen
+        || mayCopyUnseen()
         || able.stream().anyMatch(replica -> placement.isPreferredLeader(replica.broker()));
+  }
+
+  /**
+   * Whether a rebuild can copy a replica that was not compared. Kafka hands the leadership back to
+   * the preferred leader, also in the middle of a rebuild.
+   */
+  private boolean mayCopyUnseen() {
+    Placement placement = assessment.placement();
+    if (assessment.sources().isEmpty() || !placement.isKnown()) {
+      return false;
+    }
+    return (placement.leader() >= 0
+            && assessment.replicas().stream().noneMatch(each -> placement.isLeader(each.broker())))
+        || (assessment.unseen().includePreferredLeader()
+            && placement.isr().contains(assigned().get(0)));
   }
 
   /**
