@@ -16,6 +16,7 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Trust;
 
 /** A leader that has lost its unflushed records is elected again, with the ELR and without it. */
 class PowerFailureTest {
@@ -36,6 +37,17 @@ class PowerFailureTest {
     assertEquals(
         List.of("conflicting-record on kafka2 at 2", "conflicting-record on kafka3 at 2"),
         ComparedHistory.findings(report));
+  }
+
+  /** The log ends at offset 5, so the leader loses nothing. */
+  @Test
+  void aRestartOfAllBrokersCastsNoDoubtOnAnEarlierMissedTombstone() {
+    History history =
+        History.history(
+            "brokers 4 | p1: begin t=1 commit | k=1 | away 2 | k=- | f=1 | clean | back 2 | power 5 | back 2 3 | g=1");
+    assertEquals(
+        List.of("kafka1", "kafka3"),
+        Trust.of(new RealLife(history, 0).compare(Knowledge.METADATA).partitions().get(0)).right());
   }
 
   /** Offset 1 held the truncated marker, and then a record that compaction has removed. */

@@ -5,7 +5,7 @@ import static org.logdiff.analysis.compare.diagnosis.Support.POSSIBLE;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.compare.diagnosis.Cause;
 import org.logdiff.analysis.compare.diagnosis.CauseEvidence;
 import org.logdiff.analysis.compare.diagnosis.CauseWords;
@@ -71,7 +71,9 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
     Difference difference = inquiry.difference();
     long firstGap = tombstone.place().candidates().get(0).first();
     boolean haveHoldersTruncatedAboveGap =
-        uncleanEpochsAfter(difference.offset())
+        uncleanElectionsAfter(difference.offset())
+            .filter(election -> !isRestartAfterOutage(election, difference))
+            .mapToInt(PartitionEvent::leaderEpoch)
             .filter(epoch -> firstGap < context.startOfEpoch(epoch))
             .anyMatch(
                 epoch ->
@@ -96,15 +98,29 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
     TransactionPart transaction = difference.key().partOf(record);
     return transaction != null
         && (isAbortLostOnAll(transaction, offset)
-            || uncleanEpochsAfter(offset)
+            || uncleanElectionsAfter(offset)
+                .mapToInt(PartitionEvent::leaderEpoch)
                 .anyMatch(epoch -> context.startOfEpoch(epoch) <= transaction.nextOffset()))
         && evidence.elections().pointToTruncationAbove(record, lacking);
   }
 
-  private IntStream uncleanEpochsAfter(long offset) {
+  /**
+   * After all brokers were killed, the previous leader's return is marked as unclean, although it
+   * rarely truncates anything. It is no sign of this cause if an earlier outage explains the gap.
+   */
+  private boolean isRestartAfterOutage(PartitionEvent election, Difference difference) {
+    return evidence.context().cluster().leadership().isOfPreviousLeader(election)
+        && evidence
+            .outages()
+            .above(difference.offset())
+            .provenAbsences(difference.holder())
+            .stream()
+            .anyMatch(absence -> absence.untilMs() < election.timestampMs());
+  }
+
+  private Stream<PartitionEvent> uncleanElectionsAfter(long offset) {
     PartitionContext context = evidence.context();
-    return context.cluster().leadership().uncleanElectionsAfter(context.epochAt(offset)).stream()
-        .mapToInt(PartitionEvent::leaderEpoch);
+    return context.cluster().leadership().uncleanElectionsAfter(context.epochAt(offset)).stream();
   }
 
   private boolean isAbortLostOnAll(TransactionPart transaction, long offset) {
