@@ -181,15 +181,18 @@ public final class Leadership {
   }
 
   /**
-   * The elections after one leader epoch, up to another, that the previous leader won after it had
-   * gone down without a controlled shutdown. Without the ELR, Kafka does not mark them as unclean.
+   * The elections after one leader epoch, up to another, whose winner has restarted without a
+   * controlled shutdown since it was last in the ISR, in that first epoch or later. Without the
+   * ELR, Kafka does not mark the return of the last leader as unclean.
    */
-  List<PartitionEvent> returnsAfterCrashes(int afterEpoch, int untilEpoch) {
+  public List<PartitionEvent> returnsAfterCrashes(int afterEpoch, int untilEpoch) {
     return IntStream.range(1, events.size())
-        .filter(i -> events.get(i - 1).leader() < 0)
+        .filter(
+            i ->
+                events.get(i).leader() >= 0 && events.get(i - 1).leader() != events.get(i).leader())
         .mapToObj(events::get)
         .filter(event -> afterEpoch < event.leaderEpoch() && event.leaderEpoch() <= untilEpoch)
-        .filter(event -> isOfPreviousLeader(event) && followsCrash(event))
+        .filter(event -> followsCrash(event, afterEpoch))
         .toList();
   }
 
@@ -199,18 +202,28 @@ public final class Leadership {
         .anyMatch(before -> before.leader() == election.leader());
   }
 
-  private boolean followsCrash(PartitionEvent election) {
-    long sinceOffset = ledBefore(election).get(0).at().offset();
-    List<BrokerEvent.Kind> since =
-        metadata.brokerEvents(election.leader()).stream()
+  private boolean followsCrash(PartitionEvent election, int sinceEpoch) {
+    long inIsrOffset =
+        events.subList(0, events.indexOf(election)).stream()
             .filter(
-                event ->
-                    sinceOffset < event.at().offset()
-                        && event.at().offset() < election.at().offset())
-            .map(BrokerEvent::kind)
-            .toList();
-    return since.contains(BrokerEvent.Kind.REGISTERED)
-        && !since.contains(BrokerEvent.Kind.CONTROLLED_SHUTDOWN);
+                state ->
+                    state.leader() >= 0
+                        && state.leaderEpoch() >= sinceEpoch
+                        && state.isr().contains(election.leader()))
+            .mapToLong(state -> state.at().offset())
+            .max()
+            .orElse(Long.MAX_VALUE);
+    boolean isShuttingDown = false;
+    for (BrokerEvent event : metadata.brokerEvents(election.leader())) {
+      if (event.kind() == BrokerEvent.Kind.REGISTERED) {
+        if (event.at().offset() > inIsrOffset) {
+          return !isShuttingDown && event.at().offset() < election.at().offset();
+        }
+        isShuttingDown = false;
+      }
+      isShuttingDown |= event.kind() == BrokerEvent.Kind.CONTROLLED_SHUTDOWN;
+    }
+    return false;
   }
 
   /** The states before an event in which the partition had a leader, the latest first. */

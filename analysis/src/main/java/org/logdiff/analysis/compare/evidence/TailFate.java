@@ -27,7 +27,7 @@ public enum TailFate {
   TRANSACTION_COMMITTED(10, Committed.YES),
   /** No metadata tells, and the operator states that there was no unclean election. */
   STATED_CLEAN(11, Committed.NO),
-  /** The later leader was elected again after a crash, in which it may have lost the tail. */
+  /** The later leader was elected after a crash, in which it may have lost the tail. */
   LEADER_CRASHED(12, Committed.PERHAPS);
 
   /** What a row proves. */

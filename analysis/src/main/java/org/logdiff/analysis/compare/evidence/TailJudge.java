@@ -71,10 +71,29 @@ public final class TailJudge {
     // What a replica lacks shows what it never acknowledged only if it has lost nothing.
     boolean mayHaveLostTail =
         leadership.returnsAfterCrashes(tailEpoch, laterEpoch).stream()
-            .anyMatch(election -> onNode(holders, election.leader()).isEmpty());
+            .anyMatch(
+                election ->
+                    onNode(holders, election.leader()).isEmpty() && !hasHolderOutlived(election));
     return byIsr.committed() == TailFate.Committed.NO && mayHaveLostTail
         ? TailFate.LEADER_CRASHED
         : byIsr;
+  }
+
+  /**
+   * Whether the last leader saw the winner leave the ISR. That takes a session timeout, in which
+   * the leader has stored a high watermark above all that the winner had acknowledged.
+   */
+  private boolean hasHolderOutlived(PartitionEvent election) {
+    return knownToHolderBefore(election)
+        .filter(state -> !state.isr().contains(election.leader()))
+        .isPresent();
+  }
+
+  private Optional<PartitionEvent> knownToHolderBefore(PartitionEvent election) {
+    return leadership.ledBefore(election).stream()
+        .flatMap(state -> onNode(holders, state.leader()).stream())
+        .findFirst()
+        .flatMap(leader -> leadership.knownToLeaderBefore(election, leader));
   }
 
   private TailFate withoutMetadata() throws IOException {
@@ -116,20 +135,17 @@ public final class TailJudge {
     return false;
   }
 
-  private TailFate after(PartitionEvent election) {
+  private TailFate after(PartitionEvent election) throws IOException {
     if (wasIsrTooSmall(election)) {
       return TailFate.ISR_TOO_SMALL;
     }
-    Optional<PartitionEvent> known =
-        leadership.ledBefore(election).stream()
-            .flatMap(state -> onNode(holders, state.leader()).stream())
-            .findFirst()
-            .flatMap(leader -> leadership.knownToLeaderBefore(election, leader));
+    Optional<PartitionEvent> known = knownToHolderBefore(election);
     if (known.isEmpty()) {
       return TailFate.ISR_UNKNOWN;
     }
     List<Integer> isr = known.get().isr();
-    if (isr.stream().anyMatch(member -> neverHadTail(member, election))) {
+    boolean isStoredLater = holders.size() == 1 && isStoredLater(holders.get(0));
+    if (isr.stream().anyMatch(member -> neverHadTail(member, election, isStoredLater))) {
       return TailFate.MEMBER_LACKS_IT;
     }
     boolean areEnough =
@@ -160,14 +176,21 @@ public final class TailJudge {
                         && state.isr().size() < leadership.minInSyncReplicasSince(state).orElse(0));
   }
 
-  /** One that has followed the new leader since lacks the tail whether it had it or not. */
-  private boolean neverHadTail(int member, PartitionEvent election) {
+  /**
+   * A member that has crashed, or has followed the new leader since, may have had the tail.
+   *
+   * @param isStoredLater whether the stored high watermark rules out that a crash has cost the tail
+   */
+  private boolean neverHadTail(int member, PartitionEvent election, boolean isStoredLater) {
     if (member == election.leader()) {
       return !mayHaveLedEmpty();
     }
     return !leadership.hasRunSince(member, election)
         && onNode(replicas, member)
-            .filter(replica -> replica.logEndOffset() <= partingOffset)
+            .filter(
+                replica ->
+                    (isStoredLater || replica.lastStop().isKnownClean())
+                        && replica.logEndOffset() <= partingOffset)
             .isPresent();
   }
 

@@ -45,14 +45,22 @@ class TailJudgeTest {
   private static final ReplicaState NEW_LEADER =
       History.history("k=1 j=1 | leader 3 | x=9").replay().replica(3);
 
-  /** Changes: the ISR after each fencing; those behind ! have not reached broker 1. */
+  /**
+   * Changes: the ISR after each fencing; those behind ! have not reached broker 1. At +, broker 3
+   * restarts.
+   */
   @ParameterizedTest
   @CsvSource({
     // high watermark, broker 2 has the tail, changes, min.insync.replicas, metadata.version, row
     "3, false, 12 1 !, 1, 30, BELOW_HIGH_WATERMARK",
     "2, false, !, 1, 30, CLEAN_ELECTIONS",
     "2, false, 12 1 !, 1, 30, ALONE_IN_ISR",
-    "2, false, 12 ! 1, 1, 30, MEMBER_LACKS_IT",
+    // A power failure can have cost broker 2, or the restarted broker 3, what it had acknowledged.
+    "2, false, 12 ! 1, 1, 30, ISR_UNKNOWN",
+    "2, true, ! 12 1 +, 1, 30, LEADER_CRASHED",
+    "2, true, ! 13 1 +, 2, 30, LEADER_CRASHED",
+    "2, true, ! 12 1, 1, 30, MEMBER_LACKS_IT",
+    "2, false, 13 1 ! +, 2, 30, ISR_TOO_SMALL",
     "2, true, 12 ! 1, 2, 30, ALL_MEMBERS_HOLD_IT",
     "2, false, 13 1 !, 2, 30, ISR_TOO_SMALL",
     "2, false, 13 1 !, 2, 14, ISR_UNKNOWN",
@@ -227,6 +235,10 @@ class TailJudgeTest {
         nowMs += 1000;
         if (change.equals("!")) {
           log.writeTo(logDirs.get(0), "__cluster_metadata-0");
+          continue;
+        }
+        if (change.equals("+")) {
+          add(new RegisterBrokerRecord().setBrokerId(3));
           continue;
         }
         Integer fenced =
