@@ -220,6 +220,26 @@ record ComparedReplicas(
         .filter(each -> nodeId.equals(Optional.ofNullable(each.replica().nodeId())));
   }
 
+  /**
+   * Whether a longer replica has ended a transaction that hangs by the check of a node's own log.
+   * The node then fetches the marker, or else the comparison reports its loss.
+   */
+  boolean isEndedOnLongerLog(String partition, Finding finding, Integer nodeId) {
+    return finding.kind() == FindingKind.HANGING_TRANSACTION
+        && partitions.stream()
+            .filter(each -> each.partition().equals(partition))
+            .anyMatch(
+                each ->
+                    replicasOn(each, Optional.ofNullable(nodeId))
+                        .anyMatch(
+                            own ->
+                                each.replicas().stream()
+                                    .anyMatch(
+                                        other ->
+                                            other.lastStableOffset()
+                                                > own.replica().logEndOffset())));
+  }
+
   /** An error that the check has found on one node. */
   StartReport.ReplicaError errorOf(String partition, Finding finding, Integer nodeId) {
     TopicPartition name = TopicPartition.parse(partition).orElseThrow();

@@ -86,7 +86,9 @@ final class ServedReplicas {
         error -> error.partition().equals(partition) && isExpired.test(error.finding()));
     facts.drop(partition, isExpired);
     for (Finding finding : checked.get().findings()) {
-      if (damage.remains(view, finding) && !isReported(partition, finding)) {
+      if (damage.remains(view, finding)
+          && !isReported(partition, finding)
+          && !compared.isEndedOnLongerLog(partition, finding, broker.nodeId())) {
         ofCheck.computeIfAbsent(partition, any -> new ArrayList<>()).add(finding);
       }
     }

@@ -114,6 +114,8 @@ public record OpenData(
     CLEANER_PASSED,
     /** The cleaner has also kept records of it, as it does only if they are not aborted. */
     CLEANER_KEPT_RECORDS,
+    /** The log has its batches, and may have lost its unflushed end in a power failure. */
+    END_MAY_BE_LOST,
     /** Bytes after its beginning are unreadable. */
     DAMAGE,
     /** Only a producer snapshot shows it, and the broker has a newer one. */

@@ -18,6 +18,7 @@ import org.logdiff.analysis.transaction.leaderless.LostOnAll;
  * @param timeoutMs of that transaction
  * @param eventMs when the coordinator ended it, or else wrote its last entry; null if unknown
  * @param isCommitted null if the outcome is not known
+ * @param mayBeCommitted whether a committed transaction is among those to which the data can belong
  * @param isAbandoned whether the evidence shows that no coordinator will ever end it
  * @param missing the evidence that would show what its coordinator does
  * @param isMarkerPending whether the coordinator is in a Prepare state, and still has to write the
@@ -35,6 +36,7 @@ public record Outlook(
     Integer timeoutMs,
     Long eventMs,
     Boolean isCommitted,
+    boolean mayBeCommitted,
     boolean isAbandoned,
     List<MissingState> missing,
     boolean isMarkerPending,
@@ -146,6 +148,7 @@ public record Outlook(
         timeoutMs,
         eventMs,
         outcome,
+        mayBeCommitted,
         abandoned,
         missing,
         isMarkerPending && other == reason,
@@ -177,7 +180,9 @@ public record Outlook(
               .with(Fact.DATA_CAME_LATE, reason == Reason.LATE_DATA)
               .with(Fact.MARKER_MAY_BE_ELSEWHERE, doReplicasDiffer);
       case MARKER_MISSED, CLEANER_PASSED, FINISHED ->
-          stuck.with(Fact.MARKER_WAS_WRITTEN, !isOnAllReplicas);
+          stuck
+              .with(Fact.MARKER_WAS_WRITTEN, !isOnAllReplicas)
+              .with(Fact.MAY_BE_COMMITTED, isCommitted == null && mayBeCommitted);
       case MARKER_LOST_ON_ALL_REPLICAS ->
           stuck
               .with(Fact.LOST_IN_LEADER_CHANGE, true)

@@ -207,7 +207,7 @@ public final class OutlookJudge {
     if (data.has(Sign.DAMAGE) && !isRunning()) { // d
       return Reason.UNREADABLE;
     }
-    if (data.has(Sign.CLEANER_PASSED)) { // e
+    if (data.has(Sign.CLEANER_PASSED) && !mayFetchMarkerAgain()) { // e
       return Reason.CLEANER_PASSED;
     }
     if (end.isPresent()) { // f, g, h
@@ -229,6 +229,13 @@ public final class OutlookJudge {
       return Reason.TOO_OLD;
     }
     return entry == null ? Reason.NO_ENTRY : Reason.ENTRY_OLDER; // o, p
+  }
+
+  /** Without a gap or a new leader after the data, the marker was beyond the present log end. */
+  private boolean mayFetchMarkerAgain() {
+    return data.has(Sign.END_MAY_BE_LOST)
+        && !data.has(Sign.COMPACTED_AFTER)
+        && !data.has(Sign.MARKER_MAY_BE_LOST);
   }
 
   private Reason whileCoordinatorHasIt() {
@@ -492,6 +499,7 @@ public final class OutlookJudge {
         hasDeadline ? Integer.valueOf(entry.state().timeoutMs()) : null,
         known(end.map(End::markerMs).orElse(isOfEnd ? ends.completedMs() : lastEntryMs)),
         lost.isEmpty() ? isCommitted(reason, end) : isCommitted(lost),
+        ends.isAnyAfterMarker() && ends.mayBeCommitted(),
         isAbandoned(reason),
         reason == Reason.COORDINATOR_OFFLINE
             ? List.of(new MissingState(MissingState.Why.OFFLINE, List.of(entry.log().partition())))

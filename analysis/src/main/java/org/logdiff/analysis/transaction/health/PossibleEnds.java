@@ -155,12 +155,23 @@ final class PossibleEnds {
         && possible.stream().map(CoordinatorTransaction::isCommit).distinct().count() == 1;
   }
 
-  /** Of data whose marker is known to be lost. One COMMIT is enough to forbid an abort. */
+  /**
+   * Of data whose marker is known to be lost. If the outcomes differ, only a log without a gap
+   * before the data shows that the first transaction is the data's own.
+   */
   Optional<Boolean> isCommit() {
-    return isAnyAfterMarker()
-            && (mayBeCommitted() || !mayBeCompactedAway() || endsEpochUnderProtocol2())
-        ? Optional.of(mayBeCommitted())
-        : Optional.empty();
+    if (!mayBeCommitted()) {
+      return Optional.of(false)
+          .filter(
+              any -> isAnyAfterMarker() && (!mayBeCompactedAway() || endsEpochUnderProtocol2()));
+    }
+    List<Boolean> outcomes =
+        afterMarker().stream().map(each -> each.isCommit().orElseThrow()).toList();
+    return outcomes.stream()
+        .findFirst()
+        .filter(
+            first ->
+                first && !(outcomes.contains(false) && data.has(Sign.EARLIER_MARKER_MAY_BE_GONE)));
   }
 
   /** The entries of the last of them. */

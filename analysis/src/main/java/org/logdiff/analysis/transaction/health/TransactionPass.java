@@ -355,6 +355,9 @@ public final class TransactionPass {
     if (!open.hasData && InheritedTransactions.mayBeOutdated(replica)) {
       open.signs.add(OpenData.Sign.OUTDATED_SNAPSHOT);
     }
+    if (open.hasData && !replica.lastStop().isKnownClean()) {
+      open.signs.add(OpenData.Sign.END_MAY_BE_LOST);
+    }
     if (StableOffset.isPassedByCleaner(replica, open.firstOffset)) {
       open.signs.add(OpenData.Sign.CLEANER_PASSED);
       if (open.firstRecordOffset < replica.cleanedTo().orElseThrow()) {

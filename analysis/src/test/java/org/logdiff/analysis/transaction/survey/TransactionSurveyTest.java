@@ -516,6 +516,31 @@ class TransactionSurveyTest {
   }
 
   @Test
+  void aMarkerThatAPowerFailureHasCutOffMayBeFetchedAgain() throws IOException {
+    assertEquals(
+        Reason.NO_ENTRY,
+        survey(new WrittenBroker().running().data(0, 11).goesOn(12).cleanedToHere())
+            .blocked()
+            .get(0)
+            .worst()
+            .reason());
+  }
+
+  @Test
+  void theCommitOfALaterTransactionProvesNoOutcome() throws IOException {
+    WrittenBroker broker =
+        begun(0)
+            .decided(false, 0, 12)
+            .entry(ONGOING, 0, 13)
+            .decided(true, 0, 14)
+            .gap()
+            .goesOn(HOUR)
+            .coordinatorGoesOn(HOUR);
+    assertNull(
+        assertOutlook(Reason.FINISHED, List.of(Note.FIND_OUTCOME), broker, broker).isCommitted());
+  }
+
+  @Test
   void aCleaningAfterTheCopyShowsNoLostMarker() throws IOException {
     List<List<Path>> brokers = write(new WrittenBroker().data(0, 11).goesOn(12).cleanedToHere());
     SurveyRequest request =
