@@ -17,6 +17,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
+import org.logdiff.analysis.report.Verdict;
 
 /** A leader that has lost its unflushed records is elected again, with the ELR and without it. */
 class PowerFailureTest {
@@ -53,15 +54,52 @@ class PowerFailureTest {
   /** Offset 1 held the truncated marker, and then a record that compaction has removed. */
   @Test
   void aGapInTheNewLeaderEpochDoesNotMakeATruncatedMarkerAMissedOne() {
-    History history =
-        History.history(
-            "brokers 4 | p1: begin k=1 commit | wait 5000 | power 1 | back 2 3 | x=1 | p1: begin x=2 commit | f=1 | clean");
+    String steps =
+        "brokers 4 | p1: begin k=1 commit | wait 5000 | power 1 | back 2 3 | x=1 | p1: begin x=2 commit | f=1 | clean";
+    History history = History.history(steps);
     assertEquals(
         Set.of(FindingKind.LAST_KNOWN_LEADER_ELECTED, FindingKind.HARMLESS_MARKER_LOSS),
         new RealLife(history, 0)
             .compare(Knowledge.METADATA).partitions().get(0).findings().stream()
                 .map(Finding::kind)
                 .collect(Collectors.toSet()));
+    assertEquals(
+        List.of(FindingKind.HARMLESS_MARKER_LOSS),
+        new WrittenCase("history: " + steps)
+            .compare().partitions().get(0).findings().stream().map(Finding::kind).toList());
+  }
+
+  /** Offset 1 held data, but could have held a marker that a further replica has compacted away. */
+  @ParameterizedTest
+  @CsvSource({"metadata log,CONSISTENT", "nothing,UNDETERMINED"})
+  void aGapInTheOldLeaderEpochBlamesNoReplicaForAHarmlessLoss(String given, Verdict verdict) {
+    PartitionReport report =
+        new WrittenCase(
+                "history: brokers 4 | p1: begin k=1 x=1 commit | wait 5000 | power 2 | back 2 3 | p1: begin x=2 commit | f=1 | clean\ngiven: "
+                    + given)
+            .compare()
+            .partitions()
+            .get(0);
+    assertEquals(verdict, report.verdict());
+    assertEquals(List.of(), Trust.of(report).wrong());
+  }
+
+  /** The restarts erase the traces of the truncation. */
+  @Test
+  void replicasThatHaveRemovedAbortedRecordsAreNotBlamedForThat() {
+    PartitionReport report =
+        new WrittenCase(
+                "history: brokers 4 | p1: begin j=1 commit | p1: begin k=1 | kill 1 | p1: abort | f=1 | clean | unclean 1 | back 2 3 | p1: begin f=2 commit | g=1 | g=2 | away 2 | back 2 | away 3 | back 3 | away 1 | back 1 | h=1 | clean")
+            .compare()
+            .partitions()
+            .get(0);
+    assertEquals(List.of(), Trust.of(report).wrong(), ComparedHistory.findings(report)::toString);
+    assertEquals(
+        List.of(List.of("kafka1")),
+        report.findings().stream()
+            .filter(each -> each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
+            .map(each -> each.effects().get(0).replicas())
+            .toList());
   }
 
   @ParameterizedTest

@@ -92,6 +92,8 @@ public record Detail(
     REPLACED_BY_COMMIT,
     /** Every replica lacks the marker, and the producer's next ABORT has taken its place. */
     REPLACED_BY_ABORT,
+    /** Every replica lacks the marker, and the partition may have had no leader when it was due. */
+    MAY_BE_LOST_WITHOUT_LEADER,
     /** The open transaction has lost its marker on all replicas in a change of leader. */
     LOST_IN_LEADER_CHANGE,
     /** The marker that all replicas lack is a COMMIT. */

@@ -101,6 +101,11 @@ public final class ElectionTraces {
                 || truncations.showOn(lacking, record.offset())));
   }
 
+  /** The same, whether or not anything points to it. */
+  public boolean allowTruncationAbove(KeyRecord record, List<Integer> lacking) throws IOException {
+    return sign(record, lacking) != Sign.NONE;
+  }
+
   /** See {@link TruncationTraces#showOn}. */
   public boolean doLosersShowTruncation(Difference difference) {
     return truncations.showOn(difference.losers(), difference.offset());
@@ -297,6 +302,30 @@ public final class ElectionTraces {
                   batch.header().baseOffset() < parting
                       && batch.header().partitionLeaderEpoch() <= lastEpoch)
           .isPresent()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The same after an election of which nothing shows whether it was unclean. */
+  public boolean mayBeOfUnrecordedTail(KeyRecord record) throws IOException {
+    int lastEpoch =
+        holders(record)
+            .map(r -> context.replicas().get(r).leaderEpochs().latest().orElse(Integer.MAX_VALUE))
+            .max()
+            .orElseThrow();
+    if (!holders(record).allMatch(context::isBehind)
+        || context.knowsElectionsAfter(lastEpoch)
+        || context.statement().hadNoUncleanElection()) {
+      return false;
+    }
+    for (int r = 0; r < context.replicas().size(); r++) {
+      if (!record.isOn(r)
+          && new BatchLocator()
+              .firstEndingAtOrAbove(context.replicas().get(r), record.offset())
+              .filter(batch -> batch.header().partitionLeaderEpoch() <= lastEpoch)
+              .isPresent()) {
         return false;
       }
     }

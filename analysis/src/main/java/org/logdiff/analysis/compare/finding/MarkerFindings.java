@@ -201,9 +201,28 @@ public final class MarkerFindings {
         .detail(
             Detail.of(LossDetail.among(place.possible()))
                 .with(Fact.MISSING_UNDER_EVERY_CAUSE, LostEnds.isProven(loss))
+                .with(Fact.MAY_BE_LOST_WITHOUT_LEADER, mayBeLostWithoutLeader(part))
                 .with(Fact.REPLACED_BY_COMMIT, isReplacedOnAll(part, ProducerEvent.Kind.COMMIT))
                 .with(Fact.REPLACED_BY_ABORT, isReplacedOnAll(part, ProducerEvent.Kind.ABORT)))
         .build();
+  }
+
+  /** A time without a leader takes a leader epoch of its own. */
+  private boolean mayBeLostWithoutLeader(TransactionPart part) {
+    if (!isReplacedOnAll(part, ProducerEvent.Kind.COMMIT)
+        && !isReplacedOnAll(part, ProducerEvent.Kind.ABORT)) {
+      return false;
+    }
+    int before = context.epochAt(part.lastOffset());
+    int after = context.epochAt(part.nextOffset());
+    return after > before + 1
+        && (!context.knowsElectionsAfter(before)
+            || context.cluster().leadership().events().stream()
+                .anyMatch(
+                    event ->
+                        event.leader() < 0
+                            && before < event.leaderEpoch()
+                            && event.leaderEpoch() < after));
   }
 
   private boolean isReplacedOnAll(TransactionPart part, ProducerEvent.Kind marker) {

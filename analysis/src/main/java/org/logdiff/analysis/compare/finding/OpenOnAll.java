@@ -21,6 +21,7 @@ import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.OpenAtLogEnd;
@@ -124,6 +125,23 @@ public record OpenOnAll(
             .exhibits(answer.exhibits())
             .detail(outlook.detail(false, true).with(Detail.Fact.PASSED_BY_CLEANER, isPassed))
             .build());
+  }
+
+  /** If compaction has removed a marker, the replicas may have missed tombstones with it. */
+  List<NotExamined> doubtsAboutLostMarkers() {
+    return transactions.lostOnAll().stream()
+        .filter(
+            loss ->
+                loss.isHarmless() && loss.proof().assumesNoOtherReplica() && !context.areAllGiven())
+        .limit(1)
+        .map(
+            loss ->
+                new NotExamined(
+                    null,
+                    "why the replicas lack the marker after offset " + loss.offsets().last(),
+                    "if another replica compacted it away, these may have missed tombstones too. Give all replicas, with the metadata log or with the output of kafka-topics.sh --describe in --config",
+                    true))
+        .toList();
   }
 
   /** The findings about the markers that all replicas have lost in a change of leader. */

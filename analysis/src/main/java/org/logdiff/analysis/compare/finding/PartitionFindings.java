@@ -114,9 +114,10 @@ public final class PartitionFindings {
             new TransactionSummaries(context, evidence.transactions())
                 .summaries(request.listsTransactions()));
     draft.setFindings(findings);
-    draft.addFindings(
-        new OpenOnAll(context, evidence.transactions(), open, survey.events, request.outlooks())
-            .lostMarkers());
+    OpenOnAll onAll =
+        new OpenOnAll(context, evidence.transactions(), open, survey.events, request.outlooks());
+    draft.addFindings(onAll.lostMarkers());
+    notes.addAll(onAll.doubtsAboutLostMarkers());
     draft.addNotes(notes.stream().distinct().toList());
     return draft;
   }

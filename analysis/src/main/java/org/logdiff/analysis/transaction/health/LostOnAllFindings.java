@@ -21,6 +21,7 @@ import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
@@ -65,8 +66,12 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
             : FindingKind.MARKER_LOST_ON_ALL_REPLICAS;
     Replica holder = replicas.get(0);
     Set<Bytes> keys = Set.of();
+    List<String> withRecords = new ArrayList<>();
     for (Replica replica : replicas) {
       Set<Bytes> own = keysOf(loss, replica);
+      if (!own.isEmpty()) {
+        withRecords.add(replica.name());
+      }
       if (own.size() > keys.size()) {
         holder = replica;
         keys = own;
@@ -101,7 +106,7 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
             loss.isOpen() && loss.proof().assumptions().isEmpty()
                 ? List.of("the brokers' clocks differ by less than 45 s")
                 : loss.proof().assumptions())
-        .effects(List.of(effect(loss)))
+        .effects(List.of(effect(loss, withRecords)))
         .exhibits(exhibits.toList())
         .detail(
             detail
@@ -129,8 +134,12 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
     return finding.reasoning().get(finding.reasoning().size() - 1).statement();
   }
 
-  private Effect effect(LostOnAll loss) {
-    List<String> names = replicas.stream().map(Replica::name).toList();
+  /** A cleaner that had the marker before it was truncated has removed the aborted records. */
+  private Effect effect(LostOnAll loss, List<String> withRecords) {
+    List<String> names =
+        loss.served() == Outcomes.Outcome.COMMITTED && !withRecords.isEmpty()
+            ? withRecords
+            : replicas.stream().map(Replica::name).toList();
     return new Effect(
         Words.and(names),
         "read_committed",

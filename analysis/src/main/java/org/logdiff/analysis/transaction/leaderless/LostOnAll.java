@@ -46,10 +46,15 @@ public record LostOnAll(
     NO_SIGN_OF_LOSS
   }
 
-  /** How the loss is known. */
+  /**
+   * How the loss is known.
+   *
+   * @param assumesNoOtherReplica whether a further replica could show that compaction is the cause
+   */
   public record Proof(
       List<Step> steps,
       List<String> assumptions,
+      boolean assumesNoOtherReplica,
       List<Exhibit> exhibits,
       List<Detail.Citation> citations) {}
 

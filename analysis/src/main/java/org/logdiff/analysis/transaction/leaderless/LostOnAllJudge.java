@@ -140,20 +140,18 @@ public record LostOnAllJudge(
 
     boolean isLost() {
       if (owner == null) {
-        return !last.hasGapAfter()
+        return (!last.hasGapAfter() || isLostWithoutLeader())
             && (last.isAtLogEnd()
                 || (endsEpoch(data, last) && (data.isOpen() || isLossLikelierThanLateData())));
       }
       if (completedMs(owner) == Long.MAX_VALUE
-          || (last.hasGapAfter() && !isSkipped(TOLERANCE_MS) && !isTruncated())) {
+          || (mayBeCompactedAway() && !isLostWithoutLeader())) {
         return false;
       }
       if (endsEpoch(data, last) || last.isAtLogEnd()) {
         return true;
       }
-      // The transaction may just have gone on under the next leader.
-      if (!outages.isEmpty()
-          && completedMs(owner) - TOLERANCE_MS > outages.get(outages.size() - 1).untilMs()) {
+      if (hasGoneOn()) {
         return false;
       }
       return data.isOpen()
@@ -210,17 +208,53 @@ public record LostOnAllJudge(
      * marker.
      */
     private boolean isTruncated() {
-      int nextEpoch =
-          ends.stream()
-              .mapToInt(end -> end.epochsAfterData().getOrDefault(last.offsets().last(), -1))
-              .max()
-              .orElse(-1);
+      int nextEpoch = epochAfterData();
       return outages.stream()
           .anyMatch(
               each ->
                   each.isUnclean()
                       && each.election().leaderEpoch() <= nextEpoch
                       && completedMs(owner) + TOLERANCE_MS < each.untilMs());
+    }
+
+    private int epochAfterData() {
+      return ends.stream()
+          .mapToInt(end -> end.epochsAfterData().getOrDefault(last.offsets().last(), -1))
+          .max()
+          .orElse(-1);
+    }
+
+    /** Whether the marker can have been written at an offset that is now missing. */
+    private boolean mayBeCompactedAway() {
+      return last.hasGapAfter() && (owner == null || (!isSkipped(TOLERANCE_MS) && !isTruncated()));
+    }
+
+    /**
+     * Whether a time without a leader, and not compaction, is taken for the cause, although a gap
+     * follows the data. Several replicas all still have that data, which a cleaner removes before
+     * its marker. So compaction would need one more replica, and an outage of all the others.
+     */
+    private boolean isLostWithoutLeader() {
+      return !data.isOpen()
+          && history.mayLoseMarkerAfter(last)
+          && (epochAfterData() > last.leaderEpoch() + 1
+              || (owner != null && (isSkipped(0) || mayBeHarmless())))
+          && (owner == null || !hasGoneOn())
+          && ends.size() > 1
+          && ends.stream().allMatch(end -> end.keptData().contains(last.offsets().last()));
+    }
+
+    /** No replica may be called wrong if one possible cause has done no harm. */
+    private boolean mayBeHarmless() {
+      return owner.isCommit().equals(Optional.of(data.nextMarker().isCommit()))
+          && (outages.isEmpty()
+              || outages.get(0).fromMs() < completedMs(owner) + Invariant.CLOCKS_APART_MS);
+    }
+
+    /** Whether the transaction ended only under the next leader. */
+    private boolean hasGoneOn() {
+      return !outages.isEmpty()
+          && completedMs(owner) - TOLERANCE_MS > outages.get(outages.size() - 1).untilMs();
     }
 
     private boolean isSkippedIn(Outage outage, long marginMs) {
@@ -339,6 +373,10 @@ public record LostOnAllJudge(
         assumptions.add(
             "the data did not arrive after its own marker, which brokers refuse by default from Kafka 3.6 on");
       }
+      if (mayBeCompactedAway()) {
+        assumptions.add(
+            "no other replica compacted the marker away while all of these were out of the ISR");
+      }
       return new LostOnAll.Proof(
           List.of(
               new Step(Confidence.OBSERVED, logInWords(), null),
@@ -347,6 +385,7 @@ public record LostOnAllJudge(
                   sibling.map(CoordinatorWord.Decision::text).orElseGet(this::outcomeInWords),
                   null)),
           assumptions,
+          mayBeCompactedAway(),
           exhibits,
           line
               .map(

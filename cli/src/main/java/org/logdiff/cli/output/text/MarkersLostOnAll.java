@@ -28,7 +28,16 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
 
   @Override
   public Optional<String> consequence() {
-    return Optional.of("Whichever broker leads, " + Symptom.of(findings.get(0)).words() + ".");
+    PlacedFinding first = findings.get(0);
+    List<String> serving = first.finding().effects().get(0).replicas();
+    boolean isOnAll =
+        first.assessment() == null || serving.size() >= first.assessment().replicas().size();
+    return Optional.of(
+        (isOnAll
+                ? "Whichever broker leads, "
+                : "If " + String.join(" or ", serving) + " is the leader, ")
+            + Symptom.of(first).words()
+            + ".");
   }
 
   @Override

@@ -309,7 +309,7 @@ final class MissedRecords implements Cause {
                 + (namesPartitions ? " in " + first.partitions.get(0) : "")
                 + ".",
             first.whoIsCorrect(),
-            joined(alike.stream().map(MissedRecords::when).toArray(String[]::new)),
+            joined(alike.stream().map(MissedRecords::when).distinct().toArray(String[]::new)),
             joined(
                 alike.stream()
                     .flatMap(each -> each.leadership(isFirst).stream())
@@ -441,6 +441,11 @@ final class MissedRecords implements Cause {
     }
     if (findings.stream().anyMatch(placed -> placed.finding().detail().has(Fact.NO_CAUSE_FITS))) {
       return "The state file shows no outage that explains this, so no known cause fits all the evidence.";
+    }
+    if (findings.stream()
+        .allMatch(placed -> placed.finding().detail().has(Fact.MAY_BE_LOST_WITHOUT_LEADER))) {
+      return "Either another replica compacted %s away during an outage, or all replicas lost %s while the partition had no leader (KAFKA-20734, or a power failure)."
+          .formatted(theRecords(), findings.size() > 1 ? "them" : "it");
     }
     Set<LifeEvent> events = EnumSet.noneOf(LifeEvent.class);
     for (PlacedFinding placed : findings) {

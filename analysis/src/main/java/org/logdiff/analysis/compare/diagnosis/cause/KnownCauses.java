@@ -38,6 +38,7 @@ public final class KnownCauses {
         new UncleanElection(evidence),
         new TruncatedTombstone(evidence),
         new TruncatedAbort(evidence),
+        new DivergedTombstone(evidence),
         // These are the last resorts.
         new TombstoneMissedByAll(evidence),
         new RestoredReplica(evidence),

@@ -96,12 +96,15 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
     PartitionContext context = evidence.context();
     KeyRecord record = difference.key().history.at(offset);
     TransactionPart transaction = difference.key().partOf(record);
-    return transaction != null
-        && (isAbortLostOnAll(transaction, offset)
-            || uncleanElectionsAfter(offset)
+    if (transaction == null) {
+      return false;
+    }
+    return isAbortLostOnAll(transaction, offset)
+        ? evidence.elections().allowTruncationAbove(record, lacking)
+        : uncleanElectionsAfter(offset)
                 .mapToInt(PartitionEvent::leaderEpoch)
-                .anyMatch(epoch -> context.startOfEpoch(epoch) <= transaction.nextOffset()))
-        && evidence.elections().pointToTruncationAbove(record, lacking);
+                .anyMatch(epoch -> context.startOfEpoch(epoch) <= transaction.nextOffset())
+            && evidence.elections().pointToTruncationAbove(record, lacking);
   }
 
   /**
