@@ -288,6 +288,7 @@ final class Operator {
           SAVE_VALUES,
           START_IN_ORDER,
           ELECT_COMPLETE_REPLICA,
+          COPY_LOG_TAILS,
           DECIDE,
           COMPARE_FIRST,
           COMPLETE_EVIDENCE,

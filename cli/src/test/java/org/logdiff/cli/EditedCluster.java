@@ -14,6 +14,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.metadata.BrokerRegistrationChangeRecord;
 import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
+import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
@@ -139,6 +140,18 @@ final class EditedCluster {
                 .setIsr(List.of(leader))
                 .setLastKnownElr(List.of())
                 .setLeaderRecoveryState((byte) (isUnclean ? 1 : 0)));
+  }
+
+  /** The controller has fenced no broker. */
+  EditedCluster inSync(int partition) throws IOException {
+    Files.writeString(
+        broker(1).resolve("foo-" + partition + "/leader-epoch-checkpoint"), "0\n2\n0 0\n2 40\n");
+    return running(1, 2, 3).append(change(partition).setLeader(1).setIsr(List.of(1, 2, 3)));
+  }
+
+  /** The broker registers again, without a controlled shutdown before. */
+  EditedCluster crashed(int node) throws IOException {
+    return append(new RegisterBrokerRecord().setBrokerId(node));
   }
 
   EditedCluster set(String name, String value) throws IOException {

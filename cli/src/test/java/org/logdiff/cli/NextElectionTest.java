@@ -83,6 +83,34 @@ class NextElectionTest {
     assertEquals("safe", start(2).path("answer").asText());
   }
 
+  /** Without the ELR, the controller does not mark that election as unclean. */
+  @Test
+  void aFollowerNeedsTheLogOfALeaderThatWasElectedAfterACrash() throws IOException {
+    cluster.crashed(3).ledBy(3, false);
+    assertEquals(
+        "undetermined",
+        JsonRun.of("start", cluster.broker(2), "--beside", cluster.broker(1))
+            .path("answer")
+            .asText());
+    assertEquals("safe", start(2).path("answer").asText());
+  }
+
+  @Test
+  void aLeaderThatHasCrashedNeedsTheLogsOfAllReplicas() throws IOException {
+    cluster.shortened(1, 0).shortened(2, 0).offline(0, 1, 1);
+    assertEquals(
+        "safe",
+        JsonRun.of("start", cluster.broker(1), "--beside", cluster.broker(2))
+            .path("answer")
+            .asText());
+    cluster.killed(1);
+    assertEquals(
+        "undetermined",
+        JsonRun.of("start", cluster.broker(1), "--beside", cluster.broker(2))
+            .path("answer")
+            .asText());
+  }
+
   /** Only broker 1, which wrote the records, is known to have had them. */
   @ParameterizedTest
   @CsvSource({"1,not-safe", "3,undetermined"})
@@ -102,13 +130,6 @@ class NextElectionTest {
     assertEquals("safe", start(3).path("answer").asText());
     cluster.set("unclean.leader.election.enable", "true");
     assertSays("Start broker 1 first, wait for the election in foo-0", start(3));
-  }
-
-  @Test
-  void partitionsThatNeedEachOthersBrokersStoppedGetARoundEach() throws IOException {
-    cluster.killed(2).running(1, 3).shortened(3, 0).shortened(2, 0).offline(0, 3, 2);
-    cluster.shortened(1, 1).shortened(2, 1).offline(1, 1, 2);
-    assertSays("Other brokers have the records of foo-1", start(2));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.assess;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -20,8 +21,10 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * @param state has no leader
  * @param logs by node id, of the replicas that were given
  * @param isAfterCrash whether the partition still has a leader, and the forecast is for its crash
+ * @param tails the ends of the most complete logs that other replicas lack
  */
-public record ElectionForecast(Election state, Map<Integer, Log> logs, boolean isAfterCrash) {
+public record ElectionForecast(
+    Election state, Map<Integer, Log> logs, boolean isAfterCrash, List<MissingTail> tails) {
   /**
    * @param committedOffset a lower bound of the replica's high watermark
    * @param ledEpochs the leader epochs in which this replica is known to have been the leader
@@ -90,7 +93,54 @@ public record ElectionForecast(Election state, Map<Integer, Log> logs, boolean i
     Election state = known.elr().isEmpty() ? known : known.afterStops(known.isr());
     return state.hasLeader()
         ? Optional.empty()
-        : Optional.of(new ElectionForecast(state, logs, known.hasLeader()));
+        : Optional.of(
+            new ElectionForecast(
+                state,
+                logs,
+                known.hasLeader(),
+                known.hasLeader() ? List.of() : tails(logs, replicas)));
+  }
+
+  private static List<MissingTail> tails(Map<Integer, Log> logs, List<Replica> replicas) {
+    Comparator<Log> byEnd =
+        Comparator.comparingInt(Log::lastEpoch).thenComparingLong(Log::endOffset);
+    List<Replica> assigned =
+        replicas.stream()
+            .filter(each -> each.nodeId().filter(logs::containsKey).isPresent())
+            .toList();
+    List<MissingTail> tails = new ArrayList<>();
+    for (Replica source : assigned) {
+      Log own = logs.get(source.nodeId().orElseThrow());
+      if (logs.values().stream().allMatch(other -> byEnd.compare(other, own) <= 0)) {
+        for (Replica recipient : assigned) {
+          MissingTail.of(recipient, source).ifPresent(tails::add);
+        }
+      }
+    }
+    return tails;
+  }
+
+  /** The same forecast, if the brokers are only assumed to have stopped. */
+  public ElectionForecast afterCrash() {
+    return new ElectionForecast(state, logs, true, tails);
+  }
+
+  /** The brokers that some order of the starts elects, although they may lack committed records. */
+  public List<Integer> shortLeaders(boolean withUncleanSetting) {
+    return (withUncleanSetting ? state : state.withoutUncleanSetting())
+        .reachable(state.replicas(), this::wasShutdownClean).stream()
+            .filter(each -> logs.containsKey(each.leader()) && !keepsCommittedRecords(each))
+            .map(Election::leader)
+            .distinct()
+            .toList();
+  }
+
+  /** Whether no other given replica would truncate if a broker were the leader. */
+  public boolean isLongest(Integer node) {
+    return node != null
+        && logs.containsKey(node)
+        && logs.values().stream()
+            .allMatch(other -> keptUntil(other, logs.get(node)) >= other.endOffset);
   }
 
   /** A broker that was not given counts as stopped cleanly, so that it stays eligible. */

@@ -29,6 +29,8 @@ public enum ClusterAction implements ActionType {
   PAUSE_RECONCILIATION(Phase.PAUSE_OPERATOR, Effect.CHANGES),
   /** The controller would elect a replica that lacks records of another one. */
   ELECT_COMPLETE_REPLICA(Phase.START_CLUSTER, Effect.CHANGES, START_SIMULATED),
+  /** No order of starts keeps all records, so a short replica gets the batches that it lacks. */
+  COPY_LOG_TAILS(Phase.COPY_LOG_TAILS, Effect.CHANGES, BROKER_STOPPED),
   /** No broker runs, and the order of starting decides which records are kept. */
   START_IN_ORDER(Phase.START_CLUSTER, Effect.CHANGES, START_SIMULATED),
   MOVE_LEADERSHIP(Phase.MOVE_LEADERSHIP, Effect.CHANGES, REPLICAS_AS_LISTED, NEW_LEADER_IN_ISR),

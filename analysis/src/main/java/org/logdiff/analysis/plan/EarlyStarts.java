@@ -75,6 +75,7 @@ final class EarlyStarts {
           .equals(order);
     }
     return action.type() == ClusterAction.ELECT_COMPLETE_REPLICA
+        || action.type() == ClusterAction.COPY_LOG_TAILS
         || (action.type() == ClusterAction.KEEP_STOPPED
             && order.contains(action.broker().nodeId()));
   }

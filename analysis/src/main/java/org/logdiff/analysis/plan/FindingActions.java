@@ -536,12 +536,13 @@ final class FindingActions {
       case NOT_MIGRATED -> List.of(Note.MIGRATE_FIRST);
       case PARTITIONS_NOT_GIVEN -> List.of(KEEP_STOPPED, Note.RUN_START);
       case UNEXPLAINED_STRAY -> List.of(Note.CHECK_STRAY_DIRECTORIES);
-      case MAY_LEAD_WITH_SHORT_LOG -> List.of(COPY_AGAIN, ofShortLeader());
-      case ELECTS_SHORT_LOG, ELECTS_DOUBTFUL_LOG -> List.of(KEEP_STOPPED, ofShortLeader());
+      case MAY_LEAD_WITH_SHORT_LOG -> List.of(COPY_AGAIN, ofShortLeader(finding));
+      case ELECTS_SHORT_LOG, ELECTS_DOUBTFUL_LOG -> List.of(KEEP_STOPPED, ofShortLeader(finding));
       case LEADS_WITH_SHORT_LOG ->
-          finding.detail().has(Fact.MAY_START_UNCLEAN) && ofShortLeader() == RESTORE_MISSING_FILES
+          finding.detail().has(Fact.MAY_START_UNCLEAN)
+                  && ofShortLeader(finding) == RESTORE_MISSING_FILES
               ? List.of(RESTORE_MISSING_FILES, MOVE_CLEAN_SHUTDOWN_FILE)
-              : List.of(ofShortLeader());
+              : List.of(ofShortLeader(finding));
       case FETCHES_UP_TO_HIGH_WATERMARK, FETCHES_UP_TO_RECOVERY_POINT ->
           List.of(Note.COPY_WHEN_STOPPED);
       case FATAL_PRODUCER_SNAPSHOT -> List.of(MOVE_PRODUCER_SNAPSHOT);
@@ -554,8 +555,16 @@ final class FindingActions {
     };
   }
 
-  private ActionType ofShortLeader() {
-    return SafeElection.of(List.of(assessment)).leaders().isEmpty()
+  /** No election brings back records that even the longest replica has lost. */
+  private ActionType ofShortLeader(Finding finding) {
+    Hazard.Cause cause = finding.detail().hazard().cause();
+    Integer node =
+        assessment.replica(finding.replica()).map(each -> each.broker().nodeId()).orElse(null);
+    boolean isLostOnAll =
+        (cause == Hazard.Cause.LEADS_WITH_SHORT_LOG
+                || cause == Hazard.Cause.MAY_LEAD_WITH_SHORT_LOG)
+            && assessment.placement().forecast().filter(next -> next.isLongest(node)).isPresent();
+    return isLostOnAll || SafeElection.of(List.of(assessment)).leaders().isEmpty()
         ? RESTORE_MISSING_FILES
         : ClusterAction.ELECT_COMPLETE_REPLICA;
   }

@@ -4,6 +4,8 @@ package org.logdiff.analysis.plan;
 public enum Phase {
   KEEP_STOPPED,
   COPY_AGAIN,
+  /** Changes which replicas may be elected, so every later step is left to another run. */
+  COPY_LOG_TAILS,
   START_CLUSTER,
   PAUSE_OPERATOR,
   MOVE_LEADERSHIP,
@@ -31,7 +33,7 @@ public enum Phase {
 
   /** Whether the repair of its partitions is left to the plan of another run. */
   public boolean needsAnotherRun() {
-    return this == ASK_FOR_REPLICAS || this == QUESTION;
+    return this == COPY_LOG_TAILS || this == ASK_FOR_REPLICAS || this == QUESTION;
   }
 
   /** Whether its actions make one step. */

@@ -30,7 +30,7 @@ public final class Planner {
   private final FirstStarts starts;
 
   private Planner(List<Action> ofPartitions) {
-    actions = merged(ofPartitions);
+    actions = TailCopies.whereNeeded(merged(ofPartitions));
     starts = new FirstStarts(actions);
   }
 
@@ -125,10 +125,20 @@ public final class Planner {
       steps.add(
           first.type() == REBUILD_BY_REASSIGNMENT
               ? rebuild(first)
-              : new Plan.Step(together, otherQuestions(first)));
+              : new Plan.Step(together, alternatives(first)));
       i += together.size();
     }
     return new Plan(steps);
+  }
+
+  private static List<Action> alternatives(Action action) {
+    if (action.type() == FileAction.RESTORE_MISSING_FILES) {
+      return TailCopies.insteadOfRestoring(action);
+    }
+
+    return action.type() == ClusterAction.ELECT_COMPLETE_REPLICA
+        ? new TailCopies(action).asAlternative()
+        : otherQuestions(action);
   }
 
   /** Whoever cannot decide each key may answer about a sample, or about the past, instead. */

@@ -152,10 +152,16 @@ public final class SafeElection {
   }
 
   private List<Broker> brokers(Function<Way, Stream<Integer>> role) {
-    return ways.values().stream().flatMap(role).distinct().sorted().map(this::broker).toList();
+    return ways.values().stream()
+        .flatMap(role)
+        .distinct()
+        .sorted()
+        .map(node -> broker(node, partitions))
+        .toList();
   }
 
-  private Broker broker(Integer node) {
+  /** Under the name that any of some partitions has for it. */
+  public static Broker broker(Integer node, List<Assessment> partitions) {
     return partitions.stream()
         .flatMap(each -> each.replicas().stream())
         .map(AssessedReplica::broker)

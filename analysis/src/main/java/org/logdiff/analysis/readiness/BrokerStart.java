@@ -357,7 +357,15 @@ final class BrokerStart {
                         logDir.path(), logDir.wasClean(), goesOffline(logDir)))
             .toList();
     return new StartReport.StartedBroker(
-        name, processStarts(), started, logs, all, served.errors(), balances, absent);
+        name,
+        processStarts(),
+        started,
+        logs,
+        all,
+        served.errors(),
+        balances,
+        absent,
+        elections.unchecked());
   }
 
   private boolean hasSettled(LoadedLog log) {
@@ -652,23 +660,7 @@ final class BrokerStart {
     againstAssignment(assigned, served, isUnknown.or(shortLogs::containsKey));
     judgeMissingEnds(missingEnds, shortLogs, rule);
     judgeElections(partitions.stream().filter(isUnknown.negate()).toList(), shortLogs);
-    List<String> ofUnknownIsr =
-        shortLogs.entrySet().stream()
-            .filter(entry -> entry.getValue().cause().result() != Hazard.Result.RECORDS_LOST)
-            .filter(entry -> rule.roles(entry.getKey()).isEmpty())
-            .map(entry -> entry.getKey().toString())
-            .toList();
-    if (!ofUnknownIsr.isEmpty()) {
-      notes.add(
-          new NotExamined(
-              name,
-              "whether it can be elected leader of "
-                  + Words.some(
-                      ofUnknownIsr.stream().map(Shown::partition).toList(), PARTITIONS_NAMED),
-              "no metadata shows the ISR. Start it only if kafka-topics.sh"
-                  + " --describe shows another leader; on ZooKeeper, give that output with --config",
-              true));
-    }
+
     boolean mayStartUnclean =
         shortLogs.values().stream().anyMatch(BrokerStart::isOfEligibleLeader)
             && mayStartUnclean(served.keySet(), shortLogs.keySet());
@@ -696,6 +688,9 @@ final class BrokerStart {
       boolean isShort =
           shortLogs.containsKey(partition)
               && shortLogs.get(partition).cause().result() == Hazard.Result.RECORDS_LOST;
+      if (!isShort) {
+        elections.noteUnknownIsr(partition, shortLogs.containsKey(partition));
+      }
       elections
           .of(partition, isShort)
           .filter(any -> !isShort)

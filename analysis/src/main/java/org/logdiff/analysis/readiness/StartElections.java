@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Election;
@@ -14,9 +15,12 @@ import org.logdiff.analysis.assess.ElectionForecast;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.check.start.BrokerTexts;
 import org.logdiff.analysis.check.start.ElectionHazard;
+import org.logdiff.analysis.check.start.PartitionStart;
+import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.replica.PartitionCopy;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.ReplicaOpener;
 import org.logdiff.analysis.replica.ReplicaSource;
@@ -45,6 +49,7 @@ final class StartElections {
   private final Map<String, ElectionForecast> forecasts = new HashMap<>();
   private final List<TopicPartition> withUnseenLeader = new ArrayList<>();
   private final List<TopicPartition> afterUnseenElection = new ArrayList<>();
+  private final List<TopicPartition> withUnknownIsr = new ArrayList<>();
 
   StartElections(
       EvidenceView view, BrokerLogDirs own, BrokerStart.Cluster cluster, GivenConfig given) {
@@ -77,11 +82,13 @@ final class StartElections {
       return Optional.empty();
     }
     Election state = known.get().afterStop(node);
-    if (state.hasLeader()
-        && hasMissedUncleanElection(partition)
-        && own.inUse(partition).isPresent()
-        && !isAnyGiven(partition, state.isr())) {
+    if (state.hasLeader() && isTruncationUnknown(partition, state.isr())) {
       afterUnseenElection.add(partition);
+    }
+    if (state.hasLeader() && isShort && known.get().isr().contains(node)) {
+      // The controllers may have lost power too, before they could fence any broker.
+      forecast(partition, state.afterStops(state.replicas()))
+          .ifPresent(next -> forecasts.put(partition.toString(), next.afterCrash()));
     }
     if (state.hasLeader() || state.replicas().size() == 1 || !(isShort || needsLogs(state))) {
       return Optional.empty();
@@ -92,7 +99,7 @@ final class StartElections {
     }
     forecasts.put(partition.toString(), forecast.get());
     List<Election> elections = forecast.get().electionsAtStartOf(node, cluster.starting());
-    if (elections.stream().anyMatch(each -> needsUnseenLog(each, forecast.get().logs().keySet()))) {
+    if (elections.stream().anyMatch(each -> needsUnseenLog(each, forecast.get()))) {
       withUnseenLeader.add(partition);
     }
     Path directory =
@@ -110,29 +117,79 @@ final class StartElections {
         .flatMap(loss -> ElectionHazard.of(loss, node, directory, this::name));
   }
 
-  /** Whether another broker was elected uncleanly since this one was last in the ISR. */
-  private boolean hasMissedUncleanElection(TopicPartition partition) {
-    boolean hasMissed = false;
-    for (PartitionEvent event : history(partition)) {
-      hasMissed = event.isOutOfSync(node) && (hasMissed || event.isUnclean());
+  /**
+   * Without the ISR, the shortest replica may be the one that this start gets elected.
+   *
+   * @param hasLostEnd whether the broker's own checkpoints show that its log was longer
+   */
+  void noteUnknownIsr(TopicPartition partition, boolean hasLostEnd) throws IOException {
+    if (rule.roles(partition).isEmpty() && (hasLostEnd || mayElectShortLog(partition))) {
+      withUnknownIsr.add(partition);
     }
-    return hasMissed;
+  }
+
+  /** On ZooKeeper, every restarted broker is behind and has no metadata, so that is no sign. */
+  private boolean mayElectShortLog(TopicPartition partition) throws IOException {
+    return !cluster.metadata().isOnZooKeeper(own.meta(own.first()))
+        && !partition.equals(PartitionStart.METADATA)
+        && cluster.metadata().topic(partition.topic()).isEmpty()
+        && given.described(partition).filter(now -> now.leader() >= 0).isEmpty()
+        && own.inUse(partition).isPresent()
+        && cluster.nodes().size() > 1
+        && cluster.nodes().stream()
+                .flatMap(each -> each.inUse(partition).stream())
+                .map(directory -> PartitionCopy.of(view, directory, partition).logEndOffset())
+                .distinct()
+                .count()
+            > 1;
+  }
+
+  /**
+   * Whether another broker was elected uncleanly, or after a crash, since this one was last in the
+   * ISR, and no given log shows where that epoch begins. A follower notes an epoch only with its
+   * first batch.
+   */
+  private boolean isTruncationUnknown(TopicPartition partition, Set<Integer> isr) {
+    int missedEpoch = lastDoubtfulEpoch(partition);
+    if (missedEpoch < 0 || own.inUse(partition).isEmpty()) {
+      return false;
+    }
+    long end = PartitionCopy.of(view, own.inUse(partition).orElseThrow(), partition).logEndOffset();
+    return cluster.nodes().stream()
+        .filter(each -> each.nodeId().filter(isr::contains).isPresent())
+        .flatMap(each -> each.inUse(partition).stream())
+        .map(directory -> PartitionCopy.of(view, directory, partition))
+        .noneMatch(copy -> copy.leaderEpoch() >= missedEpoch || copy.logEndOffset() >= end);
+  }
+
+  /** The last leader epoch since this broker left the ISR whose leader may be short; or else -1. */
+  private int lastDoubtfulEpoch(TopicPartition partition) {
+    List<PartitionEvent> events = history(partition);
+    int inIsr =
+        events.stream()
+            .filter(event -> !event.isOutOfSync(node))
+            .mapToInt(PartitionEvent::leaderEpoch)
+            .max()
+            .orElse(-1);
+    Leadership leadership =
+        new Leadership(
+            cluster.metadata(), partition.topic(), events, any -> OptionalLong.empty(), Map.of());
+    return Stream.concat(
+            leadership.uncleanElectionsAfter(inIsr).stream(),
+            leadership.returnsAfterCrashes(inIsr, Integer.MAX_VALUE).stream())
+        .mapToInt(PartitionEvent::leaderEpoch)
+        .max()
+        .orElse(-1);
   }
 
   private List<PartitionEvent> history(TopicPartition partition) {
     return cluster.metadata().partition(partition).map(PartitionHistory::events).orElse(List.of());
   }
 
-  private boolean isAnyGiven(TopicPartition partition, Set<Integer> nodes) {
-    return cluster.nodes().stream()
-        .anyMatch(
-            each ->
-                each.nodeId().filter(nodes::contains).isPresent()
-                    && each.inUse(partition).isPresent());
-  }
-
-  private boolean needsUnseenLog(Election elected, Set<Integer> seen) {
-    return elected.way() == Election.Way.UNCLEAN
+  /** A leader that has crashed may have lost records that only an unseen replica still has. */
+  private boolean needsUnseenLog(Election elected, ElectionForecast forecast) {
+    Set<Integer> seen = forecast.logs().keySet();
+    return elected.way() == Election.Way.UNCLEAN || !forecast.wasShutdownClean(elected.leader())
         ? !seen.containsAll(elected.replicas())
         : elected.leader() != node && !seen.contains(elected.leader());
   }
@@ -197,26 +254,36 @@ final class StartElections {
     return forecasts;
   }
 
+  /** The partitions that {@link #notes} are about. */
+  List<TopicPartition> unchecked() {
+    return Stream.of(withUnseenLeader, afterUnseenElection, withUnknownIsr)
+        .flatMap(List::stream)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   List<NotExamined> notes() {
+    String truncated = "what the replicas of %s truncate";
+    String unseen =
+        ", whose leader may lack committed records. Give the other nodes' log dirs with --beside";
     return Stream.of(
-            note(withUnseenLeader, "this start sets off an unclean election"),
-            note(afterUnseenElection, "this broker has missed an unclean election"))
+            note(withUnseenLeader, truncated, "this start sets off an election" + unseen),
+            note(afterUnseenElection, truncated, "this broker has missed an election" + unseen),
+            note(
+                withUnknownIsr,
+                "whether a short replica can be elected leader of %s",
+                "no metadata shows the ISR. Start this broker only if kafka-topics.sh --describe shows another leader; on ZooKeeper, give that output with --config"))
         .flatMap(Optional::stream)
         .toList();
   }
 
-  private Optional<NotExamined> note(List<TopicPartition> partitions, String election) {
-    return partitions.isEmpty()
+  private Optional<NotExamined> note(List<TopicPartition> partitions, String what, String why) {
+    List<String> names = partitions.stream().map(Shown::partition).toList();
+    return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new NotExamined(
-                own.name(),
-                "what the replicas of "
-                    + Words.some(
-                        partitions.stream().map(Shown::partition).toList(), PARTITIONS_NAMED)
-                    + " truncate",
-                election
-                    + ", whose leader may lack committed records. Give the other nodes' log dirs with --beside",
-                true));
+                own.name(), what.formatted(Words.some(names, PARTITIONS_NAMED)), why, true));
   }
 }

@@ -60,6 +60,7 @@ public record StartReport(
    * @param balances for each directory, the offsets that the broker serves after the start, and why
    *     it does not serve the others
    * @param absent the partitions that are assigned to it, and for which it creates an empty log
+   * @param uncheckedElections the partitions whose election cannot be judged without more files
    */
   public record StartedBroker(
       String name,
@@ -69,7 +70,8 @@ public record StartReport(
       List<Finding> findings,
       List<ReplicaError> replicaErrors,
       List<Balance> balances,
-      List<TopicPartition> absent) {
+      List<TopicPartition> absent,
+      List<TopicPartition> uncheckedElections) {
     public StartedBroker {
       logDirs = List.copyOf(logDirs);
       logs = List.copyOf(logs);
@@ -82,7 +84,15 @@ public record StartReport(
     /** The same broker with other findings and errors. */
     public StartedBroker with(List<Finding> otherFindings, List<ReplicaError> otherErrors) {
       return new StartedBroker(
-          name, processStarts, logDirs, logs, otherFindings, otherErrors, balances, absent);
+          name,
+          processStarts,
+          logDirs,
+          logs,
+          otherFindings,
+          otherErrors,
+          balances,
+          absent,
+          uncheckedElections);
     }
 
     /**
@@ -109,7 +119,8 @@ public record StartReport(
                                   ? entry.judged(Reason.Status.ACCEPTED)
                                   : entry))
               .toList(),
-          absent);
+          absent,
+          uncheckedElections);
     }
 
     /**

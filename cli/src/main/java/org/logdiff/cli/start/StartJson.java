@@ -137,6 +137,7 @@ public record StartJson(
       List<LogJson> partitions,
       List<DropoutJson> dropouts,
       List<String> absentPartitions,
+      List<String> uncheckedElections,
       RecoveryJson recovery,
       List<FindingJson> findings,
       boolean mustNotStart,
@@ -160,6 +161,7 @@ public record StartJson(
                       log.dropouts().stream().map(entry -> DropoutJson.of(log.partition(), entry)))
               .toList(),
           broker.absent().stream().map(Object::toString).toList(),
+          broker.uncheckedElections().stream().map(Object::toString).toList(),
           RecoveryJson.of(Recovery.of(broker.logs())),
           StartJson.findings(
               Stream.concat(

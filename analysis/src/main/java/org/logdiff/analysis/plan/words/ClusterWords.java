@@ -45,6 +45,7 @@ record ClusterWords(Subject subject) {
       case KEEP_STOPPED -> keepStopped();
       case COPY_AGAIN -> copyAgain();
       case MOVE_LEADERSHIP -> new RebuildWords(subject).moveLeadership();
+      case COPY_LOG_TAILS -> new TailCopyWords(subject).advice();
       case ELECT_COMPLETE_REPLICA -> new ElectionWords(subject).advice();
       case START_IN_ORDER -> new StartOrderWords(subject).advice();
       case DECIDE -> new QuestionWords(subject).advice();

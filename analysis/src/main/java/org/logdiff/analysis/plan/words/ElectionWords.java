@@ -5,6 +5,7 @@ import java.util.List;
 import org.logdiff.analysis.plan.Nodes;
 import org.logdiff.analysis.plan.Operation;
 import org.logdiff.analysis.plan.SafeElection;
+import org.logdiff.analysis.plan.TailCopies;
 
 /** The words for getting a replica elected that has all committed records. */
 record ElectionWords(Subject subject) {
@@ -41,7 +42,10 @@ record ElectionWords(Subject subject) {
     if (!election.toStart().isEmpty()) {
       advice
           .say(
-              "Simulate the next start, with the other nodes' log dirs after --beside, and follow that plan first if it is not safe. If each broker's plan waits for another broker, some records cannot be kept in place: read them from the copies with logdiff export, and give their finding to --known.",
+              "Simulate the next start, with the other nodes' log dirs after --beside, and follow that plan first if it is not safe. If that plan waits in turn for a broker that must stay stopped here, "
+                  + (TailCopies.canReplace(subject.action())
+                      ? "take this step's alternative."
+                      : "some records cannot be kept in place: read them from the copies with logdiff export, and give their finding to --known."),
               BrokerFiles.SIMULATE_START)
           .asking(Operation.Type.SIMULATE_START)
           .say("Start " + Subject.together(election.toStart()) + ".")

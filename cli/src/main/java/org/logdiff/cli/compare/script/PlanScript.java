@@ -448,7 +448,7 @@ public final class PlanScript {
             // The rebuild checks the ISR, and the comparison at the end finds what is undecided.
             case KEEP_STOPPED, START_IN_ORDER, WIDEN_ISR, COMPLETE_EVIDENCE -> "remark";
             case DECIDE -> "ask_question";
-            case COPY_AGAIN -> "for_next_round";
+            case COPY_AGAIN, COPY_LOG_TAILS -> "for_next_round";
             case SAVE_COPIES -> "save_copies";
             case COMPARE -> "compare";
             case START_BROKER -> broker == null ? function : "start_by_hand " + broker;
