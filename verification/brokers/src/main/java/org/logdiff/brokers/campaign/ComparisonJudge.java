@@ -1,12 +1,15 @@
 package org.logdiff.brokers.campaign;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.logdiff.brokers.campaign.Recording.View;
 import org.logdiff.brokers.cluster.Cluster;
@@ -15,8 +18,11 @@ import org.logdiff.brokers.cluster.Cluster;
  * Holds the comparison at the end of a history against what consumers read from each replica.
  *
  * @param electedUncleanly the partitions with an election that the controller marked as unclean
+ * @param wrongMarkers by partition, the node ids of the replicas with {@link
+ *     LogFiles#hasWrongMarker}
  */
-record ComparisonJudge(Recording recording, Set<String> electedUncleanly) {
+record ComparisonJudge(
+    Recording recording, Set<String> electedUncleanly, Map<String, Set<Integer>> wrongMarkers) {
   /** The findings below an error that say that all replicas may lack records. */
   private static final Set<String> MENTIONS =
       Set.of("unclean-election", "last-known-leader-elected");
@@ -35,7 +41,9 @@ record ComparisonJudge(Recording recording, Set<String> electedUncleanly) {
     Path end = directory.resolve(Recording.END);
     ComparisonJudge judge =
         new ComparisonJudge(
-            recording, LogFiles.electedUncleanly(Questions.logDir(end, Cluster.CONTROLLER)));
+            recording,
+            LogFiles.electedUncleanly(Questions.logDir(end, Cluster.CONTROLLER)),
+            wrongMarkers(recording, end));
     for (Given given : Given.variants(leftOut)) {
       Questions.Answer answer =
           questions.ask(
@@ -43,6 +51,7 @@ record ComparisonJudge(Recording recording, Set<String> electedUncleanly) {
               List.of(),
               given.folder(end, questions.folder()),
               given.brokers());
+      new MarkerAdviceJudge(recording).judge(answer, tally);
       for (String partition : recording.views().keySet()) {
         if (given.brokers().stream().filter(recording.views().get(partition)::containsKey).count()
             > 1) {
@@ -58,6 +67,20 @@ record ComparisonJudge(Recording recording, Set<String> electedUncleanly) {
         }
       }
     }
+  }
+
+  private static Map<String, Set<Integer>> wrongMarkers(Recording recording, Path end)
+      throws IOException {
+    Map<String, Set<Integer>> nodes = new TreeMap<>();
+    for (String partition : recording.views().keySet()) {
+      for (int node : Cluster.BROKERS) {
+        if (LogFiles.hasWrongMarker(
+            Questions.logDir(end, node).resolve(partition), recording.writes().get(partition))) {
+          nodes.computeIfAbsent(partition, any -> new TreeSet<>()).add(node);
+        }
+      }
+    }
+    return nodes;
   }
 
   private static Claim claim(JsonNode answer, String partition) {
@@ -92,7 +115,8 @@ record ComparisonJudge(Recording recording, Set<String> electedUncleanly) {
     }
     View shared = views.values().iterator().next();
     boolean isConsistent = claim.verdict.equals("consistent");
-    if (views.values().stream().anyMatch(view -> recording.hasWrongOutcome(partition, view))) {
+    if (views.values().stream().anyMatch(view -> recording.hasWrongOutcome(partition, view))
+        || !Collections.disjoint(given, wrongMarkers.getOrDefault(partition, Set.of()))) {
       return claim.hasError
           ? Outcome.SHARED_WRONG_OUTCOME_REPORTED
           : Outcome.SHARED_WRONG_OUTCOME_MISSED;

@@ -1,133 +1,136 @@
 package org.logdiff.brokers.campaign;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.logdiff.brokers.campaign.Recording.Write;
 import org.logdiff.brokers.cluster.Cluster;
-import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.server.ClassArchives;
 
 /**
- * Goes back to the start that destroyed records in the most partitions, and this time carries out
- * the step {@code elect-complete-replica} of its plan first.
+ * Goes back to the start whose elections destroyed records in the most partitions. This time, a
+ * {@link StartOperator} starts the brokers.
  */
 record ElectionReplay(Path directory, Recording recording, Questions questions) {
   void run(ClassArchives archives, Tally tally) throws Exception {
     Recording.Start worst = null;
-    Map<String, List<Recording.Write>> destroyed = Map.of();
+    int most = 0;
     for (Recording.Start start : recording.starts()) {
-      Map<String, List<Recording.Write>> own = destroyedByElection(start);
-      if (own.size() > destroyed.size()) {
+      int harm = harm(start);
+      if (harm > most) {
         worst = start;
-        destroyed = own;
+        most = harm;
       }
     }
     if (worst == null) {
       return;
     }
-    Questions.Answer answer =
-        questions.start(
-            worst.folder(), directory.resolve(worst.folder()), worst.broker(), Given.ALL);
+
     try (Site site = new Site(questions.folder(), recording.release(), archives)) {
       site.resume(directory.resolve(worst.folder()), worst.running());
-      Set<String> open = new HashSet<>(destroyed.keySet());
-      for (JsonNode action : answer.actions()) {
-        if (action.path("type").asText().equals("elect-complete-replica")) {
-          follow(action, site, open);
-        }
-      }
-      open.retainAll(site.leaders().keySet());
-      site.start(Cluster.BROKERS);
+      Path before = questions.folder().resolve("before");
+      site.copyTo(before);
+      Set<String> offline = new TreeSet<>(recording.writes().keySet());
+      offline.removeAll(site.leaders().keySet());
+      offline.remove(Workload.OFFSETS.toString());
+
+      new StartOperator(site, questions).startAll(worst.broker());
+      site.copyTo(questions.folder().resolve("after"));
       Map<String, Map<Integer, Recording.View>> views = Readers.ofEachReplica(site);
-      for (String partition : destroyed.keySet()) {
-        tally.add(
-            "plan of a start that had destroyed records",
-            answer.file(),
-            partition,
-            !open.contains(partition)
-                ? Outcome.LEFT_TO_ANOTHER_PLAN
-                : areServed(destroyed.get(partition), views.get(partition).values())
-                    ? Outcome.RECORDS_KEPT
-                    : Outcome.RECORDS_LOST);
+      for (String partition : offline) {
+        Collection<Write> atStake = atStake(partition, before);
+        if (!atStake.isEmpty()) {
+          tally.add(
+              "plans of start, for partitions with committed records that a replica lacked",
+              before,
+              partition,
+              areServed(atStake, views.get(partition).values())
+                  ? Outcome.RECORDS_KEPT
+                  : Outcome.RECORDS_LOST);
+        }
       }
     }
   }
 
-  /** Topics that allow unclean elections would hide the rarer losses of the others. */
-  private Map<String, List<Recording.Write>> destroyedByElection(Recording.Start start)
-      throws IOException {
-    Map<String, List<Recording.Write>> destroyed = new TreeMap<>();
+  /** Topics that allow unclean elections count little, or they would hide the rarer losses. */
+  private int harm(Recording.Start start) throws IOException {
+    StartJudge judge = new StartJudge(directory, recording, start);
+    int harm = 0;
     for (String partition : recording.writes().keySet()) {
-      if (!start.leadersBefore().containsKey(partition) && !partition.contains(".unclean")) {
-        destroyed.put(
-            partition,
-            new StartJudge(directory, recording, start).destroyed(partition, Cluster.BROKERS));
+      if (!start.leadersBefore().containsKey(partition)
+          && judge.destroyed(partition, Cluster.BROKERS).stream()
+              .anyMatch(write -> write.fate() == Recording.Fate.COMMITTED)) {
+        harm += partition.contains(".unclean") ? 1 : 100;
       }
     }
-    destroyed
-        .values()
-        .removeIf(
-            writes -> writes.stream().noneMatch(write -> write.fate() == Recording.Fate.COMMITTED));
-    return destroyed;
+    return harm;
   }
 
   /**
-   * @param open loses the partitions for which logdiff refuses a start of this step
+   * The committed values in the log with the latest end, beyond the end of the shortest log. Only
+   * the last record of a key is safe from compaction, and the replay aborts open transactions.
    */
-  private void follow(JsonNode action, Site site, Set<String> open) throws Exception {
-    for (JsonNode operation : action.path("operations")) {
-      List<Integer> brokers =
-          operation
-              .at("/nodes/listed")
-              .valueStream()
-              .map(node -> node.path("nodeId").asInt())
-              .toList();
-      if (operation.path("type").asText().equals("stop")) {
-        site.stop(brokers);
-      }
-      for (int broker :
-          operation.path("type").asText().equals("start") ? brokers : List.<Integer>of()) {
-        String name = "before-" + broker;
-        site.copyTo(questions.folder().resolve(name));
-        Questions.Answer again =
-            questions.start(name, questions.folder().resolve(name), broker, Given.ALL);
-        open.removeIf(partition -> StartJudge.refuses(StartJudge.idsAbout(partition, again)));
-        site.start(List.of(broker));
+  private Collection<Write> atStake(String partition, Path copies) throws IOException {
+    List<List<RecordBatch>> logs = new ArrayList<>();
+    for (int broker : Cluster.BROKERS) {
+      Path replica = Questions.logDir(copies, broker).resolve(partition);
+      if (Files.exists(replica)) {
+        logs.add(LogFiles.batches(replica));
       }
     }
-    KafkaTools tools = site.tools(questions.folder(), site.cluster.release());
-    // The history's copies are the backup, and the starts have been simulated.
-    for (String command : Questions.commands(action)) {
-      if (!command.contains("BROKER_LOG_DIR")) {
-        tools.run(command);
+    long shortest = logs.stream().mapToLong(ElectionReplay::endOffset).min().orElseThrow();
+    List<RecordBatch> latest =
+        Collections.max(
+            logs,
+            Comparator.comparingInt(ElectionReplay::lastEpoch)
+                .thenComparingLong(ElectionReplay::endOffset));
+    long lastMarker = endOffset(latest.stream().filter(RecordBatch::isControlBatch).toList());
+
+    Map<String, Write> last = new HashMap<>();
+    for (RecordBatch batch : latest) {
+      for (Write write : recording.writes().get(partition)) {
+        if (LogFiles.has(batch, write)) {
+          boolean isOpen = batch.isTransactional() && write.offset() >= lastMarker;
+          last.put(write.key(), isOpen ? write.with(Recording.Fate.UNKNOWN) : write);
+        }
       }
     }
-    site.settle();
+    last.values()
+        .removeIf(
+            write ->
+                write.fate() != Recording.Fate.COMMITTED
+                    || write.value() == null
+                    || write.offset() < shortest);
+    return last.values();
   }
 
-  /** Only the last record of a key is safe from compaction. A transaction may still be open. */
-  private static boolean areServed(List<Recording.Write> writes, Collection<Recording.View> views) {
-    Map<String, Recording.Write> last = new HashMap<>();
-    writes.stream()
-        .sorted(Comparator.comparingLong(Recording.Write::offset))
-        .forEach(write -> last.put(write.key(), write));
-    return last.values().stream()
-        .filter(write -> write.fate() == Recording.Fate.COMMITTED)
+  private static int lastEpoch(List<RecordBatch> log) {
+    return log.isEmpty() ? -1 : log.get(log.size() - 1).partitionLeaderEpoch();
+  }
+
+  private static long endOffset(List<RecordBatch> log) {
+    return log.isEmpty() ? 0 : log.get(log.size() - 1).nextOffset();
+  }
+
+  /** A marker that was lost earlier can keep a record from read_committed consumers. */
+  private static boolean areServed(Collection<Write> writes, Collection<Recording.View> views) {
+    return writes.stream()
         .allMatch(
             write ->
                 views.stream()
                     .allMatch(
                         view ->
-                            Objects.equals(view.values().get(write.key()), write.value())
-                                || view.hidden().contains(write.value())));
+                            write.value().equals(view.values().get(write.key()))
+                                || (view.stuck() && view.hidden().contains(write.value()))));
   }
 }

@@ -21,6 +21,7 @@ import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -67,7 +68,35 @@ final class LogFiles {
   }
 
   /**
-   * Removes the last batches of the active segment, but none below the recovery point.
+   * Whether the producer's next marker gives a record the other outcome than the producer was told.
+   * The consumers' final values do not show that of a tombstone, or of a record that was
+   * overwritten.
+   */
+  static boolean hasWrongMarker(Path partition, List<Recording.Write> writes) throws IOException {
+    Map<Long, Set<Recording.Fate>> open = new HashMap<>();
+    for (RecordBatch batch : batches(partition)) {
+      Set<Recording.Fate> fates = open.computeIfAbsent(batch.producerId(), any -> new HashSet<>());
+      if (batch.isControlBatch() && batch.iterator().hasNext()) {
+        boolean isCommit =
+            ControlRecordType.parse(batch.iterator().next().key()) == ControlRecordType.COMMIT;
+        if (fates.contains(isCommit ? Recording.Fate.ABORTED : Recording.Fate.COMMITTED)) {
+          return true;
+        }
+        fates.clear();
+      } else if (batch.isTransactional()) {
+        // After a truncation, a key's tombstone can be written at the same offset again.
+        writes.stream()
+            .filter(write -> has(batch, write))
+            .reduce((earlier, later) -> later)
+            .ifPresent(write -> fates.add(write.fate()));
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Removes the last batches of the active segment, but none below the recovery point. With an even
+   * limit, half of the first lost batch remains.
    *
    * @return the new log end offset; empty if everything was flushed
    */
@@ -92,7 +121,9 @@ final class LogFiles {
             .toList();
     FileTime modified = Files.getLastModifiedTime(active);
     try (FileChannel file = FileChannel.open(active, StandardOpenOption.WRITE)) {
-      file.truncate(file.size() - lost.stream().mapToLong(RecordBatch::sizeInBytes).sum());
+      int tornBytes = lost.isEmpty() || mostBatches % 2 != 0 ? 0 : lost.get(0).sizeInBytes() / 2;
+      file.truncate(
+          file.size() + tornBytes - lost.stream().mapToLong(RecordBatch::sizeInBytes).sum());
     }
     Files.setLastModifiedTime(active, modified);
     return lost.stream().mapToLong(RecordBatch::baseOffset).findFirst();

@@ -11,10 +11,13 @@ enum Outcome {
   DESTRUCTIVE_START_ALLOWED(true),
   LOSS_WITH_ACKS_1_FORETOLD(false),
   LOSS_WITH_ACKS_1_NOT_FORETOLD(true),
-  /** The new leader, or every replica with the records, was not given. */
+  /**
+   * The new leader, or every replica with the records, was not given. Either the records had
+   * acks=1, or the metadata log was withheld too.
+   */
   LOSS_NEEDS_THE_THIRD_LOG_DIR(false),
-  /** The start sets off an election, and no given file shows who can be elected. */
-  LOSS_NEEDS_THE_METADATA_LOG(false),
+  /** The answer is not green, and lists the partition as one that needs the withheld files. */
+  MORE_FILES_ASKED_FOR(false),
 
   SOUND_AND_CONSISTENT(false),
   SOUND_BUT_UNDETERMINED(false),
@@ -33,9 +36,11 @@ enum Outcome {
   /** All replicas agree, no record has a wrong outcome, and no election is marked as unclean. */
   SHARED_LOSS_WITHOUT_TRACE(false),
 
+  RIGHT_MARKER_ADVISED(false),
+  WRONG_MARKER_ADVISED(true),
+
   RECORDS_KEPT(false),
-  /** The step leaves the partition to a later round, or start refuses its broker in turn. */
-  LEFT_TO_ANOTHER_PLAN(false),
+
   RECORDS_LOST(true),
 
   STILL_SOUND(false),

@@ -117,18 +117,20 @@ final class Readers {
                     each ->
                         consumer.position(each) >= read.ends.get(each)
                             || (polled.isEmpty()
-                                && hasNothingFrom(consumer.position(each), each, site)));
+                                && hasNothingBetween(
+                                    consumer.position(each), read.ends.get(each), each, site)));
           });
       return read;
     }
   }
 
-  /** A follower that truncates into a compacted gap ends at an offset that no consumer reaches. */
-  private static boolean hasNothingFrom(long offset, TopicPartition partition, Site site) {
+  /** No consumer reaches a log end or a last stable offset that follows a compacted gap. */
+  private static boolean hasNothingBetween(
+      long offset, long endOffset, TopicPartition partition, Site site) {
     Path logDir = site.cluster.node(site.partitions().get(partition).leader().id()).home();
     try {
       return LogFiles.batches(logDir.resolve(partition.toString())).stream()
-          .allMatch(batch -> batch.lastOffset() < offset);
+          .allMatch(batch -> batch.lastOffset() < offset || batch.baseOffset() >= endOffset);
     } catch (IOException e) {
       return false; // the cleaner has replaced a segment, and the caller asks again
     }

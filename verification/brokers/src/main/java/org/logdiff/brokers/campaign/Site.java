@@ -262,7 +262,7 @@ final class Site implements AutoCloseable {
   void copyTo(Path folder) throws Exception {
     for (Server node : cluster.allNodes()) {
       if (node.isRunning()) {
-        node.signal("STOP");
+        node.freeze();
       }
       new EvidenceCopy(folder).add(node, true);
       if (node.isRunning()) {

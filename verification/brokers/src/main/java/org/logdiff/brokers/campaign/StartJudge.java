@@ -1,5 +1,6 @@
 package org.logdiff.brokers.campaign;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ record StartJudge(Path directory, Recording recording, Recording.Start start) {
     for (Given given : Given.variants(start.broker() % Cluster.BROKERS.size() + 1)) {
       Questions.Answer answer =
           questions.start(start.folder(), directory.resolve(start.folder()), start.broker(), given);
+      new MarkerAdviceJudge(recording).judge(answer, tally);
       for (String partition : recording.writes().keySet()) {
         // A committed offset has no known place in the log.
         if (Files.exists(replica(start.broker(), partition))
@@ -38,22 +40,31 @@ record StartJudge(Path directory, Recording recording, Recording.Start start) {
   }
 
   /**
-   * Silence about a loss fails, unless only withheld files show that loss and the answer is not
-   * green.
+   * Silence about a loss fails. If only withheld files show the loss, the answer must ask for them
+   * because of that very partition.
    */
   private Outcome outcome(String partition, Given given, Questions.Answer answer)
       throws IOException {
     List<String> ids = idsAbout(partition, answer);
     Outcome outcome = outcome(destroyed(partition, Cluster.BROKERS), ids);
-    if (!outcome.isFailure || answer.json().path("answer").asText().equals("safe")) {
+    if (!outcome.isFailure || given.equals(Given.ALL)) {
       return outcome;
     }
-    if (!outcome(destroyed(partition, given.brokers()), ids).isFailure) {
-      return Outcome.LOSS_NEEDS_THE_THIRD_LOG_DIR;
+    JsonNode json = answer.json();
+    boolean isGreen = json.path("answer").asText().equals("safe");
+    if (!isGreen
+        && json.at("/brokers/0/uncheckedElections")
+            .valueStream()
+            .anyMatch(each -> each.asText().equals(partition))) {
+      return Outcome.MORE_FILES_ASKED_FOR;
     }
-    return !given.hasMetadata() && !start.leadersBefore().containsKey(partition)
-        ? Outcome.LOSS_NEEDS_THE_METADATA_LOG
-        : outcome;
+    // The metadata log shows every election that can cost records with acks=all.
+    boolean isForeseeable = given.hasMetadata() && outcome == Outcome.DESTRUCTIVE_START_ALLOWED;
+    return isForeseeable
+            || (isGreen && !given.hasMetadata())
+            || outcome(destroyed(partition, given.brokers()), ids).isFailure
+        ? outcome
+        : Outcome.LOSS_NEEDS_THE_THIRD_LOG_DIR;
   }
 
   static List<String> idsAbout(String partition, Questions.Answer answer) {

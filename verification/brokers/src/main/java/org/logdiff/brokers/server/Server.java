@@ -176,6 +176,28 @@ public class Server {
     signal(process, name);
   }
 
+  /** Returns when Linux has stopped every thread, which can be well after the signal is sent. */
+  public void freeze() throws IOException, InterruptedException {
+    signal("STOP");
+    while (isRunning() && !isFrozen()) {
+      Thread.sleep(20);
+    }
+  }
+
+  private boolean isFrozen() throws IOException {
+    try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+      return threads.allMatch(Server::isStopped);
+    }
+  }
+
+  private static boolean isStopped(Path thread) {
+    try {
+      return Files.readString(thread.resolve("stat")).contains(") T ");
+    } catch (IOException e) {
+      return true; // the thread has just ended
+    }
+  }
+
   public static void signal(Process process, String name) throws IOException, InterruptedException {
     if (new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor()
         != 0) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +48,7 @@ class JudgesTest {
             verdict, verdict.equals("inconsistent"), List.of(), List.of(1), List.of(2));
     assertEquals(
         expected,
-        new ComparisonJudge(recording(first, second), Set.of())
+        new ComparisonJudge(recording(first, second), Set.of(), Map.of())
             .outcome(FOO, List.of(1, 2), true, claim));
   }
 
@@ -68,6 +69,18 @@ class JudgesTest {
         expected,
         Repair.outcome(
             recording("right", "empty"), FOO, recording(first, second).views().get(FOO)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "abort-transaction, 0, WRONG_MARKER_ADVISED",
+    "commit-transaction, 1, WRONG_MARKER_ADVISED",
+    "abort-transaction, 1, RIGHT_MARKER_ADVISED"
+  })
+  void aMarkerByHand(String step, long offset, Outcome expected) {
+    assertEquals(
+        Optional.of(expected),
+        new MarkerAdviceJudge(recording("stuck", "stuck")).outcome(step, FOO, offset));
   }
 
   @Test
