@@ -53,6 +53,14 @@ class TailCopiesTest {
   }
 
   @Test
+  void theComparisonOfOnePartitionCopiesTheTailsOfTheOthersToo() throws Exception {
+    cluster.offline(0, 3, 2).offline(1, 1, 2);
+    JsonNode answer = JsonRun.of(cluster.broker(1).getParent(), "-p", "foo-0");
+    assertFalse(answer.findValuesAsText("type").contains("start"), "no step starts a broker");
+    assertEquals(List.of(0, 0, 0, 0), copyTails(answer));
+  }
+
+  @Test
   void aSecondRunChangesNothing() throws Exception {
     cluster.offline(0, 3, 2).offline(1, 1, 2);
     JsonNode answer = start(1);

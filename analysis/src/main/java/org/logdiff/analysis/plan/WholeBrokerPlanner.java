@@ -8,6 +8,7 @@ import static org.logdiff.analysis.plan.ClusterAction.START_BROKER;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.PartitionFacts;
@@ -33,6 +34,16 @@ public final class WholeBrokerPlanner {
         ofStarts.stream()
             .map(each -> Planner.resultOf(each.withAboutToStart(List.of(each.firstBroker()))))
             .toList();
+    // No broker is ready beforehand while the logs still have to be completed.
+    List<PartitionResult> both = Stream.concat(examined.stream(), all.stream()).toList();
+    if (both.stream()
+        .flatMap(each -> each.actions().stream())
+        .anyMatch(action -> action.type() == ClusterAction.ELECT_COMPLETE_REPLICA)) {
+      Plan whole = Planner.of(both);
+      if (whole.steps().stream().anyMatch(step -> step.phase() == Phase.COPY_LOG_TAILS)) {
+        return whole;
+      }
+    }
     Plan ofAll = Planner.of(all);
     List<PartitionResult> together = new ArrayList<>(examined);
     List<PartitionResult> beforehand = new ArrayList<>();

@@ -158,7 +158,11 @@ final class FindingsOfKind implements Cause {
 
   private String point(PlacedFinding placed, boolean namesPartition) {
     Finding finding = placed.finding();
-    return (namesPartition && placed.partition() != null ? placed.partition() + ": " : "")
+    return (namesPartition
+                && placed.partition() != null
+                && !finding.summary().startsWith(placed.partition() + ": ")
+            ? placed.partition() + ": "
+            : "")
         + placed.sentence()
         + finding.effects().stream()
             .filter(
