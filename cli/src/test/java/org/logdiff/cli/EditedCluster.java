@@ -154,6 +154,10 @@ final class EditedCluster {
     return append(new RegisterBrokerRecord().setBrokerId(node));
   }
 
+  EditedCluster withIsr(Integer... nodes) throws IOException {
+    return append(change(0).setIsr(List.of(nodes)));
+  }
+
   EditedCluster set(String name, String value) throws IOException {
     return append(
         new ConfigRecord()

@@ -86,7 +86,7 @@ class NextElectionTest {
   /** Without the ELR, the controller does not mark that election as unclean. */
   @Test
   void aFollowerNeedsTheLogOfALeaderThatWasElectedAfterACrash() throws IOException {
-    cluster.crashed(3).ledBy(3, false);
+    cluster.crashed(3).ledBy(3, false).running(1).withIsr(3, 1);
     assertEquals(
         "undetermined",
         JsonRun.of("start", cluster.broker(2), "--beside", cluster.broker(1))

@@ -82,7 +82,10 @@ final class StartElections {
       return Optional.empty();
     }
     Election state = known.get().afterStop(node);
-    if (state.hasLeader() && isTruncationUnknown(partition, state.isr())) {
+    if (state.hasLeader()
+        && own.inUse(partition).isPresent()
+        && !isLeaderGiven(partition, state.leader())
+        && hasMissedDoubtfulElection(partition)) {
       afterUnseenElection.add(partition);
     }
     if (state.hasLeader() && isShort && known.get().isr().contains(node)) {
@@ -145,25 +148,19 @@ final class StartElections {
   }
 
   /**
-   * Whether another broker was elected uncleanly, or after a crash, since this one was last in the
-   * ISR, and no given log shows where that epoch begins. A follower notes an epoch only with its
-   * first batch.
+   * Only the leader's log shows where its epoch begins: a follower notes an epoch with the first
+   * batch that it fetches.
    */
-  private boolean isTruncationUnknown(TopicPartition partition, Set<Integer> isr) {
-    int missedEpoch = lastDoubtfulEpoch(partition);
-    if (missedEpoch < 0 || own.inUse(partition).isEmpty()) {
-      return false;
-    }
-    long end = PartitionCopy.of(view, own.inUse(partition).orElseThrow(), partition).logEndOffset();
+  private boolean isLeaderGiven(TopicPartition partition, int leader) {
     return cluster.nodes().stream()
-        .filter(each -> each.nodeId().filter(isr::contains).isPresent())
-        .flatMap(each -> each.inUse(partition).stream())
-        .map(directory -> PartitionCopy.of(view, directory, partition))
-        .noneMatch(copy -> copy.leaderEpoch() >= missedEpoch || copy.logEndOffset() >= end);
+        .anyMatch(
+            each -> each.nodeId().equals(Optional.of(leader)) && each.inUse(partition).isPresent());
   }
 
-  /** The last leader epoch since this broker left the ISR whose leader may be short; or else -1. */
-  private int lastDoubtfulEpoch(TopicPartition partition) {
+  /**
+   * Whether another broker was elected uncleanly, or after a crash, since this one left the ISR.
+   */
+  private boolean hasMissedDoubtfulElection(TopicPartition partition) {
     List<PartitionEvent> events = history(partition);
     int inIsr =
         events.stream()
@@ -174,12 +171,8 @@ final class StartElections {
     Leadership leadership =
         new Leadership(
             cluster.metadata(), partition.topic(), events, any -> OptionalLong.empty(), Map.of());
-    return Stream.concat(
-            leadership.uncleanElectionsAfter(inIsr).stream(),
-            leadership.returnsAfterCrashes(inIsr, Integer.MAX_VALUE).stream())
-        .mapToInt(PartitionEvent::leaderEpoch)
-        .max()
-        .orElse(-1);
+    return !leadership.uncleanElectionsAfter(inIsr).isEmpty()
+        || !leadership.returnsAfterCrashes(inIsr, Integer.MAX_VALUE).isEmpty();
   }
 
   private List<PartitionEvent> history(TopicPartition partition) {
