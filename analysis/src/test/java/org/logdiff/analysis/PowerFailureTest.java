@@ -84,6 +84,18 @@ class PowerFailureTest {
     assertEquals(List.of(), Trust.of(report).wrong());
   }
 
+  @Test
+  void aSkippedLeaderEpochIsEnoughToSuspectATruncatedTombstone() {
+    PartitionReport report =
+        new WrittenCase(
+                "history: brokers 4 | j=1 | k=1 | k=- | f=1 | clean 2 3 | power 2 | back 2 3 | g=1 | h=1 | i=1 | l=1 | clean")
+            .compare()
+            .partitions()
+            .get(0);
+    assertEquals(Verdict.INCONSISTENT, report.verdict());
+    assertEquals(List.of(), Trust.of(report).right());
+  }
+
   /** The restarts erase the traces of the truncation. */
   @Test
   void replicasThatHaveRemovedAbortedRecordsAreNotBlamedForThat() {

@@ -98,7 +98,18 @@ public final class ElectionTraces {
     return sign.isLikely()
         || (sign == Sign.POSSIBLE
             && (context.isUncleanElectionSetTo(true)
-                || truncations.showOn(lacking, record.offset())));
+                || truncations.showOn(lacking, record.offset())
+                || mayHaveHadNoLeaderAbove(record, lacking)));
+  }
+
+  /**
+   * A time without a leader, which precedes most unclean elections, leaves a leader epoch without a
+   * batch. That sign outlasts the others, which the next cleaning erases.
+   */
+  private boolean mayHaveHadNoLeaderAbove(KeyRecord record, List<Integer> lacking) {
+    return lacking.stream()
+            .allMatch(r -> context.replicas().get(r).cleanedTo().orElse(0) > record.offset())
+        && holders(record).anyMatch(r -> possibleElections.get(r).skipsEpochAbove(record.offset()));
   }
 
   /** The same, whether or not anything points to it. */

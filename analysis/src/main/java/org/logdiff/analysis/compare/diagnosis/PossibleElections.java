@@ -22,6 +22,7 @@ final class PossibleElections {
   private final NavigableMap<Integer, Long> lowestStartOffsets = new TreeMap<>();
 
   private long highestEpochAtLastStop = Long.MIN_VALUE;
+  private long lastSkipOffset = -1;
 
   /**
    * @param lastStopOffset MAX_VALUE if the replica's files show no stop
@@ -39,11 +40,22 @@ final class PossibleElections {
         }
       }
     }
+    for (int i = 1; i < entries.size(); i++) {
+      if (entries.get(i).epoch() > entries.get(i - 1).epoch() + 1
+          && lowestStartOffsets.containsKey(entries.get(i).epoch())) {
+        lastSkipOffset = entries.get(i).startOffset();
+      }
+    }
     long lowest = Long.MAX_VALUE;
     for (Map.Entry<Integer, Long> each : lowestStartOffsets.descendingMap().entrySet()) {
       lowest = Math.min(lowest, each.getValue());
       each.setValue(lowest);
     }
+  }
+
+  /** Whether one of them begins above an offset, and follows a leader epoch without a batch. */
+  boolean skipsEpochAbove(long offset) {
+    return lastSkipOffset > offset;
   }
 
   /**

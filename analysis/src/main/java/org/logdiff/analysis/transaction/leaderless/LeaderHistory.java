@@ -150,6 +150,18 @@ public record LeaderHistory(
     return outages;
   }
 
+  /**
+   * From when on the partition took no marker until an outage ended. A leader refuses markers below
+   * min.insync.replicas, and an ELR exists only then.
+   */
+  long refusesMarkersFromMs(Outage outage) {
+    int first = events.indexOf(outage.from());
+    while (first > 0 && !events.get(first - 1).eligibleLeaderReplicas().isEmpty()) {
+      first--;
+    }
+    return events.get(first).timestampMs();
+  }
+
   /** When a leader epoch began; -1 if that is unknown. */
   long startMsOf(int leaderEpoch) {
     return events.stream()

@@ -248,6 +248,7 @@ public record LostOnAllJudge(
     private boolean mayBeHarmless() {
       return owner.isCommit().equals(Optional.of(data.nextMarker().isCommit()))
           && (outages.isEmpty()
+              || outages.stream().anyMatch(Outage::isUnclean)
               || outages.get(0).fromMs() < completedMs(owner) + Invariant.CLOCKS_APART_MS);
     }
 
@@ -260,7 +261,7 @@ public record LostOnAllJudge(
     private boolean isSkippedIn(Outage outage, long marginMs) {
       return history.maySkipMarkers()
           && completedMs(owner) + marginMs <= history.untilMs()
-          && outage.hadNoLeaderAt(decidedMs(owner), -marginMs)
+          && history.refusesMarkersFromMs(outage) + marginMs <= decidedMs(owner)
           && outage.hadNoLeaderAt(completedMs(owner), -marginMs);
     }
 

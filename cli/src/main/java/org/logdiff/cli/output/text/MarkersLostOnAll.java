@@ -29,9 +29,12 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
   @Override
   public Optional<String> consequence() {
     PlacedFinding first = findings.get(0);
-    List<String> serving = first.finding().effects().get(0).replicas();
+    List<String> serving =
+        first.finding().effects().stream().flatMap(effect -> effect.replicas().stream()).toList();
     boolean isOnAll =
-        first.assessment() == null || serving.size() >= first.assessment().replicas().size();
+        first.assessment() == null
+            || serving.isEmpty()
+            || serving.size() >= first.assessment().replicas().size();
     return Optional.of(
         (isOnAll
                 ? "Whichever broker leads, "

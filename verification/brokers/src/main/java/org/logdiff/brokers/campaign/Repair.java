@@ -33,7 +33,7 @@ import org.logdiff.brokers.server.KafkaRelease;
  */
 record Repair(Path directory, Recording recording, Questions questions) {
   private static final int MOST_ROUNDS = 2;
-  private static final Pattern STEP = Pattern.compile("(?m)^Step (\\d+)");
+  private static final Pattern STEP = Pattern.compile("(?m)^Step [\\d.]+: (.*)");
   private static final Pattern SAVED = Pattern.compile("(/\\S+disputed-values\\.jsonl)");
   private static final Pattern TABLE = Pattern.compile("(/\\S+\\.csv)");
 
@@ -94,7 +94,13 @@ record Repair(Path directory, Recording recording, Questions questions) {
       } else if (prompt.contains("Type yes") && !part.contains("could not show")) {
         String step = last(STEP, said);
         if (done.add(step)) {
-          doByHand(plan.json().at("/plan/steps").path(Integer.parseInt(step) - 1), tools, site);
+          // The script splits some steps of the plan, so their numbers differ.
+          doByHand(
+              plan.actions().stream()
+                  .filter(action -> action.path("title").asText().equals(step))
+                  .toList(),
+              tools,
+              site);
         }
         script.type("yes");
       } else {
@@ -149,8 +155,8 @@ record Repair(Path directory, Recording recording, Questions questions) {
     }
   }
 
-  private void doByHand(JsonNode step, KafkaTools tools, Site site) throws Exception {
-    for (JsonNode action : step.path("actions")) {
+  private void doByHand(List<JsonNode> actions, KafkaTools tools, Site site) throws Exception {
+    for (JsonNode action : actions) {
       for (TopicPartition partition : targets(action, "choose-values", site)) {
         chooseValues(partition, site);
       }
