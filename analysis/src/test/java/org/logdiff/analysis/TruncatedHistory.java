@@ -27,7 +27,7 @@ record TruncatedHistory(History history, History acknowledged, boolean cutsTrans
   static TruncatedHistory of(long seed) {
     Steps steps = new Steps(new SplittableRandom(seed));
     boolean cutsTransaction = seed % 2 == 1;
-    steps.draw(cutsTransaction);
+    steps.draw(cutsTransaction, seed % 4 >= 2);
     return new TruncatedHistory(parse(steps.all), parse(steps.writes), cutsTransaction);
   }
 
@@ -60,9 +60,9 @@ record TruncatedHistory(History history, History acknowledged, boolean cutsTrans
       this.random = random;
     }
 
-    void draw(boolean cutsTransaction) {
+    void draw(boolean cutsTransaction, boolean losesPowerWithoutElr) {
       boolean hasElr = random.nextBoolean();
-      boolean losesPower = hasElr && random.nextBoolean();
+      boolean losesPower = hasElr ? random.nextBoolean() : losesPowerWithoutElr;
 
       write(hasElr ? "brokers 4" : "brokers 3");
       if (!hasElr) {

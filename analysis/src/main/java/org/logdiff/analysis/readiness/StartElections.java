@@ -171,8 +171,7 @@ final class StartElections {
     Leadership leadership =
         new Leadership(
             cluster.metadata(), partition.topic(), events, any -> OptionalLong.empty(), Map.of());
-    return !leadership.uncleanElectionsAfter(inIsr).isEmpty()
-        || !leadership.returnsAfterCrashes(inIsr, Integer.MAX_VALUE).isEmpty();
+    return !leadership.truncatingElectionsAfter(inIsr).isEmpty();
   }
 
   private List<PartitionEvent> history(TopicPartition partition) {

@@ -136,7 +136,7 @@ public final class ElectionTraces {
                           && !record.isTransactional());
       if (!value.isOn(loser)
           && !hasLater
-          && !context.cluster().leadership().uncleanElectionsAfter(-1).isEmpty()
+          && !context.cluster().leadership().truncatingElectionsAfter(-1).isEmpty()
           && sign(value, List.of(loser)).isLikely()) {
         likely.add(loser);
       }
@@ -158,7 +158,7 @@ public final class ElectionTraces {
             .max()
             .orElse(-1);
     List<PartitionEvent> elections =
-        context.cluster().leadership().uncleanElectionsAfter(epoch).stream()
+        context.cluster().leadership().truncatingElectionsAfter(epoch).stream()
             .filter(election -> context.startOfEpoch(election.leaderEpoch()) > offset)
             .toList();
     Sign ofUnknown =

@@ -2,6 +2,7 @@ package org.logdiff.analysis.compare.evidence;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.compare.logged.LoggedHistory;
 import org.logdiff.analysis.config.DescribedPartition;
@@ -54,6 +56,9 @@ public final class Leadership {
 
   /** Null unless the brokers' text logs reach further back than the events. */
   private final LoggedHistory logged;
+
+  /** Each differing key asks for them. Null until then. */
+  private volatile List<PartitionEvent> truncatingElections;
 
   /**
    * @param events of the partition, in order
@@ -185,7 +190,7 @@ public final class Leadership {
    * controlled shutdown since it was last in the ISR, in that first epoch or later. Without the
    * ELR, Kafka does not mark the return of the last leader as unclean.
    */
-  public List<PartitionEvent> returnsAfterCrashes(int afterEpoch, int untilEpoch) {
+  List<PartitionEvent> returnsAfterCrashes(int afterEpoch, int untilEpoch) {
     return IntStream.range(1, events.size())
         .filter(
             i ->
@@ -194,6 +199,22 @@ public final class Leadership {
         .filter(event -> afterEpoch < event.leaderEpoch() && event.leaderEpoch() <= untilEpoch)
         .filter(event -> followsCrash(event, afterEpoch))
         .toList();
+  }
+
+  /**
+   * The elections after a leader epoch whose winner may have lacked committed records, in order.
+   */
+  public List<PartitionEvent> truncatingElectionsAfter(int leaderEpoch) {
+    if (truncatingElections == null) {
+      truncatingElections =
+          Stream.concat(
+                  uncleanElectionsAfter(-1).stream(),
+                  returnsAfterCrashes(-1, Integer.MAX_VALUE).stream())
+              .distinct()
+              .sorted(Comparator.comparingInt(PartitionEvent::leaderEpoch))
+              .toList();
+    }
+    return truncatingElections.stream().filter(each -> each.leaderEpoch() > leaderEpoch).toList();
   }
 
   public boolean isOfPreviousLeader(PartitionEvent election) {

@@ -99,12 +99,20 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
     if (transaction == null) {
       return false;
     }
+    List<PartitionEvent> within =
+        uncleanElectionsAfter(offset)
+            .filter(
+                election ->
+                    context.startOfEpoch(election.leaderEpoch()) <= transaction.nextOffset())
+            .toList();
+    // A cleaner goes by an unflushed marker too, so a crashed leader may itself have removed the
+    // record.
+    if (within.stream().anyMatch(context.cluster().leadership()::isOfPreviousLeader)) {
+      return true;
+    }
     return isAbortLostOnAll(transaction, offset)
         ? evidence.elections().allowTruncationAbove(record, lacking)
-        : uncleanElectionsAfter(offset)
-                .mapToInt(PartitionEvent::leaderEpoch)
-                .anyMatch(epoch -> context.startOfEpoch(epoch) <= transaction.nextOffset())
-            && evidence.elections().pointToTruncationAbove(record, lacking);
+        : !within.isEmpty() && evidence.elections().pointToTruncationAbove(record, lacking);
   }
 
   /**
@@ -123,7 +131,11 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
 
   private Stream<PartitionEvent> uncleanElectionsAfter(long offset) {
     PartitionContext context = evidence.context();
-    return context.cluster().leadership().uncleanElectionsAfter(context.epochAt(offset)).stream();
+    return context
+        .cluster()
+        .leadership()
+        .truncatingElectionsAfter(context.epochAt(offset))
+        .stream();
   }
 
   private boolean isAbortLostOnAll(TransactionPart transaction, long offset) {
