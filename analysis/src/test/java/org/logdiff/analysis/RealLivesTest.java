@@ -109,7 +109,7 @@ class RealLivesTest {
   @ParameterizedTest
   @Tag(Effort.SLOW)
   @CsvSource({
-    "METADATA, 11",
+    "METADATA, 12",
     "NO_METADATA, 47",
     "STATEMENTS, 19",
     "LITERAL_ANSWERS, 20",

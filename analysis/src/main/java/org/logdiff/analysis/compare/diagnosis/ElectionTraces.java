@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
@@ -159,6 +160,7 @@ public final class ElectionTraces {
             .orElse(-1);
     List<PartitionEvent> elections =
         context.cluster().leadership().truncatingElectionsAfter(epoch).stream()
+            .filter(election -> election.isUnclean() || !isWonByAnyOf(losers, election))
             .filter(election -> context.startOfEpoch(election.leaderEpoch()) > offset)
             .toList();
     Sign ofUnknown =
@@ -172,6 +174,14 @@ public final class ElectionTraces {
     return elections.isEmpty()
         ? ofUnknown
         : Collections.max(List.of(ofUnknown, after(elections, value, losers)));
+  }
+
+  /**
+   * A cleaner flushes the record for which it removes a value, so its broker's crash keeps that.
+   */
+  private boolean isWonByAnyOf(List<Integer> losers, PartitionEvent election) {
+    return losers.stream()
+        .anyMatch(r -> context.replicas().get(r).nodeId().equals(Optional.of(election.leader())));
   }
 
   private Sign after(List<PartitionEvent> elections, KeyRecord value, List<Integer> losers)

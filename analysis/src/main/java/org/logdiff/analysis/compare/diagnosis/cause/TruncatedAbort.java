@@ -72,7 +72,7 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
     long firstGap = tombstone.place().candidates().get(0).first();
     boolean haveHoldersTruncatedAboveGap =
         uncleanElectionsAfter(difference.offset())
-            .filter(election -> !isRestartAfterOutage(election, difference))
+            .filter(election -> election.isUnclean() && !isRestartAfterOutage(election, difference))
             .mapToInt(PartitionEvent::leaderEpoch)
             .filter(epoch -> firstGap < context.startOfEpoch(epoch))
             .anyMatch(
