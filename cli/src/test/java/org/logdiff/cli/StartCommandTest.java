@@ -47,8 +47,9 @@ class StartCommandTest {
     for (Path broker : sample.brokers()) {
       JsonNode started = JsonRun.of("start", broker);
       assertFalse(started.at("/brokers/0/mustNotStart").asBoolean(), broker::toString);
-      if (started.toString().contains("this start sets off an unclean election")) {
-        assertEquals("unclean-tail-below-min-isr", sample.toString());
+      if (started.toString().contains("this start sets off an election")) {
+        assertTrue(
+            List.of("unclean-election", "unclean-tail-below-min-isr").contains(sample.toString()));
         assertEquals("undetermined", started.path("answer").asText());
       } else if (!started.path("answer").asText().equals("safe")) {
         assertEquals("safe", JsonRun.of("start", broker, "--quick").path("answer").asText());

@@ -45,7 +45,10 @@ public final class ReleasedRecords {
     Map<Finding, List<String>> remedies = new IdentityHashMap<>();
     for (Plan.Step step : partition.plan().steps()) {
       step.actions().forEach(action -> add(remedies, action, false));
-      step.alternatives().forEach(action -> add(remedies, action, true));
+      // A slim copy lacks the positions for that alternative, and must give the same finding.
+      step.alternatives().stream()
+          .filter(action -> action.type() != ClusterAction.COPY_LOG_TAILS)
+          .forEach(action -> add(remedies, action, true));
     }
     return partition.assessment().findings().stream()
         .map(finding -> finding.withRemedy(remedies.getOrDefault(finding, NOTHING)))
