@@ -113,7 +113,10 @@ public final class ElectionTraces {
         && holders(record).anyMatch(r -> possibleElections.get(r).skipsEpochAbove(record.offset()));
   }
 
-  /** The same, whether or not anything points to it. */
+  /**
+   * Whether nothing rules out that the replicas without a record have truncated their logs above
+   * it.
+   */
   public boolean allowTruncationAbove(KeyRecord record, List<Integer> lacking) throws IOException {
     return sign(record, lacking) != Sign.NONE;
   }

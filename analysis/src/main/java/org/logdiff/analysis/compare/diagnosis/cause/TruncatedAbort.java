@@ -29,9 +29,9 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * <p><b>In the files:</b> only some replicas have a transactional value or tombstone, and a leader
  * epoch begins between that record and the marker that seems to commit it.
  *
- * <p><b>Ruled out</b> unless an unclean election within the transaction is recorded, or all
- * replicas are known to lack its marker. A leader that is merely killed within a transaction leaves
- * a new epoch there too.
+ * <p><b>Ruled out</b> unless an unclean election, or the return of a crashed leader, within the
+ * transaction is recorded, or all replicas are known to lack its marker. A leader that is merely
+ * killed within a transaction leaves a new epoch there too.
  *
  * <pre>
  * given: metadata log
@@ -71,7 +71,7 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
     Difference difference = inquiry.difference();
     long firstGap = tombstone.place().candidates().get(0).first();
     boolean haveHoldersTruncatedAboveGap =
-        uncleanElectionsAfter(difference.offset())
+        truncatingElectionsAfter(difference.offset())
             .filter(election -> election.isUnclean() && !isRestartAfterOutage(election, difference))
             .mapToInt(PartitionEvent::leaderEpoch)
             .filter(epoch -> firstGap < context.startOfEpoch(epoch))
@@ -100,7 +100,7 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
       return false;
     }
     List<PartitionEvent> within =
-        uncleanElectionsAfter(offset)
+        truncatingElectionsAfter(offset)
             .filter(
                 election ->
                     context.startOfEpoch(election.leaderEpoch()) <= transaction.nextOffset())
@@ -129,7 +129,7 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
             .anyMatch(absence -> absence.untilMs() < election.timestampMs());
   }
 
-  private Stream<PartitionEvent> uncleanElectionsAfter(long offset) {
+  private Stream<PartitionEvent> truncatingElectionsAfter(long offset) {
     PartitionContext context = evidence.context();
     return context
         .cluster()
