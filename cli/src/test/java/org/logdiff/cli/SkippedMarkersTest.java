@@ -161,6 +161,30 @@ class SkippedMarkersTest {
         "as its broker has logged");
   }
 
+  /**
+   * The edit removes the only batch after the outage, so that the followers know no later leader
+   * epoch. With the original checkpoints, the copies merely look older than the marker.
+   */
+  @Test
+  void followersThatLackTheMarkerOfACompletedTransactionNeedTheLeader() throws IOException {
+    List<Path> followers =
+        without(
+                METADATA
+                    + "|\\.kafka_cleanshutdown|recovery-point-offset-checkpoint|foo-1/(.*index|.*5\\.snapshot|leader-epoch-checkpoint)")
+            .subList(0, 2);
+    for (Path follower : followers) {
+      keepBatches(follower.resolve("foo-1"), offset -> offset < 4);
+    }
+    String question = "whether the leader has the marker of producer 1's transaction at offset 2";
+    assertFalse(text("compare", followers, "-p", "foo-1").contains(question));
+
+    for (Path follower : followers) {
+      Path checkpoint = follower.resolve("replication-offset-checkpoint");
+      Files.writeString(checkpoint, Files.readString(checkpoint).replace("foo 1 5", "foo 1 4"));
+    }
+    assertSays(text("compare", followers, "-p", "foo-1"), "foo-1: undetermined", question);
+  }
+
   @Test
   void withoutTheCoordinatorsLogTheOutcomeIsUnknownAndNoMarkerIsWritten() throws IOException {
     List<Path> brokers = without(STATE);

@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 
@@ -48,6 +49,14 @@ public interface CoordinatorWord {
    * Announces decisions that will be asked for, to a source that finds several as quickly as one.
    */
   default void prepare(List<Question> questions) {}
+
+  /**
+   * When a producer's aborted transactions in the partition were completed, as far as entries are
+   * left.
+   */
+  default LongStream abortTimesMs(long producerId) {
+    return LongStream.empty();
+  }
 
   /** The transactional id of a producer; empty if no entry about the producer is left. */
   default Optional<String> transactionalId(long producerId) {

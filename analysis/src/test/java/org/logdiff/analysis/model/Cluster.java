@@ -19,6 +19,7 @@ final class Cluster {
   private static final String TOPIC = "foo";
   private static final long FIRST_PRODUCER_ID = 1000;
   private static final long MS_BETWEEN_APPENDS = 1;
+  private static final long MS_WITHOUT_LEADER = 10_000;
 
   private final Map<Integer, ModelReplica> replicas = new TreeMap<>();
   private final Map<String, ModelProducer> producers = new LinkedHashMap<>();
@@ -203,6 +204,8 @@ final class Cluster {
       coordinator.init(init.producer(), producer, nowMs);
     } else if (event instanceof Event.EndElsewhere end) {
       endElsewhere(end.producer(), end.outcome());
+    } else if (event instanceof Event.SkipMarker skip) {
+      restartLeader(Event.Absence.AWAY, () -> skipMarker(skip.producer(), skip.outcome()));
     } else if (event instanceof Event.ExpireId expire) {
       betweenTransactions(expire.producer()).isForgotten = true;
       coordinator.expire(expire.producer());
@@ -244,6 +247,20 @@ final class Cluster {
     begin(name);
     ModelProducer producer = producer(name);
     coordinator.add(name, producer, "bar", nowMs);
+    endWithoutMarker(name, outcome);
+  }
+
+  /** The Truth describes the log, so it says nothing about this transaction. */
+  private void skipMarker(String name, Outcome outcome) {
+    require(!isOld(), "these brokers wait for a leader");
+    require(!producer(name).openBatches().isEmpty(), name + " has no open data");
+    nowMs += MS_WITHOUT_LEADER / 2;
+    endWithoutMarker(name, outcome);
+    nowMs += MS_WITHOUT_LEADER / 2;
+  }
+
+  private void endWithoutMarker(String name, Outcome outcome) {
+    ModelProducer producer = producer(name);
     producer.end();
     coordinator.prepare(name, producer.epoch(), outcome, producer.kind.transactionVersion(), nowMs);
     coordinator.complete(name, nowMs);
@@ -273,7 +290,7 @@ final class Cluster {
     } else if (event instanceof Event.LosePower power) {
       losePower(power.fromOffset());
     } else if (event instanceof Event.RestartLeader) {
-      restartLeader();
+      restartLeader(Event.Absence.KILL, () -> nowMs += MS_BETWEEN_APPENDS);
     } else if (event instanceof Event.Unflushed unflushed) {
       require(replica(unflushed.replica()).isKilled(), "the replica was not killed");
       replica(unflushed.replica()).recoverFrom(unflushed.fromOffset());
@@ -456,12 +473,12 @@ final class Cluster {
     controller.fence(replica.nodeId(), nowMs);
   }
 
-  private void restartLeader() {
+  private void restartLeader(Event.Absence absence, Runnable whileDown) {
     require(inSync().size() == 1, "another replica would lead");
-    leader.leave(Event.Absence.KILL);
+    leader.leave(absence);
     controller.awaitLeader(nowMs);
     controller.fence(leader.nodeId(), nowMs);
-    nowMs += MS_BETWEEN_APPENDS;
+    whileDown.run();
     leader.start(nowMs, config.producerIdExpirationMs());
     controller.start(leader.nodeId(), nowMs);
     controller.unfence(leader.nodeId(), nowMs);

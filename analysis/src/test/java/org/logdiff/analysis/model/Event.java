@@ -77,6 +77,17 @@ public sealed interface Event {
     }
   }
 
+  /**
+   * The only replica in sync is stopped cleanly and started again. Meanwhile the coordinator ends
+   * the transaction, and skips its marker (KAFKA-20734).
+   */
+  record SkipMarker(String producer, Outcome outcome) implements Event {
+    @Override
+    public String text() {
+      return producer + ": " + HistoryText.lower(outcome) + "-skipped";
+    }
+  }
+
   /** The transactional id expires, and nothing of it is left in the coordinator's log. */
   record ExpireId(String producer) implements Event {
     @Override

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  *   <tr><td>{@code p1: timeout}</td><td>time passes until the coordinator does so by itself; needs
  *       {@code brokers}</td></tr>
  *   <tr><td>{@code p1: init}</td><td>a new instance, at the next epoch</td></tr>
+ *   <tr><td>{@code p1: commit-skipped}, {@code p1: abort-skipped}</td><td>the only replica in sync is restarted; meanwhile the transaction ends without a marker</td></tr>
  *   <tr><td>{@code p1: commit-elsewhere}, {@code p1: abort-elsewhere}</td><td>a transaction on
  *       another topic</td></tr>
  *   <tr><td>{@code p1: forgotten}</td><td>its transactional id expires, and it writes no

@@ -197,6 +197,8 @@ final class HistoryParser {
       case "init" -> new Event.Init(producer);
       case "commit-elsewhere" -> new Event.EndElsewhere(producer, Outcome.COMMIT);
       case "abort-elsewhere" -> new Event.EndElsewhere(producer, Outcome.ABORT);
+      case "commit-skipped" -> new Event.SkipMarker(producer, Outcome.COMMIT);
+      case "abort-skipped" -> new Event.SkipMarker(producer, Outcome.ABORT);
       case "forgotten" -> new Event.ExpireId(producer);
       default -> append(producer, word);
     };

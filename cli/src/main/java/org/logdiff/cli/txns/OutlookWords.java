@@ -174,7 +174,7 @@ final class OutlookWords {
               + (outlook.isCommitted() == null
                   ? "the coordinator no longer runs it"
                   : ended(outlook))
-              + ", but this replica may be behind, or may have been copied before the marker came.";
+              + ", but this replica may be behind, or may have been copied before the marker came. A new copy of the leader's log dir can show whether the marker is lost.";
       case UNREADABLE -> UNKNOWN + "its marker may be in an unreadable part of the log.";
       case OUTDATED_SNAPSHOT ->
           UNKNOWN

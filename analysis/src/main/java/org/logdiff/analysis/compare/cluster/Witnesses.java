@@ -14,6 +14,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.brokerlog.LogLine;
@@ -270,7 +271,12 @@ public final class Witnesses {
               data);
       return new OutlookSource.Answer(
           judge.judge(),
-          judge.entries().stream().flatMap(entry -> entry.exhibits().stream()).toList());
+          judge.entries().stream().flatMap(entry -> entry.exhibits().stream()).toList(),
+          holders.stream()
+              .anyMatch(
+                  each ->
+                      judge.lacksCompletedMarker(
+                          each.nodeId().orElse(-1), holders.get(0).logEndOffset())));
     };
   }
 
@@ -314,6 +320,15 @@ public final class Witnesses {
     @Override
     public Optional<String> transactionalId(long producerId) {
       return log.get().of(producerId).stream().findFirst().map(CoordinatorEntry::transactionalId);
+    }
+
+    @Override
+    public LongStream abortTimesMs(long producerId) {
+      return log.get().transactionsOf(producerId).stream()
+          .filter(each -> each.isCommit().equals(Optional.of(false)))
+          .filter(each -> each.partitions().filter(own -> own.contains(partition)).isPresent())
+          .flatMap(each -> each.markerTime().stream())
+          .flatMapToLong(time -> time.completedMs().stream());
     }
 
     @Override

@@ -78,6 +78,7 @@ public final class EvidenceScan implements AutoCloseable {
   private Suspects suspects;
   private KeyHistories histories;
   private UncontestedCommits uncontested;
+  private LeaderlessTimes leaderless;
   private KeyGroups groups;
   private LongTable samplesOfParts;
   private TakenForCommitted taken;
@@ -449,7 +450,8 @@ public final class EvidenceScan implements AutoCloseable {
   /** Returns the outages by whose bounds the keys were grouped. */
   private Outages groupKeys(PartitionContext context, RecordGaps gaps) throws IOException {
     Outages outages = new Outages(context, ledger, gaps, survey);
-    uncontested = new UncontestedCommits(replicas, transactions);
+    leaderless = new LeaderlessTimes(context, transactions, survey.events, coordinator);
+    uncontested = new UncontestedCommits(replicas, transactions, leaderless);
     if (transactions.hasOpenQuestions()) {
       uncontested.findAmong(
           histories,
@@ -496,6 +498,7 @@ public final class EvidenceScan implements AutoCloseable {
         gaps,
         unseen,
         outages,
+        leaderless,
         use,
         markerKeys,
         deletedSegments,

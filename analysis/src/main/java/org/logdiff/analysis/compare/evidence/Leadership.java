@@ -19,6 +19,7 @@ import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.TimelineEntry;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.ConfigSetting;
@@ -157,6 +158,11 @@ public final class Leadership {
     return Election.onZooKeeper(partition, metadata, given);
   }
 
+  /** See {@link LeaderHistory#maySkipMarkers(ClusterMetadataLog)}. */
+  boolean maySkipMarkers() {
+    return LeaderHistory.maySkipMarkers(metadata);
+  }
+
   /** Whether no damage hides later changes. */
   public boolean isWhole() {
     return logged != null || metadata.isReadToTheEnd();
@@ -221,6 +227,19 @@ public final class Leadership {
     return ledBefore(election).stream()
         .limit(1)
         .anyMatch(before -> before.leader() == election.leader());
+  }
+
+  /**
+   * Until when an election's winner had last been in the ISR under a leader; 0 if that is unknown.
+   */
+  long winnerInSyncUntilMs(PartitionEvent election) {
+    List<PartitionEvent> all = past();
+    for (int i = all.indexOf(election); i > 0; i--) {
+      if (all.get(i - 1).leader() >= 0 && all.get(i - 1).isr().contains(election.leader())) {
+        return all.get(i).timestampMs();
+      }
+    }
+    return 0;
   }
 
   private boolean followsCrash(PartitionEvent election, int sinceEpoch) {

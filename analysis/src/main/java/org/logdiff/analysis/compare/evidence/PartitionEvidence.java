@@ -44,6 +44,7 @@ public record PartitionEvidence(
       RecordGaps gaps,
       UnseenRecords unseen,
       Outages outages,
+      LeaderlessTimes leaderless,
       TransactionUse transactionUse,
       MarkerKeys markerKeys,
       DeletedSegments deletedSegments,

@@ -27,6 +27,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
  */
 public final class UncontestedCommits {
   private final PartitionTransactions transactions;
+  private final LeaderlessTimes leaderless;
   private final long[] abortedFirstOffsets;
   private final Map<Long, List<ProducerEntry>> openInSnapshots;
   private final RecentAnswers<TransactionPart, Boolean> candidates =
@@ -41,8 +42,10 @@ public final class UncontestedCommits {
   private int furtherWeighed;
   private boolean hasAny;
 
-  UncontestedCommits(List<Replica> replicas, PartitionTransactions transactions) {
+  UncontestedCommits(
+      List<Replica> replicas, PartitionTransactions transactions, LeaderlessTimes leaderless) {
     this.transactions = transactions;
+    this.leaderless = leaderless;
     abortedFirstOffsets =
         replicas.stream()
             .flatMap(replica -> replica.abortedEntries().stream())
@@ -93,9 +96,14 @@ public final class UncontestedCommits {
     return hasAny && !weighed.contains(part.firstOffset()) && candidates.to(part);
   }
 
-  /** Whether a cleaner, a transaction index or a producer snapshot casts doubt on a COMMIT. */
+  /**
+   * Whether a cleaner, a time without a leader, a transaction index or a producer snapshot casts
+   * doubt on a COMMIT.
+   */
   boolean hasTraceAgainst(TransactionPart part) {
     return transactions.isKept(part)
+        || leaderless.mayHaveLost(part, true)
+        || leaderless.mayHaveLost(part, false)
         || part.data().stream()
             .anyMatch(data -> hasAbortedEntry(data.firstOffset(), data.lastOffset()))
         || openInSnapshots.getOrDefault(part.producerId(), List.of()).stream()

@@ -21,6 +21,7 @@ import org.logdiff.analysis.compare.diagnosis.MarkerPlace;
 import org.logdiff.analysis.compare.diagnosis.OldCleanerBugs;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
+import org.logdiff.analysis.compare.evidence.LeaderlessTimes;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionEvidence;
@@ -63,6 +64,8 @@ public final class MarkerFindings {
   private final MarkerEffects effects;
   private final List<LostEnds.LostEnd> ends;
   private final OldCleanerBugs bugs;
+  private final LeaderlessTimes leaderless;
+  private final SkippedMarkerReadings skipped;
 
   /** By the first offset of a transaction, the mask of the replicas that lack its marker. */
   private final Map<Long, Integer> lacking;
@@ -81,6 +84,8 @@ public final class MarkerFindings {
     transactions = evidence.transactions();
     decisions = diagnosis.outcomes();
     ends = diagnosis.ends();
+    leaderless = details.leaderless();
+    skipped = new SkippedMarkerReadings(evidence);
     lacking =
         ends.stream()
             .collect(
@@ -122,10 +127,11 @@ public final class MarkerFindings {
     }
     for (LostEnds.LostEnd end : ends) {
       progress.advance(1);
-      findings.accept(
+      Finding finding =
           end.loss() == null
               ? contradiction(end.part(), end.replica(), end.place())
-              : finding(end.loss(), end.place()));
+              : finding(end.loss(), end.place());
+      findings.accept(skipped.addedTo(finding, end.part(), end.replica()));
     }
     return findings.toList();
   }
@@ -207,22 +213,10 @@ public final class MarkerFindings {
         .build();
   }
 
-  /** A time without a leader takes a leader epoch of its own. */
   private boolean mayBeLostWithoutLeader(TransactionPart part) {
-    if (!isReplacedOnAll(part, ProducerEvent.Kind.COMMIT)
-        && !isReplacedOnAll(part, ProducerEvent.Kind.ABORT)) {
-      return false;
-    }
-    int before = context.epochAt(part.lastOffset());
-    int after = context.epochAt(part.nextOffset());
-    return after > before + 1
-        && (!context.knowsElectionsAfter(before)
-            || context.cluster().leadership().events().stream()
-                .anyMatch(
-                    event ->
-                        event.leader() < 0
-                            && before < event.leaderEpoch()
-                            && event.leaderEpoch() < after));
+    return leaderless.lastBetween(part.lastOffset(), part.nextOffset()) >= 0
+        && (isReplacedOnAll(part, ProducerEvent.Kind.COMMIT)
+            || isReplacedOnAll(part, ProducerEvent.Kind.ABORT));
   }
 
   private boolean isReplacedOnAll(TransactionPart part, ProducerEvent.Kind marker) {

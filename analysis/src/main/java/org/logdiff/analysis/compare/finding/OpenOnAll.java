@@ -49,7 +49,10 @@ public record OpenOnAll(
   private static final String NEVER =
       "read_committed consumers are stuck, and waiting does not help";
 
-  Optional<Finding> finding() throws IOException {
+  /**
+   * @param notes takes the doubt about a transaction that gets no finding
+   */
+  Optional<Finding> finding(List<NotExamined> notes) throws IOException {
     Replica longest =
         Collections.max(context.replicas(), Comparator.comparingLong(Replica::logEndOffset));
     long offset = Arrays.stream(context.lastStableOffsets()).max().orElseThrow();
@@ -68,7 +71,7 @@ public record OpenOnAll(
         return Optional.empty();
       }
       if (transaction.equals(open.openOn(holders.get(0)).get(0)) || open.isOpenOnAll(transaction)) {
-        Optional<Finding> finding = finding(transaction, offset, holders, longest);
+        Optional<Finding> finding = finding(transaction, offset, holders, longest, notes);
         if (finding.isPresent()) {
           return finding;
         }
@@ -78,7 +81,11 @@ public record OpenOnAll(
   }
 
   private Optional<Finding> finding(
-      OpenAtLogEnd transaction, long offset, List<Integer> holders, Replica longest)
+      OpenAtLogEnd transaction,
+      long offset,
+      List<Integer> holders,
+      Replica longest,
+      List<NotExamined> notes)
       throws IOException {
 
     boolean isPassed = open.isPassedAndOpenOnAll(transaction);
@@ -86,8 +93,16 @@ public record OpenOnAll(
 
     Outlook outlook = answer.outlook();
     OpenData data = outlook.data();
-    if (!outlook.lostOnAll().isEmpty()
-        || (!outlook.isStuck() && !isLong(outlook) && !seemsLong(outlook, longest))) {
+    if (!outlook.lostOnAll().isEmpty()) {
+      return Optional.empty();
+    }
+    if (!outlook.isStuck() && !isLong(outlook) && !seemsLong(outlook, longest)) {
+      if (answer.lacksCompletedMarker()
+          && !holders.stream()
+              .map(context.replicas()::get)
+              .allMatch(context.cluster().leadership()::isOutOfSync)) {
+        notes.add(needsLeader(data));
+      }
       return Optional.empty();
     }
     if (isPassed) {
@@ -125,6 +140,19 @@ public record OpenOnAll(
             .exhibits(answer.exhibits())
             .detail(outlook.detail(false, true).with(Detail.Fact.PASSED_BY_CLEANER, isPassed))
             .build());
+  }
+
+  /**
+   * A follower learns of a new leader epoch only with its first batch, so it shows no outage at its
+   * log end.
+   */
+  private static NotExamined needsLeader(OpenData data) {
+    return new NotExamined(
+        null,
+        "whether the leader has the marker of producer %d's transaction at offset %d"
+            .formatted(data.producerId(), data.firstOffset()),
+        "the coordinator has completed the transaction, and these replicas lack its marker. Either they are out of the ISR, or the marker is lost and read_committed consumers are stuck. Give the leader's log dir and the metadata log",
+        true);
   }
 
   /** If compaction has removed a marker, the replicas may have missed tombstones with it. */

@@ -246,7 +246,7 @@ public final class PartitionFindings {
     findings.addAll(new PartingFindings(context).of(evidence.lineage().partings()));
     findings.addAll(new OnlyCopyFindings(context).findings());
     new OpenOnAll(context, transactions, open, survey.events, request.outlooks())
-        .finding()
+        .finding(notes)
         .ifPresent(findings::add);
     addMissingSegments(findings);
     return LazyList.concat(

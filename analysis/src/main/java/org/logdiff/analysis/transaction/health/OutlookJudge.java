@@ -183,6 +183,24 @@ public final class OutlookJudge {
         : lost.get(0).isCommit();
   }
 
+  /**
+   * Whether a copy lacks the marker of a completed transaction, although it was not taken too
+   * early. Either the replica is out of the ISR, or the marker is lost.
+   */
+  public boolean lacksCompletedMarker(int nodeId, long logEndOffset) {
+    return ends.isMarkerDueAfterData()
+        && ends.entries().stream()
+            .reduce((earlier, later) -> later)
+            .filter(last -> last.status().isComplete())
+            .filter(
+                last ->
+                    log.coverage()
+                        .get(last.log().partition())
+                        .showsNewerThan(
+                            last, evidence.partition(), nodeId, data.lastOffset(), logEndOffset))
+            .isPresent();
+  }
+
   /** The coordinator's entries on which the answer rests. */
   public List<CoordinatorEntry> entries() {
     List<CoordinatorEntry> all = log.of(data.producerId());

@@ -11,8 +11,9 @@ import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 public interface OutlookSource {
   /**
    * @param exhibits the coordinator's entries
+   * @param lacksCompletedMarker see {@link OutlookJudge#lacksCompletedMarker}
    */
-  record Answer(Outlook outlook, List<Exhibit> exhibits) {}
+  record Answer(Outlook outlook, List<Exhibit> exhibits, boolean lacksCompletedMarker) {}
 
   /**
    * @param holders the replicas that have it open; the data is that of the first

@@ -238,7 +238,9 @@ public record LostOnAllJudge(
       return !data.isOpen()
           && history.mayLoseMarkerAfter(last)
           && (epochAfterData() > last.leaderEpoch() + 1
-              || (owner != null && (isSkipped(0) || mayBeHarmless())))
+              || (owner == null
+                  ? history.maySkipMarkers() && !outages.isEmpty()
+                  : isSkipped(0) || mayBeHarmless()))
           && (owner == null || !hasGoneOn())
           && ends.size() > 1
           && ends.stream().allMatch(end -> end.keptData().contains(last.offsets().last()));
@@ -300,26 +302,15 @@ public record LostOnAllJudge(
             > completedMs(owner)
                 + (state.fetchedFromMs() < end.inSyncMs() ? 0 : Invariant.CLOCKS_APART_MS);
       }
-      List<StateCoverage.Checkpoint> later =
-          state.checkpoints().stream()
-              .filter(each -> each.highWatermarks().offset(entry.log()).orElse(-1) > entry.offset())
-              .toList();
+
       // A marker that the data's own leader took, and no election lost, points to a cut copy.
       boolean wasWritten =
           history.startMsOf(last.leaderEpoch() + 1) > completedMs(owner)
               && outages.stream().noneMatch(Outage::isUnclean);
       return !wasWritten
           && last.skipsLeaderEpoch()
-          && later.stream()
-              .anyMatch(
-                  each ->
-                      each.nodeId() == end.nodeId()
-                          && highWatermarkIn(each) > last.offsets().last())
-          && later.stream().allMatch(each -> highWatermarkIn(each) <= end.logEndOffset());
-    }
-
-    private long highWatermarkIn(StateCoverage.Checkpoint checkpoint) {
-      return checkpoint.highWatermarks().offset(partition).orElse(-1);
+          && state.showsNewerThan(
+              entry, partition, end.nodeId(), last.offsets().last(), end.logEndOffset());
     }
 
     LostOnAll loss(LostOnAll.Doubt doubt) {

@@ -2,12 +2,14 @@ package org.logdiff.analysis.transaction.leaderless;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.report.OffsetRange;
 
 /**
  * How far the copy of a replica goes.
@@ -16,7 +18,7 @@ import org.logdiff.analysis.replica.walk.BatchLocator;
  * @param inSyncMs when the replica was last known to be in the ISR; -1 if that is unknown
  * @param epochsAfterData by the last offset of interrupted data that a gap follows, the leader
  *     epoch of the next offset
- * @param keptData those last offsets at which this replica still has the batch
+ * @param keptData the last offsets of that data, if this replica still has any of its batches
  */
 public record ReplicaEnd(
     int nodeId,
@@ -29,11 +31,18 @@ public record ReplicaEnd(
 
   public static ReplicaEnd of(Replica replica, long inSyncMs, List<InterruptedData> interrupted) {
     Map<Long, Integer> epochs = new HashMap<>();
-    interrupted.stream()
-        .flatMap(data -> data.stretches().stream())
-        .filter(InterruptedData.Stretch::hasGapAfter)
-        .map(each -> each.offsets().last())
-        .forEach(last -> epochs.put(last, replica.leaderEpochs().epochAt(last + 1).orElse(-1)));
+    Set<Long> kept = new HashSet<>();
+    for (InterruptedData data : interrupted) {
+      for (InterruptedData.Stretch stretch : data.stretches()) {
+        long last = stretch.offsets().last();
+        if (stretch.hasGapAfter()) {
+          epochs.put(last, replica.leaderEpochs().epochAt(last + 1).orElse(-1));
+          if (hasBatchOf(data.producerId(), stretch.offsets(), replica)) {
+            kept.add(last);
+          }
+        }
+      }
+    }
     return new ReplicaEnd(
         replica.nodeId().orElse(-1),
         replica.logEndOffset(),
@@ -41,14 +50,20 @@ public record ReplicaEnd(
         replica.fetched().isPresent(),
         replica.lastStop().isKnownClean(),
         Map.copyOf(epochs),
-        epochs.keySet().stream()
-            .filter(offset -> hasBatchAt(replica, offset))
-            .collect(Collectors.toSet()));
+        Set.copyOf(kept));
   }
 
-  private static boolean hasBatchAt(Replica replica, long offset) {
+  private static boolean hasBatchOf(long producerId, OffsetRange offsets, Replica replica) {
+    BatchLocator locator = new BatchLocator();
     try {
-      return new BatchLocator().holding(replica, offset).isPresent();
+      Optional<BatchLocator.Located> next = locator.firstEndingAtOrAbove(replica, offsets.first());
+      while (next.isPresent() && next.get().header().baseOffset() <= offsets.last()) {
+        if (next.get().header().producerId() == producerId) {
+          return true;
+        }
+        next = locator.after(replica, next.get());
+      }
+      return false;
     } catch (IOException e) {
       return false; // the report lists the files that could not be read
     }

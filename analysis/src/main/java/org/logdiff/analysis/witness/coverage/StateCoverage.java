@@ -1,6 +1,8 @@
 package org.logdiff.analysis.witness.coverage;
 
 import java.util.List;
+import org.logdiff.analysis.witness.CoordinatorEntry;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 
 /**
@@ -19,9 +21,34 @@ public record StateCoverage(
   }
 
   /**
+   * Whether the copy of a replica is newer than an entry of this partition: its broker has
+   * checkpointed both the entry and some data of the replica, and no such checkpoint goes beyond
+   * the copy.
+   */
+  public boolean showsNewerThan(
+      CoordinatorEntry entry,
+      TopicPartition partition,
+      int nodeId,
+      long dataOffset,
+      long logEndOffset) {
+    List<Checkpoint> later =
+        checkpoints.stream()
+            .filter(each -> each.highWatermarkOf(entry.log()) > entry.offset())
+            .toList();
+    return later.stream()
+            .anyMatch(
+                each -> each.nodeId() == nodeId && each.highWatermarkOf(partition) > dataOffset)
+        && later.stream().allMatch(each -> each.highWatermarkOf(partition) <= logEndOffset);
+  }
+
+  /**
    * The high watermarks of all partitions of one log dir, at one moment.
    *
    * @param leaderEpoch the latest that the log dir's copy of this partition knows
    */
-  public record Checkpoint(int nodeId, int leaderEpoch, OffsetCheckpoint highWatermarks) {}
+  public record Checkpoint(int nodeId, int leaderEpoch, OffsetCheckpoint highWatermarks) {
+    private long highWatermarkOf(TopicPartition partition) {
+      return highWatermarks.offset(partition).orElse(-1);
+    }
+  }
 }

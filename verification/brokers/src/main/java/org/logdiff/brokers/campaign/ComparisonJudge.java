@@ -117,8 +117,14 @@ record ComparisonJudge(
     boolean isConsistent = claim.verdict.equals("consistent");
     if (views.values().stream().anyMatch(view -> recording.hasWrongOutcome(partition, view))
         || !Collections.disjoint(given, wrongMarkers.getOrDefault(partition, Set.of()))) {
-      return claim.hasError
-          ? Outcome.SHARED_WRONG_OUTCOME_REPORTED
+      if (claim.hasError) {
+        return Outcome.SHARED_WRONG_OUTCOME_REPORTED;
+      }
+      // Followers that end in open data have the same files as followers that are merely behind.
+      boolean mayNeedLeader =
+          !hasMetadata && shared.stuck() && views.size() < recording.views().get(partition).size();
+      return mayNeedLeader && !isConsistent
+          ? Outcome.MORE_FILES_ASKED_FOR
           : Outcome.SHARED_WRONG_OUTCOME_MISSED;
     }
     if (recording.isRight(partition, shared)) {

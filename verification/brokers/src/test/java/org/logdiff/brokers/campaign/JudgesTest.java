@@ -52,6 +52,25 @@ class JudgesTest {
             .outcome(FOO, List.of(1, 2), true, claim));
   }
 
+  /** Of two stuck replicas, either both are given, or only one. */
+  @ParameterizedTest
+  @CsvSource({
+    "1, false, undetermined, MORE_FILES_ASKED_FOR",
+    "1, false, consistent, SHARED_WRONG_OUTCOME_MISSED",
+    "1, true, undetermined, SHARED_WRONG_OUTCOME_MISSED",
+    "2, false, undetermined, SHARED_WRONG_OUTCOME_MISSED"
+  })
+  void doubtAboutStuckConsumersNeedsAReason(
+      int given, boolean hasMetadata, String verdict, Outcome expected) {
+    ComparisonJudge.Claim claim =
+        new ComparisonJudge.Claim(verdict, false, List.of(), List.of(), List.of());
+
+    assertEquals(
+        expected,
+        new ComparisonJudge(recording("stuck", "stuck"), Set.of(), Map.of())
+            .outcome(FOO, List.of(1, 2).subList(0, given), hasMetadata, claim));
+  }
+
   @Test
   void aStartThatDestroysCommittedRecordsNeedsMoreThanAWarning() {
     assertEquals(

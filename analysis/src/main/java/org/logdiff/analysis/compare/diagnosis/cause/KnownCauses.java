@@ -34,6 +34,7 @@ public final class KnownCauses {
         new TombstoneWithoutMarker(evidence),
         new MissedValue(),
         new MissedAbort(evidence),
+        new SkippedMarker(evidence),
         // A cleaner went by a record that was later truncated.
         new UncleanElection(evidence),
         new TruncatedTombstone(evidence),

@@ -14,7 +14,26 @@ import org.logdiff.analysis.transaction.MissedEnd;
 
 /** The words for a missed marker whose transaction has left no record on the replica. */
 public final class MissedMarkerWords {
+  public static final String NOT_LOST_WITHOUT_LEADER =
+      "no marker was lost while the partition had no leader";
+
   private MissedMarkerWords() {}
+
+  /**
+   * The cause {@link SkippedMarker}, on a replica that has given the transaction the wrong outcome.
+   */
+  public static Reading lostWithoutLeader(String replica, boolean isCommit) {
+    return new Reading(
+            isCommit ? FindingKind.LOST_COMMIT_MARKER : FindingKind.LOST_ABORT_MARKER,
+            replica,
+            List.of(
+                "all replicas lost %s marker while the partition had no leader (KAFKA-20734, or a power failure), and %s has not %s that transaction"
+                    .formatted(
+                        isCommit ? "a COMMIT" : "an ABORT",
+                        replica,
+                        isCommit ? "committed" : "aborted")))
+        .by(LifeEvent.NO_LEADER, List.of());
+  }
 
   /**
    * The tombstone was received, and went as aborted.

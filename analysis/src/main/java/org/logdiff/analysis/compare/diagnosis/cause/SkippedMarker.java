@@ -1,0 +1,116 @@
+package org.logdiff.analysis.compare.diagnosis.cause;
+
+import static org.logdiff.analysis.compare.diagnosis.Support.ORDINARY;
+import static org.logdiff.analysis.compare.diagnosis.Support.POSSIBLE;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.logdiff.analysis.compare.diagnosis.Cause;
+import org.logdiff.analysis.compare.diagnosis.CauseEvidence;
+import org.logdiff.analysis.compare.diagnosis.CauseWords;
+import org.logdiff.analysis.compare.diagnosis.Difference;
+import org.logdiff.analysis.compare.diagnosis.Inquiry;
+import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
+import org.logdiff.analysis.compare.diagnosis.Tombstone;
+import org.logdiff.analysis.compare.evidence.LeaderlessTimes;
+import org.logdiff.analysis.compare.evidence.PartitionContext;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/**
+ * No replica got a transaction's marker, because the partition had no leader (KAFKA-20734), or the
+ * new leader had lost the marker. The losers took the producer's next marker for it, which had the
+ * other type. So their cleaners removed a committed value, or applied an aborted tombstone. The
+ * holder missed that next marker, and kept the value.
+ *
+ * <p><b>In the files:</b> the transaction has written the key, or the holder's {@code .txnindex} or
+ * the coordinator's log shows an aborted transaction above the value. That transaction was open
+ * while the partition had no leader, or may have had none ({@link LeaderlessTimes}).
+ *
+ * <p><b>Ruled out</b> if the coordinator completed the transaction at another time. It is not ruled
+ * out if the losers have stayed in the ISR.
+ *
+ * <pre>
+ * given: metadata log
+ * history: brokers 4 | p1: begin k=1 | away 2 3 | p1: commit-skipped | back 3
+ * history: p1: begin a=1 abort | p1: begin b=1 commit | clean | back 2
+ *
+ * offset   0      1      2      3      4
+ * kafka1   .      .      .      b=1    COMMIT
+ * kafka2   k=1    .      .      b=1    COMMIT
+ * kafka3   .      .      .      b=1    COMMIT
+ *
+ * finding: disputed-value
+ *   cause: lost-commit-marker on kafka1 (no-leader)
+ *   cause: lost-commit-marker on kafka3 (no-leader)
+ *   cause: lost-tombstone on kafka2 (away)
+ * finding: harmless-marker-loss
+ * verdict: kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out
+ * </pre>
+ */
+final class SkippedMarker implements Cause {
+  private final CauseEvidence evidence;
+  private final LeaderlessTimes leaderless;
+
+  /**
+   * By replica, the offset after the last time without a leader in which an aborted transaction was
+   * open.
+   */
+  private final Map<Integer, Long> interruptedAborts = new HashMap<>();
+
+  SkippedMarker(CauseEvidence evidence) {
+    this.evidence = evidence;
+    leaderless = evidence.details().leaderless();
+  }
+
+  @Override
+  public void ifTombstoneFits(Inquiry inquiry, Tombstone.Fits tombstone) {
+    addIfPossible(inquiry);
+  }
+
+  @Override
+  public void ifOnlyLostTransactionFits(Inquiry inquiry) {
+    addIfPossible(inquiry);
+  }
+
+  @Override
+  public void ifNoTombstoneFits(Inquiry inquiry, Tombstone.NoneFits none) {
+    addIfPossible(inquiry);
+  }
+
+  private void addIfPossible(Inquiry inquiry) {
+    Difference difference = inquiry.difference();
+    TransactionPart own = difference.key().partOf(difference.value());
+    if (own != null && leaderless.mayHaveLost(own, true)) {
+      inquiry.addForLosers(
+          leaderless.isLikelyToHaveLost(own, true) ? ORDINARY : POSSIBLE, new Event(true));
+    } else if (difference
+            .laterTransactionalRecords()
+            .map(difference.key()::partOf)
+            .anyMatch(later -> leaderless.mayHaveLost(later, false))
+        || difference.offset()
+            < interruptedAborts.computeIfAbsent(difference.holder(), this::lastInterruptedAbort)) {
+      inquiry.addForLosers(POSSIBLE, new Event(false));
+    }
+  }
+
+  private long lastInterruptedAbort(int replica) {
+    return evidence.context().replicas().get(replica).abortedEntries().stream()
+        .mapToLong(entry -> leaderless.lastBetween(entry.firstOffset(), entry.lastOffset()))
+        .reduce(leaderless.afterLastSkippedAbort(), Math::max);
+  }
+
+  record Event(boolean isCommit) implements ReplicaEvent.Loss {
+    @Override
+    public CauseWords words(String replica, Difference difference, PartitionContext context) {
+      return new CauseWords(
+          MissedMarkerWords.lostWithoutLeader(replica, isCommit),
+          List.of(MissedMarkerWords.NOT_LOST_WITHOUT_LEADER));
+    }
+
+    @Override
+    public Object form() {
+      return this;
+    }
+  }
+}

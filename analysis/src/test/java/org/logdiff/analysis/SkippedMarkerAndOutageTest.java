@@ -1,0 +1,111 @@
+package org.logdiff.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.samples.Effort;
+
+/**
+ * The coordinator skips a marker in a restart of all brokers, or a power failure truncates the
+ * marker, and one replica then misses records, often with the marker that takes the skipped one's
+ * place. The two losses can cancel each other, as they did on Kafka 4.4.0. More histories: {@code
+ * -Dlogdiff.skips=N}.
+ */
+class SkippedMarkerAndOutageTest {
+  private static final int COUNT = Integer.getInteger("logdiff.skips", Effort.of(100, 1000));
+
+  @ParameterizedTest
+  @EnumSource(names = {"METADATA", "NO_METADATA", "STATEMENTS"})
+  void noReplicaIsJudgedAgainstWhatTheProducersWereTold(Knowledge knowledge) {
+    List<String> problems = new ArrayList<>();
+    int differing = 0;
+    for (long seed = 0; seed < COUNT; seed++) {
+      AcknowledgedHistory drawn = draw(new SplittableRandom(seed));
+      RealLife life = new RealLife(drawn.history(), seed);
+      Map<String, Set<String>> wrongKeys = drawn.wrongKeys(life.aftermath());
+      if (Set.copyOf(wrongKeys.values()).size() > 1) {
+        differing++;
+        PartitionReport report = life.compare(knowledge).partitions().get(0);
+        List<String> claims =
+            AcknowledgedHistory.falseClaims(
+                report,
+                wrongKeys,
+                any -> knowledge != Knowledge.METADATA && areAllSaidToLackMarker(report));
+        drawn.keysHarmedByPlan(life, report).forEach(key -> claims.add(key + " is harmed"));
+        if (!claims.isEmpty()) {
+          problems.add(
+              "%nseed %d: %s: %s %s"
+                  .formatted(seed, claims, ComparedHistory.findings(report), drawn));
+        }
+      }
+    }
+
+    assertEquals(List.of(), problems);
+    assertTrue(differing > COUNT / 5);
+  }
+
+  /**
+   * That claim is true, and prefers no replica. Only the coordinator's entries could show that the
+   * loss was harmless.
+   */
+  private static boolean areAllSaidToLackMarker(PartitionReport report) {
+    return report.findings().stream()
+            .filter(each -> each.detail().has(Detail.Fact.MAY_BE_LOST_WITHOUT_LEADER))
+            .map(Finding::replica)
+            .distinct()
+            .count()
+        == report.replicas().size();
+  }
+
+  private static AcknowledgedHistory draw(SplittableRandom random) {
+    AcknowledgedHistory steps = new AcknowledgedHistory(random);
+    steps.write("brokers 4 | p1: protocol " + random.nextInt(1, 3));
+    steps.writeSome();
+    steps.write("p1: begin " + steps.record() + (random.nextBoolean() ? " " + steps.record() : ""));
+    if (random.nextInt(3) == 0) {
+      steps.write("filler=0");
+    }
+    if (random.nextInt(4) == 0) {
+      long endOffset = steps.history().replay().replica(1).logEndOffset();
+      steps.write("p1: " + steps.outcome());
+      steps.happen("wait 5000 | power " + endOffset);
+    } else {
+      steps.happen("away 2 3");
+      steps.endWithSkippedMarker();
+    }
+    steps.happen("back 3");
+
+    int absent = 2;
+    if (random.nextBoolean()) {
+      absent = random.nextInt(1, 4);
+      steps.happen("back 2");
+      steps.writeSome();
+      steps.happen("away " + absent);
+    }
+    steps.write(steps.transaction());
+    steps.writeSome();
+    steps.write("filler=1");
+    steps.happen("clean | back " + absent);
+    for (int left = random.nextInt(3); left > 0; left--) {
+      steps.write("p1: begin own=1 " + steps.outcome());
+      if (random.nextBoolean()) {
+        steps.write("filler=2");
+        steps.happen("clean");
+      }
+    }
+    if (random.nextInt(4) == 0) {
+      steps.happen("coordinator compacted");
+    }
+    return steps;
+  }
+}
