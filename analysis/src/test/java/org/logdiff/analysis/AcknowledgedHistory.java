@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.ConsumerView;
@@ -36,8 +37,10 @@ final class AcknowledgedHistory {
   private final List<String> all = new ArrayList<>();
   private final List<String> acknowledged = new ArrayList<>();
   private final SplittableRandom random;
+  private final int keys;
 
-  AcknowledgedHistory(SplittableRandom random) {
+  AcknowledgedHistory(SplittableRandom random, int keys) {
+    this.keys = keys;
     this.random = random;
   }
 
@@ -49,6 +52,17 @@ final class AcknowledgedHistory {
   /** Adds a step that no producer notices. */
   void happen(String step) {
     all.add(step);
+  }
+
+  /** The same, unless the step cannot happen now. Returns whether it was added. */
+  boolean happenIfPossible(String step) {
+    try {
+      History.history(this + " | " + step).replay();
+    } catch (IllegalArgumentException impossible) {
+      return false;
+    }
+    happen(step);
+    return true;
   }
 
   void endWithSkippedMarker() {
@@ -69,7 +83,7 @@ final class AcknowledgedHistory {
 
   String record() {
     return "k"
-        + random.nextInt(4)
+        + random.nextInt(keys)
         + "="
         + (random.nextInt(3) == 0 ? "-" : "v" + acknowledged.size());
   }
@@ -165,6 +179,11 @@ final class AcknowledgedHistory {
         .filter(wrong -> wrongKeys.get(wrong).isEmpty() && !mayBeCalledWrong.test(wrong))
         .forEach(wrong -> claims.add(wrong + " is called wrong"));
     return claims;
+  }
+
+  static boolean isSaidToLackMarker(PartitionReport report, String replica) {
+    return report.findings().stream()
+        .anyMatch(each -> replica.equals(each.replica()) && KindTable.of(each).lack().isMarker());
   }
 
   @Override

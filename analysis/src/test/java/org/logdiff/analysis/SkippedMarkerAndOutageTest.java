@@ -68,7 +68,7 @@ class SkippedMarkerAndOutageTest {
   }
 
   private static AcknowledgedHistory draw(SplittableRandom random) {
-    AcknowledgedHistory steps = new AcknowledgedHistory(random);
+    AcknowledgedHistory steps = new AcknowledgedHistory(random, 4);
     steps.write("brokers 4 | p1: protocol " + random.nextInt(1, 3));
     steps.writeSome();
     steps.write("p1: begin " + steps.record() + (random.nextBoolean() ? " " + steps.record() : ""));

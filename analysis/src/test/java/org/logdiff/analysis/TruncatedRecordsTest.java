@@ -11,7 +11,6 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.samples.Effort;
 
@@ -45,7 +44,8 @@ class TruncatedRecordsTest {
             AcknowledgedHistory.falseClaims(
                 report,
                 wrongKeys,
-                replica -> cutsTransaction && isSaidToLackMarker(report, replica))) {
+                replica ->
+                    cutsTransaction && AcknowledgedHistory.isSaidToLackMarker(report, replica))) {
           problems.add(
               "%nseed %d: %s: %s %s"
                   .formatted(seed, problem, ComparedHistory.findings(report), drawn));
@@ -58,7 +58,7 @@ class TruncatedRecordsTest {
 
   private static AcknowledgedHistory draw(
       SplittableRandom random, boolean cutsTransaction, boolean losesPowerWithoutElr) {
-    AcknowledgedHistory steps = new AcknowledgedHistory(random);
+    AcknowledgedHistory steps = new AcknowledgedHistory(random, 4);
     boolean hasElr = random.nextBoolean();
     boolean losesPower = hasElr ? random.nextBoolean() : losesPowerWithoutElr;
     steps.write(hasElr ? "brokers 4" : "brokers 3");
@@ -100,10 +100,5 @@ class TruncatedRecordsTest {
     steps.happen("away " + nodeId);
     steps.write("late=- | filler=3");
     steps.happen("clean | back " + nodeId);
-  }
-
-  private static boolean isSaidToLackMarker(PartitionReport report, String replica) {
-    return report.findings().stream()
-        .anyMatch(each -> replica.equals(each.replica()) && KindTable.of(each).lack().isMarker());
   }
 }

@@ -229,6 +229,11 @@ public final class InheritedLosses {
 
   private void judge(int r, OpenAtLogEnd transaction) throws IOException {
     Optional<ProducerEvent> next = next(transaction);
+    if (next.isEmpty() && isOpenOnAll(transaction) && isCompactedOn(r, transaction)) {
+      // The truncation that has removed the marker has also reset the cleaner's checkpoint.
+      unexplained.add(new UnexplainedOpen(r, transaction, 0, Reason.PASSED_BY_CLEANER));
+      return;
+    }
     if (transaction.hasData() && (next.isPresent() || isRemovedSomewhere(transaction))) {
       // The ledger knows that it has ended, and has found the replica only to be behind.
       return;
@@ -306,6 +311,13 @@ public final class InheritedLosses {
     Witness(int replica, Proof proof, long before) {
       this(replica, proof, before, null, null);
     }
+  }
+
+  private boolean isCompactedOn(int r, OpenAtLogEnd transaction) {
+    return ledger.partOf(transaction.producerId(), transaction.lastOffset()).stream()
+        .filter(part -> !ledger.isWithoutMarker(part))
+        .flatMap(part -> part.data().stream())
+        .anyMatch(data -> (data.reducedMask() & 1 << r) != 0);
   }
 
   private boolean isRemovedSomewhere(OpenAtLogEnd transaction) {

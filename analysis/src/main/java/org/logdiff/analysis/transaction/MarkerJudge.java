@@ -62,10 +62,14 @@ public final class MarkerJudge {
           }
         }
       } else {
+        int before = losses.size();
         for (TransactionPart part : transaction.parts()) {
           if ((part.holders() & 1 << q) != 0) {
             add(losses, judgeUnknownEnd(q, transaction, part));
           }
+        }
+        if (losses.size() == before) {
+          add(losses, judgeLaterEnd(q, transaction));
         }
       }
     }
@@ -108,6 +112,18 @@ public final class MarkerJudge {
             ? MarkerCase.Q
             : end.kind().isPresent() ? MarkerCase.I : MarkerCase.J;
     return new MarkerLoss(row, q, witness, transaction, part, candidates, isExact);
+  }
+
+  /**
+   * Rows i and j for data that has no marker of its own, because the marker was skipped or the data
+   * came late. The producer's next marker ends such data, and a replica can miss that marker too.
+   */
+  private MarkerLoss judgeLaterEnd(int q, ProducerTransaction transaction) {
+    return ledger
+        .nextEnd(transaction.producerId(), transaction.lastOffset())
+        .filter(end -> ranges.get(q).covers(end.offset()))
+        .map(end -> judgeKnownEnd(q, transaction.withEnd(end), end))
+        .orElse(null);
   }
 
   /**

@@ -24,6 +24,11 @@ public record ProducerTransaction(
     parts = List.copyOf(parts);
   }
 
+  ProducerTransaction withEnd(TransactionEnd other) {
+    return new ProducerTransaction(
+        producerId, producerEpoch, data, Optional.of(other), isEpochBumpedAfter, nextOffset, parts);
+  }
+
   public long firstOffset() {
     return data.get(0).firstOffset();
   }

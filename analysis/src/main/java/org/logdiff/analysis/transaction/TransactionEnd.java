@@ -1,5 +1,6 @@
 package org.logdiff.analysis.transaction;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,26 @@ public record TransactionEnd(
     int fullMask,
     int gravestoneMask,
     long timestamp) {
+
+  /** Joins the events of one producer that have the offset of the event at an index. */
+  static TransactionEnd at(List<ProducerEvent> events, int start) {
+    ProducerEvent first = events.get(start);
+    Optional<ProducerEvent.Kind> kind = Optional.empty();
+    int full = 0;
+    int gravestones = 0;
+    for (int i = start;
+        i < events.size() && events.get(i).firstOffset() == first.firstOffset();
+        i++) {
+      if (events.get(i).kind().isEnd()) {
+        kind = Optional.of(events.get(i).kind());
+        full |= events.get(i).mask();
+      } else {
+        gravestones |= events.get(i).mask();
+      }
+    }
+    return new TransactionEnd(
+        first.firstOffset(), first.producerEpoch(), kind, full, gravestones, first.lastTimestamp());
+  }
 
   /** Whether only a segment that awaits deletion still has the marker. */
   public boolean isInDeletedOnly() {

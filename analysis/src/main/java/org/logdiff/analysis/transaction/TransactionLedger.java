@@ -356,6 +356,17 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
     return false;
   }
 
+  /** A producer's first marker or empty control batch above an offset, on any replica. */
+  Optional<TransactionEnd> nextEnd(long producerId, long offset) {
+    EventsByProducer.OfProducer events = byProducer.of(producerId);
+    for (int i = events.firstAbove(offset); i < events.size(); i++) {
+      if (events.get(i).kind().isEnd() || events.get(i).kind() == ProducerEvent.Kind.GRAVESTONE) {
+        return Optional.of(TransactionEnd.at(events, i));
+      }
+    }
+    return Optional.empty();
+  }
+
   /** Whether a replica has a full marker of a producer above an offset. */
   boolean hasEndAbove(int replica, long producerId, long offset) {
     return endAbove(replica, producerId, offset).isPresent();
@@ -555,7 +566,8 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
       for (; isDataAt(i, epoch); i++) {
         add(data, events.get(i));
       }
-      Optional<TransactionEnd> end = isEndAt(i, epoch) ? Optional.of(endAt(i)) : Optional.empty();
+      Optional<TransactionEnd> end =
+          isEndAt(i, epoch) ? Optional.of(TransactionEnd.at(events, i)) : Optional.empty();
       while (end.isPresent()
           && i < events.size()
           && events.get(i).firstOffset() == end.get().offset()) {
@@ -629,30 +641,6 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
           .decision(producerId, data.producerEpoch(), data.lastTimestamp(), data.lastTimestamp())
           .filter(decision -> decision.isCommit() && decision.confidence() != Confidence.INFERRED)
           .isPresent();
-    }
-
-    private TransactionEnd endAt(int start) {
-      ProducerEvent first = events.get(start);
-      Optional<ProducerEvent.Kind> kind = Optional.empty();
-      int full = 0;
-      int gravestones = 0;
-      for (int i = start;
-          i < events.size() && events.get(i).firstOffset() == first.firstOffset();
-          i++) {
-        if (events.get(i).kind().isEnd()) {
-          kind = Optional.of(events.get(i).kind());
-          full |= events.get(i).mask();
-        } else {
-          gravestones |= events.get(i).mask();
-        }
-      }
-      return new TransactionEnd(
-          first.firstOffset(),
-          first.producerEpoch(),
-          kind,
-          full,
-          gravestones,
-          first.lastTimestamp());
     }
 
     private List<TransactionPart> parts(

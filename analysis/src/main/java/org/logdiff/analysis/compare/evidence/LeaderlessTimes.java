@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.ByProducer;
 import org.logdiff.analysis.transaction.CoordinatorWord;
@@ -33,7 +34,7 @@ public final class LeaderlessTimes {
   private static final long UNFLUSHED_MS = 60_000;
 
   private final PartitionTransactions transactions;
-  private final long afterLastSkippedAbort;
+  private final List<Long> afterLostAborts;
   private final ByProducer<LostOnAll> lostOnAll;
 
   /** By the offset at which the log went on. */
@@ -70,10 +71,11 @@ public final class LeaderlessTimes {
       addRecorded(context, leadership);
       addUnrecorded(context, leadership);
     }
-    afterLastSkippedAbort = findLastSkippedAbort(batches, coordinator);
+
     for (PartitionEvent election : leadership.truncatingElectionsAfter(-1)) {
       add(context, election, leadership.winnerInSyncUntilMs(election) - UNFLUSHED_MS, false);
     }
+    afterLostAborts = findLostAborts(batches, coordinator);
   }
 
   /** The times of text logs can be in any zone, so they rule nothing out. */
@@ -117,13 +119,13 @@ public final class LeaderlessTimes {
     }
   }
 
-  private long findLastSkippedAbort(List<ProducerEvent> batches, CoordinatorWord coordinator) {
+  private List<Long> findLostAborts(List<ProducerEvent> batches, CoordinatorWord coordinator) {
     List<Map.Entry<Long, Period>> dated =
         periods.headMap(Long.MAX_VALUE).entrySet().stream()
             .filter(each -> each.getValue().fromMs() > 0)
             .toList();
     if (dated.isEmpty()) {
-      return -1;
+      return List.of();
     }
     return batches.stream()
         .mapToLong(ProducerEvent::producerId)
@@ -135,16 +137,17 @@ public final class LeaderlessTimes {
                     .filter(
                         each -> each.getValue().fromMs() <= ms && ms <= each.getValue().untilMs())
                     .mapToLong(Map.Entry::getKey))
-        .max()
-        .orElse(-1);
+        .distinct()
+        .boxed()
+        .toList();
   }
 
   /**
-   * The offset at which the log went on after the last ABORT marker that the coordinator's log
-   * shows to be skipped; -1 if there is none. The transaction's data may be gone.
+   * The offsets at which the log went on after the times in which the coordinator completed an
+   * abort. The transaction's data may be gone.
    */
-  public long afterLastSkippedAbort() {
-    return afterLastSkippedAbort;
+  public LongStream afterLostAborts() {
+    return afterLostAborts.stream().mapToLong(Long::longValue);
   }
 
   /**
@@ -179,7 +182,7 @@ public final class LeaderlessTimes {
             : Stream.of(new Period(0, Long.MAX_VALUE, true));
       }
     }
-    if (periods.higherKey(part.lastOffset()) == null) {
+    if (periods.higherKey(part.firstOffset()) == null) {
       return Stream.empty();
     }
     ProducerTransaction whole = transactions.ledger().transactionOf(part);
@@ -190,7 +193,7 @@ public final class LeaderlessTimes {
     OptionalLong completedMs =
         decision.map(CoordinatorWord.Decision::completedMs).orElse(OptionalLong.empty());
     return between(
-            part.lastOffset(), whole.end().map(TransactionEnd::offset).orElse(whole.nextOffset()))
+            part.firstOffset(), whole.end().map(TransactionEnd::offset).orElse(whole.nextOffset()))
         .values()
         .stream()
         .filter(period -> completedMs.stream().allMatch(period::includes));

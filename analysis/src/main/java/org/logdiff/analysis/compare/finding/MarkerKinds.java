@@ -79,6 +79,11 @@ final class MarkerKinds {
       boolean isCommit = end.orElseThrow().kind().orElseThrow() == ProducerEvent.Kind.COMMIT;
       return new Kind(lost(isCommit), Confidence.OBSERVED, List.of());
     }
+    if (loss.row() == MarkerCase.J && loss.isExact() && loss.transaction().isEpochBumpedAfter()) {
+      // The empty batch is left of a later transaction's marker, which can have had either type.
+      return new Kind(FindingKind.LOST_END_MARKER, Confidence.DERIVED, List.of());
+    }
+
     TransactionPart part = loss.part();
     if (part.outcome() == Outcomes.Outcome.COMMITTED
         || part.outcome() == Outcomes.Outcome.ABORTED) {

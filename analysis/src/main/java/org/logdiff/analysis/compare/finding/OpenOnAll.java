@@ -67,7 +67,7 @@ public record OpenOnAll(
     }
     // A transaction that runs can hide one that hangs behind it.
     for (OpenAtLogEnd transaction : open.openOn(holders.get(0))) {
-      if (isLost(transaction.producerId())) {
+      if (isLost(transaction.producerId(), 0)) {
         return Optional.empty();
       }
       if (transaction.equals(open.openOn(holders.get(0)).get(0)) || open.isOpenOnAll(transaction)) {
@@ -175,6 +175,8 @@ public record OpenOnAll(
   /** The findings about the markers that all replicas have lost in a change of leader. */
   List<Finding> lostMarkers() throws IOException {
     List<Outlook> judged = new ArrayList<>();
+    List<Finding> findings = new ArrayList<>();
+    TruncatedMarkerFindings truncated = new TruncatedMarkerFindings(context, transactions, open);
     for (long producerId :
         transactions.lostOnAll().stream()
             .filter(LostOnAll::isOpen)
@@ -183,16 +185,31 @@ public record OpenOnAll(
             .toList()) {
       List<Integer> holders =
           IntStream.range(0, context.replicas().size())
-              .filter(r -> !open.openOn(r, producerId).isEmpty())
+              .filter(
+                  r ->
+                      open.openOn(r, producerId).stream()
+                          .anyMatch(each -> !isLost(producerId, each.firstOffset())))
               .boxed()
               .sorted(Comparator.comparingLong(r -> -context.ranges().get(r).end()))
               .toList();
-      if (!holders.isEmpty() && !isLost(producerId)) {
-        judged.add(answer(open.openOn(holders.get(0), producerId).get(0), holders).outlook());
+      if (holders.isEmpty()) {
+        continue;
+      }
+      Outlook outlook = answer(open.openOn(holders.get(0), producerId).get(0), holders).outlook();
+      Optional<LostOnAll> onSome =
+          transactions.lostOnAll().stream()
+              .filter(each -> each.producerId() == producerId && truncated.appliesTo(each))
+              .findFirst();
+      if (onSome.isPresent() && outlook.waiting() != Outlook.Waiting.HELPS) {
+        findings.addAll(truncated.of(onSome.get()));
+      } else {
+        judged.add(outlook);
       }
     }
-    return new LostOnAllFindings(context.partition(), context.topicId(), context.replicas())
-        .of(transactions.lostOnAll(), judged);
+    findings.addAll(
+        new LostOnAllFindings(context.partition(), context.topicId(), context.replicas())
+            .of(transactions.lostOnAll(), judged));
+    return findings;
   }
 
   private OutlookSource.Answer answer(OpenAtLogEnd transaction, List<Integer> holders) {
@@ -344,8 +361,13 @@ public record OpenOnAll(
     };
   }
 
-  private boolean isLost(long producerId) {
-    return transactions.losses().stream().anyMatch(loss -> loss.part().producerId() == producerId)
+  /** Whether a replica has missed a marker for the producer's data from an offset on. */
+  private boolean isLost(long producerId, long fromOffset) {
+    return transactions.losses().stream()
+            .anyMatch(
+                loss ->
+                    loss.part().producerId() == producerId
+                        && loss.part().lastOffset() >= fromOffset)
         || open.losses().stream().anyMatch(loss -> loss.open().producerId() == producerId);
   }
 }

@@ -3,7 +3,10 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.BatchLocator;
@@ -47,7 +50,11 @@ public final class ComparedInterruptions {
             (after, before) ->
                 ranges.stream()
                     .allMatch(range -> !range.covers(before - 1) || range.mayHide(after, before)));
-    addLeaderEpochs(longest, scan);
+    if (longest.leaderEpochs().entries().isEmpty()) {
+      findLeaderEpochs(longest, scan);
+    } else {
+      addLeaderEpochs(replicas, ranges, longest, scan);
+    }
     events.forEachOpenAt(
         scan::nextChangeAbove,
         event -> {
@@ -73,15 +80,29 @@ public final class ComparedInterruptions {
     return false;
   }
 
-  /** Without a leader-epoch-checkpoint, a bisection finds where each epoch begins. */
-  private static void addLeaderEpochs(Replica replica, InterruptionScan scan) throws IOException {
-    if (!replica.leaderEpochs().entries().isEmpty()) {
-      replica
-          .leaderEpochs()
-          .entries()
-          .forEach(entry -> scan.leaderEpoch(entry.startOffset(), entry.epoch()));
-      return;
+  /**
+   * A replica that has fetched a compacted log lacks some epochs, and has others begin too late.
+   */
+  private static void addLeaderEpochs(
+      List<Replica> replicas, List<ReplicaRange> ranges, Replica longest, InterruptionScan scan) {
+    SortedMap<Integer, Long> starts = new TreeMap<>();
+    for (int r = 0; r < replicas.size(); r++) {
+      for (LeaderEpochs.Entry entry : replicas.get(r).leaderEpochs().entries()) {
+        if (replicas.get(r).equals(longest) || entry.startOffset() < ranges.get(r).end()) {
+          starts.merge(entry.epoch(), entry.startOffset(), Math::min);
+        }
+      }
     }
+    // No epoch begins above a later one.
+    long nextOffset = Long.MAX_VALUE;
+    for (int epoch : starts.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
+      nextOffset = starts.merge(epoch, nextOffset, Math::min);
+    }
+    starts.forEach((epoch, offset) -> scan.leaderEpoch(offset, epoch));
+  }
+
+  /** Without a leader-epoch-checkpoint, a bisection finds where each epoch begins. */
+  private static void findLeaderEpochs(Replica replica, InterruptionScan scan) throws IOException {
     BatchLocator locator = new BatchLocator();
     long low = replica.logStartOffset();
     while (low < replica.logEndOffset()) {

@@ -6,6 +6,7 @@ import static org.logdiff.analysis.compare.diagnosis.Support.POSSIBLE;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.logdiff.analysis.compare.diagnosis.Cause;
 import org.logdiff.analysis.compare.diagnosis.CauseEvidence;
 import org.logdiff.analysis.compare.diagnosis.CauseWords;
@@ -94,10 +95,16 @@ final class SkippedMarker implements Cause {
     }
   }
 
+  /** A replica that has stayed in the ISR since then has the same next marker as the others. */
   private long lastInterruptedAbort(int replica) {
-    return evidence.context().replicas().get(replica).abortedEntries().stream()
-        .mapToLong(entry -> leaderless.lastBetween(entry.firstOffset(), entry.lastOffset()))
-        .reduce(leaderless.afterLastSkippedAbort(), Math::max);
+    LongStream inIndex =
+        evidence.context().replicas().get(replica).abortedEntries().stream()
+            .mapToLong(entry -> leaderless.lastBetween(entry.firstOffset(), entry.lastOffset()));
+    return LongStream.concat(inIndex, leaderless.afterLostAborts())
+        .distinct()
+        .filter(offset -> offset > 0 && !evidence.outages().isInSync(replica, offset - 1))
+        .max()
+        .orElse(-1);
   }
 
   record Event(boolean isCommit) implements ReplicaEvent.Loss {
