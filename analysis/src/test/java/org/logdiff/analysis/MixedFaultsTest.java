@@ -30,7 +30,7 @@ class MixedFaultsTest {
   @Test
   void aReplicaCanMissTheMarkerThatTakesTheLostOnesPlace() {
     MixedFaultsCampaign campaign =
-        new MixedFaultsCampaign(LongStream.of(6993, 7726, 7781, 9030, 9829));
+        new MixedFaultsCampaign(LongStream.of(6993, 7726, 7781, 9030, 9829, 19213));
 
     assertEquals(List.of(), campaign.problems());
   }

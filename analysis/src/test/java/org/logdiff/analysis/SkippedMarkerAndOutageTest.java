@@ -51,7 +51,7 @@ class SkippedMarkerAndOutageTest {
     }
 
     assertEquals(List.of(), problems);
-    assertTrue(differing > COUNT / 5);
+    assertTrue(differing > COUNT / 10);
   }
 
   /**

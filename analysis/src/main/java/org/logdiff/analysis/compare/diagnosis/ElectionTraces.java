@@ -105,11 +105,11 @@ public final class ElectionTraces {
 
   /**
    * A time without a leader, which precedes most unclean elections, leaves a leader epoch without a
-   * batch. That sign outlasts the others, which the next cleaning erases.
+   * batch. That sign outlasts the others, which the next cleaning erases. A truncation can lower
+   * the cleaner's checkpoint to any offset.
    */
   private boolean mayHaveHadNoLeaderAbove(KeyRecord record, List<Integer> lacking) {
-    return lacking.stream()
-            .allMatch(r -> context.replicas().get(r).cleanedTo().orElse(0) > record.offset())
+    return lacking.stream().allMatch(r -> context.replicas().get(r).cleanedTo().isPresent())
         && holders(record).anyMatch(r -> possibleElections.get(r).skipsEpochAbove(record.offset()));
   }
 

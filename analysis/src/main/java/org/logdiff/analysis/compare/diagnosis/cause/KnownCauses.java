@@ -34,12 +34,14 @@ public final class KnownCauses {
         new TombstoneWithoutMarker(evidence),
         new MissedValue(),
         new MissedAbort(evidence),
-        new SkippedMarker(evidence),
+
         // A cleaner went by a record that was later truncated.
         new UncleanElection(evidence),
         new TruncatedTombstone(evidence),
         new TruncatedAbort(evidence),
         new DivergedTombstone(evidence),
+        // No replica had the marker, and their cleaners went by different later ones.
+        new SkippedMarker(evidence),
         // These are the last resorts.
         new TombstoneMissedByAll(evidence),
         new RestoredReplica(evidence),

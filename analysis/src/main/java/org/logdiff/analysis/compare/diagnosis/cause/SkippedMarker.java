@@ -14,6 +14,7 @@ import org.logdiff.analysis.compare.diagnosis.Difference;
 import org.logdiff.analysis.compare.diagnosis.Inquiry;
 import org.logdiff.analysis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.compare.diagnosis.Tombstone;
+import org.logdiff.analysis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.compare.evidence.LeaderlessTimes;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.transaction.TransactionPart;
@@ -65,6 +66,18 @@ final class SkippedMarker implements Cause {
   }
 
   @Override
+  public void ifTombstoneExists(Inquiry inquiry, Tombstone.Exists tombstone) {
+    KeyEvaluation key = inquiry.difference().key();
+    TransactionPart part =
+        tombstone.inDeletedSegment() == null
+            ? key.partOf(key.history.at(tombstone.offset()))
+            : null;
+    if (part != null && !inquiry.hasFound(TruncatedAbort.Event.class)) {
+      addIfLost(inquiry, part, false);
+    }
+  }
+
+  @Override
   public void ifTombstoneFits(Inquiry inquiry, Tombstone.Fits tombstone) {
     addIfPossible(inquiry);
   }
@@ -82,10 +95,10 @@ final class SkippedMarker implements Cause {
   private void addIfPossible(Inquiry inquiry) {
     Difference difference = inquiry.difference();
     TransactionPart own = difference.key().partOf(difference.value());
-    if (own != null && leaderless.mayHaveLost(own, true)) {
-      inquiry.addForLosers(
-          leaderless.isLikelyToHaveLost(own, true) ? ORDINARY : POSSIBLE, new Event(true));
-    } else if (difference
+    if (own != null && addIfLost(inquiry, own, true)) {
+      return;
+    }
+    if (difference
             .laterTransactionalRecords()
             .map(difference.key()::partOf)
             .anyMatch(later -> leaderless.mayHaveLost(later, false))
@@ -93,6 +106,15 @@ final class SkippedMarker implements Cause {
             < interruptedAborts.computeIfAbsent(difference.holder(), this::lastInterruptedAbort)) {
       inquiry.addForLosers(POSSIBLE, new Event(false));
     }
+  }
+
+  private boolean addIfLost(Inquiry inquiry, TransactionPart part, boolean isCommit) {
+    boolean isPossible = leaderless.mayHaveLost(part, isCommit);
+    if (isPossible) {
+      inquiry.addForLosers(
+          leaderless.isLikelyToHaveLost(part, isCommit) ? ORDINARY : POSSIBLE, new Event(isCommit));
+    }
+    return isPossible;
   }
 
   /** A replica that has stayed in the ISR since then has the same next marker as the others. */
