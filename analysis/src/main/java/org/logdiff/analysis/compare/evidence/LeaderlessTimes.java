@@ -1,5 +1,6 @@
 package org.logdiff.analysis.compare.evidence;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -186,17 +187,20 @@ public final class LeaderlessTimes {
       return Stream.empty();
     }
     ProducerTransaction whole = transactions.ledger().transactionOf(part);
+    Collection<Period> whileOpen =
+        between(
+                part.firstOffset(),
+                whole.end().map(TransactionEnd::offset).orElse(whole.nextOffset()))
+            .values();
     Optional<CoordinatorWord.Decision> decision = part.decision();
-    if (hasOwnMarker(whole) || decision.filter(each -> each.isCommit() != isCommit).isPresent()) {
+    if (whileOpen.isEmpty()
+        || hasOwnMarker(whole)
+        || decision.filter(each -> each.isCommit() != isCommit).isPresent()) {
       return Stream.empty();
     }
     OptionalLong completedMs =
         decision.map(CoordinatorWord.Decision::completedMs).orElse(OptionalLong.empty());
-    return between(
-            part.firstOffset(), whole.end().map(TransactionEnd::offset).orElse(whole.nextOffset()))
-        .values()
-        .stream()
-        .filter(period -> completedMs.stream().allMatch(period::includes));
+    return whileOpen.stream().filter(period -> completedMs.stream().allMatch(period::includes));
   }
 
   /** With transaction.version=2, only a transaction's own marker has the next producer epoch. */

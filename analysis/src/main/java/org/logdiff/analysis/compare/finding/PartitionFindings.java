@@ -32,6 +32,7 @@ import org.logdiff.analysis.replica.key.ReplicaRange;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.ReplicaSummary;
@@ -116,10 +117,21 @@ public final class PartitionFindings {
     draft.setFindings(findings);
     OpenOnAll onAll =
         new OpenOnAll(context, evidence.transactions(), open, survey.events, request.outlooks());
-    draft.addFindings(onAll.lostMarkers());
+    draft.addFindings(
+        onAll.lostMarkers().stream().filter(each -> !mayHaveDoneHarm(each, findings)).toList());
     notes.addAll(onAll.doubtsAboutLostMarkers());
     draft.addNotes(notes.stream().distinct().toList());
     return draft;
+  }
+
+  /** A marker's loss is not called harmless if it is a possible cause of another finding. */
+  private static boolean mayHaveDoneHarm(Finding loss, List<Finding> others) {
+    return loss.kind() == FindingKind.HARMLESS_MARKER_LOSS
+        && others.stream()
+            .filter(each -> loss.producerId().equals(each.producerId()))
+            .flatMap(each -> each.readings().stream())
+            .flatMap(cause -> cause.faults().stream())
+            .anyMatch(fault -> fault.event() == LifeEvent.NO_LEADER);
   }
 
   /**

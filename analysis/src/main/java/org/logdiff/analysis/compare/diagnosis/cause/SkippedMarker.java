@@ -46,7 +46,6 @@ import org.logdiff.analysis.transaction.TransactionPart;
  *   cause: lost-commit-marker on kafka1 (no-leader)
  *   cause: lost-commit-marker on kafka3 (no-leader)
  *   cause: lost-tombstone on kafka2 (away)
- * finding: harmless-marker-loss
  * verdict: kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out
  * </pre>
  */
