@@ -111,7 +111,7 @@ class RealLivesTest {
   @CsvSource({
     "METADATA, 12",
     "NO_METADATA, 47",
-    "STATEMENTS, 19",
+    "STATEMENTS, 20",
     "LITERAL_ANSWERS, 20",
     "BROKER_LOGS, 10",
     "LOGS_WITH_HOLES, 29"

@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.analysis.report.Trust;
 import org.logdiff.samples.Effort;
 
 /**
@@ -52,6 +54,23 @@ class SkippedMarkerAndOutageTest {
 
     assertEquals(List.of(), problems);
     assertTrue(differing > COUNT / 10);
+  }
+
+  /** The coordinator's entries are gone, so they cannot date the missed ABORT marker. */
+  @Test
+  void aRestartOfAllBrokersAfterTheOutageLeavesTheLeaderCorrect() {
+    WrittenCase restartedLater =
+        new WrittenCase(
+            """
+    given: metadata log
+    history: brokers 4 | k=1 | p1: begin k=2 | kill 2 | p1: abort | f=1 | clean | back 2 | p1: init
+    history: g=1 | away 2 3 | restart | back 2 3 | h=1 h=2 | p1: begin j=1 commit | coordinator elsewhere
+    """);
+
+    Trust trust = Trust.of(restartedLater.compare().partitions().get(0));
+
+    assertEquals(List.of("kafka2"), trust.wrong());
+    assertTrue(trust.right().contains("kafka1"));
   }
 
   /**

@@ -3,7 +3,7 @@ package org.logdiff.analysis.transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 
@@ -51,12 +51,14 @@ public interface CoordinatorWord {
   default void prepare(List<Question> questions) {}
 
   /**
-   * When a producer's aborted transactions in the partition were completed, as far as entries are
-   * left.
+   * When a producer's aborted transactions in the partition were ended, as far as entries are left.
    */
-  default LongStream abortTimesMs(long producerId) {
-    return LongStream.empty();
+  default Stream<EndTime> abortTimes(long producerId) {
+    return Stream.empty();
   }
+
+  /** By the coordinator's clock. */
+  record EndTime(long decidedMs, long completedMs) {}
 
   /** The transactional id of a producer; empty if no entry about the producer is left. */
   default Optional<String> transactionalId(long producerId) {

@@ -357,7 +357,7 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
   }
 
   /** A producer's first marker or empty control batch above an offset, on any replica. */
-  Optional<TransactionEnd> nextEnd(long producerId, long offset) {
+  public Optional<TransactionEnd> nextEnd(long producerId, long offset) {
     EventsByProducer.OfProducer events = byProducer.of(producerId);
     for (int i = events.firstAbove(offset); i < events.size(); i++) {
       if (events.get(i).kind().isEnd() || events.get(i).kind() == ProducerEvent.Kind.GRAVESTONE) {

@@ -14,7 +14,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.ShortIsr;
 import org.logdiff.analysis.brokerlog.LogLine;
@@ -272,7 +271,9 @@ public final class Witnesses {
       return new OutlookSource.Answer(
           judge.judge(),
           judge.entries().stream().flatMap(entry -> entry.exhibits().stream()).toList(),
+          // The high watermarks of a fetch are not of one moment.
           holders.stream()
+              .filter(each -> each.fetched().isEmpty())
               .anyMatch(
                   each ->
                       judge.lacksCompletedMarker(
@@ -323,12 +324,14 @@ public final class Witnesses {
     }
 
     @Override
-    public LongStream abortTimesMs(long producerId) {
+    public Stream<EndTime> abortTimes(long producerId) {
       return log.get().transactionsOf(producerId).stream()
           .filter(each -> each.isCommit().equals(Optional.of(false)))
           .filter(each -> each.partitions().filter(own -> own.contains(partition)).isPresent())
           .flatMap(each -> each.markerTime().stream())
-          .flatMapToLong(time -> time.completedMs().stream());
+          .flatMap(
+              time ->
+                  time.completedMs().stream().mapToObj(ms -> new EndTime(time.decidedMs(), ms)));
     }
 
     @Override

@@ -1,17 +1,22 @@
 package org.logdiff.analysis.compare.evidence;
 
-import java.util.Collection;
+import static org.logdiff.analysis.transaction.leaderless.LeaderHistory.TOLERANCE_MS;
+
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.replica.ByProducer;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.transaction.ProducerTransaction;
 import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
@@ -28,13 +33,12 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * with the right outcome, although the others have never left the ISR.
  */
 public final class LeaderlessTimes {
-  /** How far the clocks of a coordinator and the controller are taken to be apart. */
-  private static final long TOLERANCE_MS = 1000;
 
   /** Linux writes a dirty page after 30 seconds by default (vm.dirty_expire_centisecs). */
   private static final long UNFLUSHED_MS = 60_000;
 
   private final PartitionTransactions transactions;
+  private final int replicaCount;
   private final List<Long> afterLostAborts;
   private final ByProducer<LostOnAll> lostOnAll;
 
@@ -44,7 +48,8 @@ public final class LeaderlessTimes {
   /**
    * The time in which a transaction must have been completed to lose its marker.
    *
-   * @param isLikely whether every transaction that was completed then has lost its marker
+   * @param isLikely whether the partition is known to have had no leader under a release that may
+   *     skip markers
    */
   private record Period(long fromMs, long untilMs, boolean isLikely) {
     Period and(Period other) {
@@ -54,8 +59,8 @@ public final class LeaderlessTimes {
           isLikely || other.isLikely);
     }
 
-    boolean includes(long ms) {
-      return fromMs <= ms + TOLERANCE_MS && ms - TOLERANCE_MS <= untilMs;
+    boolean includes(long ms, long toleranceMs) {
+      return fromMs <= ms + toleranceMs && ms - toleranceMs <= untilMs;
     }
   }
 
@@ -65,6 +70,7 @@ public final class LeaderlessTimes {
       List<ProducerEvent> batches,
       CoordinatorWord coordinator) {
     this.transactions = transactions;
+    replicaCount = context.replicas().size();
     lostOnAll = new ByProducer<>(transactions.lostOnAll(), LostOnAll::producerId);
     Leadership leadership = context.cluster().leadership();
     boolean maySkipMarkers = !context.cluster().isOnZooKeeper() && leadership.maySkipMarkers();
@@ -120,27 +126,42 @@ public final class LeaderlessTimes {
     }
   }
 
+  /**
+   * An abort that was decided before a surviving marker has got its own marker into the log too.
+   */
   private List<Long> findLostAborts(List<ProducerEvent> batches, CoordinatorWord coordinator) {
-    List<Map.Entry<Long, Period>> dated =
-        periods.headMap(Long.MAX_VALUE).entrySet().stream()
-            .filter(each -> each.getValue().fromMs() > 0)
-            .toList();
-    if (dated.isEmpty()) {
+    Map<Long, Long> lastMarkersMs = new HashMap<>();
+    periods
+        .headMap(Long.MAX_VALUE)
+        .forEach(
+            (offset, period) -> {
+              if (period.fromMs() > 0) {
+                lastMarkersMs.put(offset, lastMarkerMsBelow(offset, batches));
+              }
+            });
+    if (lastMarkersMs.isEmpty()) {
       return List.of();
     }
     return batches.stream()
-        .mapToLong(ProducerEvent::producerId)
+        .map(ProducerEvent::producerId)
         .distinct()
-        .flatMap(coordinator::abortTimesMs)
+        .flatMap(coordinator::abortTimes)
         .flatMap(
-            ms ->
-                dated.stream()
-                    .filter(
-                        each -> each.getValue().fromMs() <= ms && ms <= each.getValue().untilMs())
-                    .mapToLong(Map.Entry::getKey))
+            abort ->
+                lastMarkersMs.keySet().stream()
+                    .filter(offset -> abort.decidedMs() > lastMarkersMs.get(offset))
+                    .filter(offset -> periods.get(offset).includes(abort.completedMs(), 0)))
         .distinct()
-        .boxed()
         .toList();
+  }
+
+  private static long lastMarkerMsBelow(long offset, List<ProducerEvent> batches) {
+    for (int i = ProducerEvents.firstAbove(batches, offset - 1) - 1; i >= 0; i--) {
+      if (batches.get(i).kind() != ProducerEvent.Kind.DATA) {
+        return batches.get(i).lastTimestamp();
+      }
+    }
+    return -1;
   }
 
   /**
@@ -165,20 +186,39 @@ public final class LeaderlessTimes {
         afterOffset, false, Math.max(afterOffset, untilOffset), untilOffset < Long.MAX_VALUE);
   }
 
-  /** Whether a transaction can have had an outcome, and no replica can have got that marker. */
-  public boolean mayHaveLost(TransactionPart part, boolean isCommit) {
-    return causesOfLoss(part, isCommit).findAny().isPresent();
+  /** Whether all replicas can have lost a transaction's marker, of either type. */
+  boolean mayHaveLost(TransactionPart part) {
+    return Stream.of(true, false)
+        .anyMatch(isCommit -> causesOfLoss(part, isCommit, any -> true).findAny().isPresent());
+  }
+
+  /**
+   * Whether all replicas can have lost a transaction's marker of one type, and some replica can
+   * then have missed the producer's next marker.
+   */
+  public boolean mayExplainDifference(TransactionPart part, boolean isCommit, Outages outages) {
+    return causesOfLoss(part, isCommit, offset -> mayAnyHaveMissed(offset, outages))
+        .findAny()
+        .isPresent();
   }
 
   /** The same, if the loss is proven, or the partition is known to have had no leader. */
-  public boolean isLikelyToHaveLost(TransactionPart part, boolean isCommit) {
-    return causesOfLoss(part, isCommit).anyMatch(Period::isLikely);
+  public boolean isLikelyToExplainDifference(
+      TransactionPart part, boolean isCommit, Outages outages) {
+    return causesOfLoss(part, isCommit, offset -> mayAnyHaveMissed(offset, outages))
+        .anyMatch(Period::isLikely);
   }
 
-  private Stream<Period> causesOfLoss(TransactionPart part, boolean isCommit) {
+  private boolean mayAnyHaveMissed(long fromOffset, Outages outages) {
+    return IntStream.range(0, replicaCount).anyMatch(r -> !outages.isInSync(r, fromOffset - 1));
+  }
+
+  private Stream<Period> causesOfLoss(
+      TransactionPart part, boolean isCommit, LongPredicate mayBeMissedFrom) {
     for (LostOnAll loss : lostOnAll.of(part.producerId())) {
       if (loss.isProven() && loss.offsets().contains(part.lastOffset())) {
         return Boolean.valueOf(!isCommit).equals(loss.isCommit())
+                || !mayBeMissedFrom.test(part.lastOffset() + 1)
             ? Stream.empty()
             : Stream.of(new Period(0, Long.MAX_VALUE, true));
       }
@@ -187,11 +227,9 @@ public final class LeaderlessTimes {
       return Stream.empty();
     }
     ProducerTransaction whole = transactions.ledger().transactionOf(part);
-    Collection<Period> whileOpen =
+    NavigableMap<Long, Period> whileOpen =
         between(
-                part.firstOffset(),
-                whole.end().map(TransactionEnd::offset).orElse(whole.nextOffset()))
-            .values();
+            part.firstOffset(), whole.end().map(TransactionEnd::offset).orElse(whole.nextOffset()));
     Optional<CoordinatorWord.Decision> decision = part.decision();
     if (whileOpen.isEmpty()
         || hasOwnMarker(whole)
@@ -200,7 +238,24 @@ public final class LeaderlessTimes {
     }
     OptionalLong completedMs =
         decision.map(CoordinatorWord.Decision::completedMs).orElse(OptionalLong.empty());
-    return whileOpen.stream().filter(period -> completedMs.stream().allMatch(period::includes));
+    return whileOpen.entrySet().stream()
+        .filter(
+            each -> completedMs.stream().allMatch(ms -> each.getValue().includes(ms, TOLERANCE_MS)))
+        .filter(
+            each ->
+                hasRoomForNextMarker(part, each.getKey()) && mayBeMissedFrom.test(each.getKey()))
+        .map(Map.Entry::getValue);
+  }
+
+  /** Whether some replica lacks an offset at which the producer's next marker can have been. */
+  private boolean hasRoomForNextMarker(TransactionPart part, long fromOffset) {
+    Optional<TransactionEnd> next =
+        transactions.ledger().nextEnd(part.producerId(), part.lastOffset());
+    return next.filter(end -> Integer.bitCount(end.fullMask()) < replicaCount).isPresent()
+        || !transactions
+            .ledger()
+            .gapsBetween(fromOffset - 1, next.map(TransactionEnd::offset).orElse(Long.MAX_VALUE), 1)
+            .isEmpty();
   }
 
   /** With transaction.version=2, only a transaction's own marker has the next producer epoch. */

@@ -102,8 +102,7 @@ public final class UncontestedCommits {
    */
   boolean hasTraceAgainst(TransactionPart part) {
     return transactions.isKept(part)
-        || leaderless.mayHaveLost(part, true)
-        || leaderless.mayHaveLost(part, false)
+        || leaderless.mayHaveLost(part)
         || part.data().stream()
             .anyMatch(data -> hasAbortedEntry(data.firstOffset(), data.lastOffset()))
         || openInSnapshots.getOrDefault(part.producerId(), List.of()).stream()

@@ -29,7 +29,8 @@ record SkippedMarkerReadings(PartitionEvidence evidence) {
       boolean endsSo = own.equals(Optional.of(lost));
       // After a lost COMMIT, even a replica with the wrong outcome can have the only copy of the
       // records.
-      if ((endsSo || isCommit) && details.leaderless().mayHaveLost(part, isCommit)) {
+      if ((endsSo || isCommit)
+          && details.leaderless().mayExplainDifference(part, isCommit, details.outages())) {
         for (int other : withOtherOutcome(part, replica, lost)) {
           others.add(MissedMarkerWords.lostWithoutLeader(evidence.context().name(other), isCommit));
           mayBeRight |= endsSo;

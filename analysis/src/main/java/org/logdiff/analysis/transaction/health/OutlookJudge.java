@@ -197,7 +197,12 @@ public final class OutlookJudge {
                     log.coverage()
                         .get(last.log().partition())
                         .showsNewerThan(
-                            last, evidence.partition(), nodeId, data.lastOffset(), logEndOffset))
+                            last.log(),
+                            last.offset(),
+                            evidence.partition(),
+                            nodeId,
+                            data.lastOffset(),
+                            logEndOffset))
             .isPresent();
   }
 

@@ -34,6 +34,9 @@ public record LeaderHistory(
     int presentEpoch,
     List<LogLine> skips) {
 
+  /** A match by time assumes that the clocks of the brokers and the controller are this close. */
+  public static final long TOLERANCE_MS = 1000;
+
   /** The highest metadata.version of Kafka 4.3, which a broker registers. */
   private static final int METADATA_VERSION_OF_4_3 = 30;
 

@@ -1,6 +1,6 @@
 package org.logdiff.analysis.transaction.leaderless;
 
-import static org.logdiff.analysis.transaction.leaderless.OwningTransactions.TOLERANCE_MS;
+import static org.logdiff.analysis.transaction.leaderless.LeaderHistory.TOLERANCE_MS;
 
 import java.util.List;
 import java.util.Optional;

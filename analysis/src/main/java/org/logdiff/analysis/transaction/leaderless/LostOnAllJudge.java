@@ -1,6 +1,6 @@
 package org.logdiff.analysis.transaction.leaderless;
 
-import static org.logdiff.analysis.transaction.leaderless.OwningTransactions.TOLERANCE_MS;
+import static org.logdiff.analysis.transaction.leaderless.LeaderHistory.TOLERANCE_MS;
 import static org.logdiff.analysis.transaction.leaderless.OwningTransactions.completedMs;
 import static org.logdiff.analysis.transaction.leaderless.OwningTransactions.decidedMs;
 
@@ -310,7 +310,12 @@ public record LostOnAllJudge(
       return !wasWritten
           && last.skipsLeaderEpoch()
           && state.showsNewerThan(
-              entry, partition, end.nodeId(), last.offsets().last(), end.logEndOffset());
+              entry.log(),
+              entry.offset(),
+              partition,
+              end.nodeId(),
+              last.offsets().last(),
+              end.logEndOffset());
     }
 
     LostOnAll loss(LostOnAll.Doubt doubt) {

@@ -1,5 +1,7 @@
 package org.logdiff.analysis.transaction.leaderless;
 
+import static org.logdiff.analysis.transaction.leaderless.LeaderHistory.TOLERANCE_MS;
+
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Marker;
@@ -17,8 +19,6 @@ import org.logdiff.format.internal.TransactionStatus;
  * epoch, and only the brokers' clocks tell them apart.
  */
 final class OwningTransactions {
-  /** A match by time assumes that the brokers' clocks are this close. */
-  static final long TOLERANCE_MS = 1000;
 
   private final TransactionCoordinatorLog log;
   private final TopicPartition partition;

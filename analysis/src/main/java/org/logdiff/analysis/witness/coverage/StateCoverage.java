@@ -1,7 +1,6 @@
 package org.logdiff.analysis.witness.coverage;
 
 import java.util.List;
-import org.logdiff.analysis.witness.CoordinatorEntry;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 
@@ -26,15 +25,14 @@ public record StateCoverage(
    * the copy.
    */
   public boolean showsNewerThan(
-      CoordinatorEntry entry,
+      TopicPartition entryLog,
+      long entryOffset,
       TopicPartition partition,
       int nodeId,
       long dataOffset,
       long logEndOffset) {
     List<Checkpoint> later =
-        checkpoints.stream()
-            .filter(each -> each.highWatermarkOf(entry.log()) > entry.offset())
-            .toList();
+        checkpoints.stream().filter(each -> each.highWatermarkOf(entryLog) > entryOffset).toList();
     return later.stream()
             .anyMatch(
                 each -> each.nodeId() == nodeId && each.highWatermarkOf(partition) > dataOffset)

@@ -144,7 +144,7 @@ record IncidentCause(List<PartitionDifference> partitions) {
       return Optional.of("in an unclean leader election");
     }
     if (cause.faults().stream().anyMatch(fault -> fault.event() == LifeEvent.NO_LEADER)) {
-      return Optional.of("after a time without a leader had cost a transaction marker");
+      return Optional.of("through a transaction marker that all replicas had lost");
     }
     return Optional.of("by missing a transaction marker")
         .filter(any -> KindTable.of(cause.kind()).lack().isMarker());

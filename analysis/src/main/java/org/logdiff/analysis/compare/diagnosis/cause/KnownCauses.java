@@ -34,7 +34,6 @@ public final class KnownCauses {
         new TombstoneWithoutMarker(evidence),
         new MissedValue(),
         new MissedAbort(evidence),
-
         // A cleaner went by a record that was later truncated.
         new UncleanElection(evidence),
         new TruncatedTombstone(evidence),

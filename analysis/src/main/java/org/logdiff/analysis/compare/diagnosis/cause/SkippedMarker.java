@@ -29,8 +29,9 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * the coordinator's log shows an aborted transaction above the value. That transaction was open
  * while the partition had no leader, or may have had none ({@link LeaderlessTimes}).
  *
- * <p><b>Ruled out</b> if the coordinator completed the transaction at another time. It is not ruled
- * out if the losers have stayed in the ISR.
+ * <p><b>Ruled out</b> if the coordinator completed the transaction at another time, or if no
+ * replica can have missed the next marker. It is not ruled out if only the losers have stayed in
+ * the ISR.
  *
  * <pre>
  * given: metadata log
@@ -100,7 +101,7 @@ final class SkippedMarker implements Cause {
     if (difference
             .laterTransactionalRecords()
             .map(difference.key()::partOf)
-            .anyMatch(later -> leaderless.mayHaveLost(later, false))
+            .anyMatch(later -> leaderless.mayExplainDifference(later, false, evidence.outages()))
         || difference.offset()
             < interruptedAborts.computeIfAbsent(difference.holder(), this::lastInterruptedAbort)) {
       inquiry.addForLosers(POSSIBLE, new Event(false));
@@ -108,10 +109,13 @@ final class SkippedMarker implements Cause {
   }
 
   private boolean addIfLost(Inquiry inquiry, TransactionPart part, boolean isCommit) {
-    boolean isPossible = leaderless.mayHaveLost(part, isCommit);
+    boolean isPossible = leaderless.mayExplainDifference(part, isCommit, evidence.outages());
     if (isPossible) {
       inquiry.addForLosers(
-          leaderless.isLikelyToHaveLost(part, isCommit) ? ORDINARY : POSSIBLE, new Event(isCommit));
+          leaderless.isLikelyToExplainDifference(part, isCommit, evidence.outages())
+              ? ORDINARY
+              : POSSIBLE,
+          new Event(isCommit));
     }
     return isPossible;
   }
