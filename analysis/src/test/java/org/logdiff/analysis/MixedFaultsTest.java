@@ -30,9 +30,18 @@ class MixedFaultsTest {
   @Test
   void aReplicaCanMissTheMarkerThatTakesTheLostOnesPlace() {
     MixedFaultsCampaign campaign =
-        new MixedFaultsCampaign(LongStream.of(6993, 7726, 7781, 9030, 9829, 19213));
+        new MixedFaultsCampaign(LongStream.of(6993, 7726, 7781, 9030, 9829, 19213, 26543));
 
     assertEquals(List.of(), campaign.problems());
+  }
+
+  @Test
+  void aTruncatedTombstoneIsSuspectedWithoutACleanerCheckpoint() {
+    MixedFaultsCampaign campaign =
+        new MixedFaultsCampaign(LongStream.of(4534, 11886, 14968, 26731));
+
+    assertEquals(List.of(), campaign.problems());
+    assertEquals(4, campaign.differing());
   }
 
   @ParameterizedTest

@@ -100,17 +100,16 @@ public final class ElectionTraces {
         || (sign == Sign.POSSIBLE
             && (context.isUncleanElectionSetTo(true)
                 || truncations.showOn(lacking, record.offset())
-                || mayHaveHadNoLeaderAbove(record, lacking)));
+                || mayHaveHadNoLeaderAbove(record)));
   }
 
   /**
    * A time without a leader, which precedes most unclean elections, leaves a leader epoch without a
-   * batch. That sign outlasts the others, which the next cleaning erases. A truncation can lower
-   * the cleaner's checkpoint to any offset.
+   * batch. That sign outlasts the others, which the next cleaning erases. It needs no cleaner
+   * checkpoint, which a truncation lowers and a copy can lack.
    */
-  private boolean mayHaveHadNoLeaderAbove(KeyRecord record, List<Integer> lacking) {
-    return lacking.stream().allMatch(r -> context.replicas().get(r).cleanedTo().isPresent())
-        && holders(record).anyMatch(r -> possibleElections.get(r).skipsEpochAbove(record.offset()));
+  private boolean mayHaveHadNoLeaderAbove(KeyRecord record) {
+    return holders(record).anyMatch(r -> possibleElections.get(r).skipsEpochAbove(record.offset()));
   }
 
   /**

@@ -216,11 +216,17 @@ public final class LeaderlessTimes {
   private Stream<Period> causesOfLoss(
       TransactionPart part, boolean isCommit, LongPredicate mayBeMissedFrom) {
     for (LostOnAll loss : lostOnAll.of(part.producerId())) {
-      if (loss.isProven() && loss.offsets().contains(part.lastOffset())) {
-        return Boolean.valueOf(!isCommit).equals(loss.isCommit())
-                || !mayBeMissedFrom.test(part.lastOffset() + 1)
-            ? Stream.empty()
-            : Stream.of(new Period(0, Long.MAX_VALUE, true));
+      // Under the older protocol, a part can go on into the producer's next transaction.
+      if (loss.isProven()
+          && loss.offsets().first() <= part.lastOffset()
+          && part.firstOffset() <= loss.offsets().last()) {
+        if (!Boolean.valueOf(!isCommit).equals(loss.isCommit())
+            && mayBeMissedFrom.test(loss.offsets().last() + 1)) {
+          return Stream.of(new Period(0, Long.MAX_VALUE, true));
+        }
+        if (part.lastOffset() <= loss.offsets().last()) {
+          return Stream.empty();
+        }
       }
     }
     if (periods.higherKey(part.firstOffset()) == null) {
