@@ -33,6 +33,7 @@ class MixedFaultsTest {
         new MixedFaultsCampaign(LongStream.of(6993, 7726, 7781, 9030, 9829, 19213, 26543));
 
     assertEquals(List.of(), campaign.problems());
+    assertTrue(campaign.differing() >= 5);
   }
 
   @Test
