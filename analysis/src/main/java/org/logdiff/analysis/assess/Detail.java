@@ -61,6 +61,14 @@ public record Detail(
      * Other such transactions fit the same keys, and nothing shows which of them deleted which key.
      */
     KEYS_FIT_OTHER_TRANSACTIONS,
+    /** The finding's replica has taken a later COMMIT for the marker that it lacks. */
+    SERVED_AS_COMMITTED,
+    /** The finding's replica has taken a later ABORT for the marker that it lacks. */
+    SERVED_AS_ABORTED,
+    /** The marker that a replica can no longer fetch is proven to be a COMMIT. */
+    NEEDS_COMMIT,
+    /** The marker that a replica can no longer fetch is proven to be an ABORT. */
+    NEEDS_ABORT,
     /** The marker of the open transaction was written. */
     MARKER_WAS_WRITTEN,
     /** The open transaction was committed, or probably was. */

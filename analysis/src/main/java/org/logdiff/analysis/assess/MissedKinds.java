@@ -75,6 +75,10 @@ public final class MissedKinds {
         .anyMatch(fault -> fault.event() == LifeEvent.CRASH_RECOVERY);
   }
 
+  static boolean mayBeTombstone(Finding finding) {
+    return choice(finding).filter(MissedKinds::mayBeTombstone).isPresent();
+  }
+
   private static boolean mayBeTombstone(String choice) {
     return choice.startsWith("tombstone");
   }

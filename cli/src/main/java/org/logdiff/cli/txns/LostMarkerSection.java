@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.FindingGroup;
@@ -23,7 +24,10 @@ record LostMarkerSection(List<LostMarker> lost) {
             .filter(
                 each ->
                     !each.isOnAllReplicas()
-                        || named.add(List.of(each.partition(), each.data().last())))
+                        || named.add(
+                            List.of(
+                                each.partition(),
+                                each.data() == null ? each.summary() : each.data().last())))
             .toList();
   }
 
@@ -39,12 +43,22 @@ record LostMarkerSection(List<LostMarker> lost) {
           + Phrases.count(lost.size(), "transaction marker", "transaction markers")
           + ". ";
     }
-    List<String> brokers = lost.stream().map(LostMarker::replica).distinct().sorted().toList();
+    List<LostMarker> proven =
+        lost.stream()
+            .filter(each -> each.certainty().replica() == FindingCertainty.PROVEN)
+            .toList();
+    List<LostMarker> named = proven.isEmpty() ? lost : proven;
+    List<String> brokers = named.stream().map(LostMarker::replica).distinct().sorted().toList();
     return "INCONSISTENT: "
         + Words.some(brokers, FindingGroup.FEW)
-        + (lost.stream().allMatch(LostMarker::isCertain) ? "" : " probably")
+        + (proven.isEmpty() ? " probably" : "")
         + (brokers.size() == 1 ? " lacks " : " lack ")
-        + Phrases.count(lost.size(), "transaction marker", "transaction markers")
+        + Phrases.count(named.size(), "transaction marker", "transaction markers")
+        + (named.size() < lost.size()
+            ? ", and "
+                + Phrases.count(lost.size() - named.size(), "more is", "more are")
+                + " probably missing"
+            : "")
         + ". ";
   }
 

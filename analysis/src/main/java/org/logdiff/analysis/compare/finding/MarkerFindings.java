@@ -205,12 +205,22 @@ public final class MarkerFindings {
         .picture(picture(part, loss.transaction().end().orElse(null), place.candidates().ranges()))
         .timeline(new Timeline(context).ofMarker(loss, place.offset()))
         .detail(
-            Detail.of(LossDetail.among(place.possible()))
+            detail(kind.kind(), part, loss.replica(), place)
                 .with(Fact.MISSING_UNDER_EVERY_CAUSE, LostEnds.isProven(loss))
                 .with(Fact.MAY_BE_LOST_WITHOUT_LEADER, mayBeLostWithoutLeader(part))
                 .with(Fact.REPLACED_BY_COMMIT, isReplacedOnAll(part, ProducerEvent.Kind.COMMIT))
                 .with(Fact.REPLACED_BY_ABORT, isReplacedOnAll(part, ProducerEvent.Kind.ABORT)))
         .build();
+  }
+
+  private Detail detail(FindingKind kind, TransactionPart part, int replica, MarkerPlace place) {
+    ProducerEvent.Kind own = transactions.ownOutcome(replica, part).orElse(null);
+    boolean isNeeded = kind == FindingKind.MARKER_GONE_BEFORE_CATCH_UP;
+    return Detail.of(LossDetail.among(place.possible()))
+        .with(Fact.SERVED_AS_COMMITTED, own == ProducerEvent.Kind.COMMIT)
+        .with(Fact.SERVED_AS_ABORTED, own == ProducerEvent.Kind.ABORT)
+        .with(Fact.NEEDS_COMMIT, isNeeded && part.outcome() == Outcomes.Outcome.COMMITTED)
+        .with(Fact.NEEDS_ABORT, isNeeded && part.outcome() == Outcomes.Outcome.ABORTED);
   }
 
   private boolean mayBeLostWithoutLeader(TransactionPart part) {
@@ -335,7 +345,7 @@ public final class MarkerFindings {
         .readings(withSuspicions(readings, suspicions, kind, replica.name()))
         .picture(picture(part, null, place.candidates().ranges()))
         .timeline(part.decision().map(Timeline::ofDecision).orElse(List.of()))
-        .detail(Detail.of(LossDetail.among(place.possible())))
+        .detail(detail(kind, part, r, place))
         .build();
   }
 

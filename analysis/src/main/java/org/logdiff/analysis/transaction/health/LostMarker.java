@@ -3,24 +3,23 @@ package org.logdiff.analysis.transaction.health;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AffectedTransaction;
+import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.FindingCertainty;
-import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
-import org.logdiff.analysis.assess.LossDetail;
-import org.logdiff.analysis.assess.MissedKinds;
-import org.logdiff.analysis.assess.ReplicaState;
+import org.logdiff.analysis.assess.MarkerCertainty;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 
 /**
- * A transaction marker that a replica lacks.
+ * An {@link AffectedTransaction} on one replica, without its findings, for the reports of {@code
+ * txns}.
  *
  * @param kind of the comparison's finding
  * @param lack the most likely type of the marker
- * @param isCertain false if the files also fit another kind of record, or another replica
  * @param producerId null if the marker can have been of several producers
  * @param transactionalId null if unknown
  * @param data from the first to the last record of the transaction; null if none is left
@@ -34,7 +33,7 @@ public record LostMarker(
     String replica,
     FindingKind kind,
     Lack lack,
-    boolean isCertain,
+    MarkerCertainty certainty,
     Long producerId,
     String transactionalId,
     OffsetRange data,
@@ -45,43 +44,31 @@ public record LostMarker(
 
   /** Empty if the finding is about no lost marker. */
   public static Stream<LostMarker> of(Finding finding, Assessment partition) {
-    KindTable row = KindTable.of(finding);
-    if (finding.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS) {
-      return partition.replicas().stream()
-          .map(
-              replica ->
-                  new LostMarker(
-                      partition.partition(),
-                      replica.name(),
-                      finding.kind(),
-                      row.lack(),
-                      true,
-                      finding.producerId(),
-                      finding.detail().loss().transactionalId(),
-                      LossDetail.recordsOf(finding).orElseThrow(),
-                      null,
-                      finding.summary(),
-                      finding.effects().get(0).statement(),
-                      LostOnAllFindings.causeOf(finding)));
-    }
-    if (!row.isLoss() || !row.lack().isMarker() || finding.replica() == null) {
-      return Stream.empty();
-    }
-    return Stream.of(
-        new LostMarker(
-            partition.partition(),
-            finding.replica(),
-            finding.kind(),
-            row.lack(),
-            MissedKinds.choice(finding).isEmpty()
-                && partition.names(ReplicaState.WRONG).contains(finding.replica()),
-            finding.producerId(),
-            finding.detail().loss().transactionalId(),
-            LossDetail.recordsOf(finding).orElse(null),
-            LossDetail.Offsets.possibleFor(finding).map(LossDetail.Offsets::span).orElse(null),
-            FindingCertainty.summaryOf(finding),
-            null,
-            null));
+    return AffectedTransaction.of(finding).stream()
+        .flatMap(
+            transaction ->
+                partition.replicas().stream()
+                    .map(AssessedReplica::name)
+                    .filter(replica -> transaction.servedBy(replica).isPresent())
+                    .map(replica -> of(transaction, partition.partition(), replica)));
+  }
+
+  private static LostMarker of(AffectedTransaction transaction, String partition, String replica) {
+    Finding finding = transaction.finding();
+    boolean isOnAll = transaction.isLostOnAllReplicas();
+    return new LostMarker(
+        partition,
+        replica,
+        finding.kind(),
+        transaction.marker(),
+        transaction.certainty(),
+        transaction.producerId(),
+        transaction.transactionalId(),
+        transaction.records().orElse(null),
+        transaction.markerOffsets().orElse(null),
+        FindingCertainty.summaryOf(finding),
+        isOnAll ? finding.effects().get(0).statement() : null,
+        isOnAll ? LostOnAllFindings.causeOf(finding) : null);
   }
 
   /**
@@ -99,10 +86,8 @@ public record LostMarker(
                     partition,
                     replica,
                     FindingKind.MARKER_LOST_ON_ALL_REPLICAS,
-                    loss.isCommit() == null
-                        ? Lack.ANY_MARKER
-                        : loss.isCommit() ? Lack.COMMIT : Lack.ABORT,
-                    true,
+                    lackOf(loss),
+                    MarkerCertainty.onAllReplicas(lackOf(loss)),
                     loss.producerId(),
                     loss.transactionalId(),
                     loss.offsets(),
@@ -110,6 +95,16 @@ public record LostMarker(
                     loss.summary(),
                     loss.effect(),
                     loss.cause()));
+  }
+
+  private static Lack lackOf(LostOnAll loss) {
+    return loss.isCommit() == null ? Lack.ANY_MARKER : loss.isCommit() ? Lack.COMMIT : Lack.ABORT;
+  }
+
+  /** False if the files also fit another kind of record, or another replica. */
+  public boolean isCertain() {
+    return certainty.replica() == FindingCertainty.PROVEN
+        && certainty.type() == FindingCertainty.PROVEN;
   }
 
   public boolean isOnAllReplicas() {
