@@ -343,7 +343,9 @@ public record LostOnAllJudge(
               .orElse(null),
           first.previousOffset(),
           new OffsetRange(first.offsets().first(), last.offsets().last()),
-          (owner == null ? sibling.map(CoordinatorWord.Decision::isCommit) : owner.isCommit())
+          (owner == null
+                  ? sibling.map(CoordinatorWord.Decision::isCommit)
+                  : owner.isCommit().filter(any -> !owners.isAmbiguous()))
               .orElse(null),
           completedMs,
           data.nextMarker(),

@@ -117,6 +117,14 @@ final class OwningTransactions {
                     || completedMs(next) > marker.timestampMs() + TOLERANCE_MS);
   }
 
+  /** Whether several transactions can have written the marker before the data. */
+  boolean isAmbiguous() {
+    return !isOfProtocol2()
+        && data.markerBefore() != null
+        && data.markerBefore().epoch() == data.epoch()
+        && !hasOneWriter(data.markerBefore());
+  }
+
   private boolean hasOneWriter(Marker marker) {
     return all.stream().filter(each -> mayHaveWritten(each, marker, TOLERANCE_MS)).count() == 1;
   }
