@@ -45,9 +45,17 @@ public record Election(
 
   /**
    * @param replicas node ids, the preferred leader first
-   * @param minIsr the effective min.insync.replicas
+   * @param minIsr below which the controller keeps an ELR. It caps min.insync.replicas by the
+   *     number of replicas of the topic's partition 0 ({@code getTopicEffectiveMinIsr}).
+   * @param minIsrForWrites below which the leader refuses acks=all. It caps the setting by the
+   *     number of this partition's replicas ({@code Partition.effectiveMinIsr}).
    */
-  public record Rules(List<Integer> replicas, boolean hasElr, int minIsr, boolean allowsUnclean) {}
+  public record Rules(
+      List<Integer> replicas,
+      boolean hasElr,
+      int minIsr,
+      int minIsrForWrites,
+      boolean allowsUnclean) {}
 
   /** In the order in which the controller tries them. It marks the last two as unclean. */
   public enum Way {
@@ -63,22 +71,33 @@ public record Election(
         metadata.topic(partition.topic()).filter(each -> each.removed().isEmpty());
     return topic
         .flatMap(any -> metadata.partition(partition))
-        .map(history -> of(history.last(), metadata, settings(partition, metadata, given)));
+        .map(
+            history ->
+                of(
+                    history.last(),
+                    metadata.replicas(new TopicPartition(partition.topic(), 0)),
+                    metadata,
+                    settings(partition, metadata, given)));
   }
 
   private static Election of(
-      PartitionEvent last, ClusterMetadataLog metadata, TopicConfiguration settings) {
+      PartitionEvent last,
+      List<Integer> replicasOfPartition0,
+      ClusterMetadataLog metadata,
+      TopicConfiguration settings) {
     List<Integer> elr = last.eligibleLeaderReplicas();
-    long minIsr =
-        Math.min(
-            settings.last(Optional.empty()).value(ConfigKey.MIN_INSYNC_REPLICAS).asLong(),
-            last.replicas().size());
+    int setting =
+        (int) settings.last(Optional.empty()).value(ConfigKey.MIN_INSYNC_REPLICAS).asLong();
+    // An ELR exists only below the minimum.
+    int atLeast = elr.isEmpty() ? 1 : last.isr().size() + 1;
+    // A damaged metadata log can lack partition 0.
+    int cap = (replicasOfPartition0.isEmpty() ? last.replicas() : replicasOfPartition0).size();
     return new Election(
         new Rules(
             last.replicas(),
             metadata.isElrEnabled() || !elr.isEmpty(),
-            // An ELR exists only below the minimum.
-            (int) Math.max(minIsr, elr.isEmpty() ? 1 : last.isr().size() + 1),
+            Math.max(atLeast, Math.min(setting, cap)),
+            Math.max(atLeast, Math.min(setting, last.replicas().size())),
             allowsUnclean(settings, last.replicas())),
         last.leader(),
         Set.copyOf(last.isr()),
@@ -102,6 +121,7 @@ public record Election(
                     new Rules(
                         now.replicas(),
                         false,
+                        1,
                         1,
                         allowsUnclean(settings(partition, metadata, given), now.replicas())),
                     now.leader(),
@@ -150,7 +170,7 @@ public record Election(
   /** The same state if unclean.leader.election.enable were false. */
   public Election withoutUncleanSetting() {
     return new Election(
-        new Rules(rules.replicas, rules.hasElr, rules.minIsr, false),
+        new Rules(rules.replicas, rules.hasElr, rules.minIsr, rules.minIsrForWrites, false),
         leader,
         isr,
         elr,

@@ -38,7 +38,8 @@ final class MarkerSafeOrder {
               .anyMatch(
                   each ->
                       each.hasLeader()
-                          && (isDecided || each.running().size() >= each.rules().minIsr()));
+                          && (isDecided
+                              || each.running().size() >= each.rules().minIsrForWrites()));
     }
 
     /** Whether the brokers that give the partition no leader suffice for the coordinator. */

@@ -2,6 +2,7 @@ package org.logdiff.analysis.assess;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -11,13 +12,23 @@ import java.util.Random;
 import java.util.Set;
 import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
+import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.controller.PartitionChangeBuilder;
 import org.apache.kafka.metadata.LeaderRecoveryState;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.common.MetadataVersion;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.WrittenMetadata;
+import org.logdiff.format.TopicPartition;
 
 /**
  * Holds {@link Election} against Kafka's own builder, through random stops, starts and elections.
@@ -36,7 +47,8 @@ class ElectionOracleTest {
               new Election.Rules(
                   replicas,
                   random.nextInt(4) > 0,
-                  1 + random.nextInt(replicas.size()),
+                  1 + random.nextInt(replicas.size() + 1),
+                  1,
                   random.nextInt(4) == 0));
       for (int step = 0; step < 40; step++) {
         Election before = kafka.state(Election.Way.FROM_ISR_OR_ELR);
@@ -51,6 +63,46 @@ class ElectionOracleTest {
       }
     }
     assertEquals(EnumSet.allOf(Election.Way.class), ways);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 1, 3", "3, 2, 3", "3, 3, 2", "2, 3, 3", "3, 2, 2"})
+  void theMinimumIsrIsCappedAsTheControllerCapsIt(
+      int setting, int replicasOfFirst, int ownReplicas, @TempDir Path logDir)
+      throws ReflectiveOperationException {
+    ConfigRecord config =
+        new ConfigRecord()
+            .setResourceType(ConfigResource.Type.TOPIC.id())
+            .setResourceName("foo")
+            .setName("min.insync.replicas")
+            .setValue(Integer.toString(setting));
+    List<PartitionRecord> partitions =
+        List.of(partition(0, replicasOfFirst), partition(1, ownReplicas));
+    WrittenMetadata written = new WrittenMetadata("foo", 0).add(config);
+    partitions.forEach(written::add);
+    written.writeTo(logDir);
+
+    Election.Rules rules =
+        Election.of(
+                new TopicPartition("foo", 1),
+                ClusterMetadataLog.read(List.of(logDir), Set.of("foo")),
+                GivenConfig.NONE)
+            .orElseThrow()
+            .rules();
+
+    assertEquals(ControllerMinIsr.of(config, partitions), rules.minIsr());
+    assertEquals(Math.min(setting, ownReplicas), rules.minIsrForWrites());
+  }
+
+  private static PartitionRecord partition(int number, int replicas) {
+    List<Integer> nodes = List.of(1, 2, 3).subList(0, replicas);
+    return new PartitionRecord()
+        .setTopicId(WrittenMetadata.TOPIC_ID)
+        .setPartitionId(number)
+        .setReplicas(nodes)
+        .setIsr(nodes)
+        .setLeader(1)
+        .setLeaderEpoch(0);
   }
 
   private static Election step(Controller kafka, Election model, Random random) {

@@ -12,7 +12,7 @@ import org.logdiff.analysis.assess.Election;
 class MarkerSafeOrderTest {
   private static Election waitingFor(int minIsr, Integer... eligible) {
     return new Election(
-        new Election.Rules(List.of(1, 2, 3), true, minIsr, false),
+        new Election.Rules(List.of(1, 2, 3), true, minIsr, minIsr, false),
         Election.NOBODY,
         Set.of(),
         Set.of(eligible),
@@ -66,7 +66,7 @@ class MarkerSafeOrderTest {
   private static FencingOrders crashed(Integer... isr) {
     return FencingOrders.of(
         new Election(
-            new Election.Rules(List.of(isr), true, 1, false),
+            new Election.Rules(List.of(isr), true, 1, 1, false),
             isr[0],
             Set.of(isr),
             Set.of(),

@@ -23,7 +23,7 @@ public final class WrittenMetadata {
     add(new TopicRecord().setName(topic).setTopicId(TOPIC_ID));
   }
 
-  private WrittenMetadata add(ApiMessage message) {
+  public WrittenMetadata add(ApiMessage message) {
     log.metadata(nextOffset++, timestampMs, message, 0);
     return this;
   }
