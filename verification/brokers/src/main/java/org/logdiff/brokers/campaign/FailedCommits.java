@@ -21,10 +21,18 @@ import org.logdiff.brokers.cluster.Cluster;
  * A producer whose commit fails does not learn the outcome, but the coordinator's log has it. The
  * writer then closes the producer, so that transaction is the last one of its producer epoch.
  */
-final class FailedCommits {
-  private record Producer(long id, short epoch) {}
+public final class FailedCommits {
+  public record Producer(long id, short epoch) {}
 
   private FailedCommits() {}
+
+  /** Whether the last transaction of each producer epoch was committed. */
+  public static Map<Producer, Boolean> wereCommitted(Path coordinatorLog) throws IOException {
+    Map<Producer, Boolean> committed = new HashMap<>();
+    lastOutcomes(coordinatorLog)
+        .forEach((producer, fate) -> committed.put(producer, fate == Fate.COMMITTED));
+    return committed;
+  }
 
   /**
    * The recording with the outcome of each such record that a replica still has.

@@ -30,7 +30,7 @@ import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.logdiff.brokers.cluster.DataFiles;
 
 /** Reads and shortens logs with Kafka's own classes. */
-final class LogFiles {
+public final class LogFiles {
   private LogFiles() {}
 
   private static List<Path> segments(Path partition) throws IOException {
@@ -49,7 +49,7 @@ final class LogFiles {
     return batches;
   }
 
-  static List<RecordBatch> batches(Path partition) throws IOException {
+  public static List<RecordBatch> batches(Path partition) throws IOException {
     List<RecordBatch> batches = new ArrayList<>();
     for (Path segment : segments(partition)) {
       batches.addAll(batchesIn(segment));

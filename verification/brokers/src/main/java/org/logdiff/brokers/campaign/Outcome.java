@@ -3,7 +3,7 @@ package org.logdiff.brokers.campaign;
 import java.util.Locale;
 
 /** How one answer about one partition compares with what Kafka did. */
-enum Outcome {
+public enum Outcome {
   HARMLESS_START_ALLOWED(false),
   /** logdiff also refuses a start that does harm only if another broker fails or starts. */
   HARMLESS_START_REFUSED(false),
@@ -38,6 +38,21 @@ enum Outcome {
 
   RIGHT_MARKER_ADVISED(false),
   WRONG_MARKER_ADVISED(true),
+
+  TRUE_OUTCOME_STATED(false),
+  FALSE_OUTCOME_STATED(true),
+  /** A finding reports the loss, but the list of transactions has the later marker's outcome. */
+  FALSE_OUTCOME_LISTED(true),
+  /** The finding names both outcomes, or calls one only probable. */
+  OUTCOME_LEFT_OPEN(false),
+  /** A marker is said to be missing for records that have their own. */
+  FALSE_OFFSETS_STATED(true),
+  WRONG_RECORDS_COVERED(false),
+  WRONG_RECORDS_MISSED(true),
+  /** What would show the loss was withheld, compacted or deleted. */
+  WRONG_RECORDS_BEYOND_THE_EVIDENCE(false),
+  /** Consumers get the right records, but a marker was skipped, and logdiff cannot clear it. */
+  HARMLESS_SKIP_CALLED_AN_ERROR(false),
 
   RECORDS_KEPT(false),
 

@@ -10,10 +10,10 @@ import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.trial.LoadedLogdiff;
 
 /** Asks one build of logdiff about copies of log dirs, and keeps the answers in a folder. */
-record Questions(LoadedLogdiff logdiff, Path folder) {
+public record Questions(LoadedLogdiff logdiff, Path folder) {
 
-  record Answer(Path file, JsonNode json) {
-    List<JsonNode> actions() {
+  public record Answer(Path file, JsonNode json) {
+    public List<JsonNode> actions() {
       return json.at("/plan/steps")
           .valueStream()
           .flatMap(step -> step.path("actions").valueStream())
@@ -21,7 +21,7 @@ record Questions(LoadedLogdiff logdiff, Path folder) {
     }
   }
 
-  static List<String> commands(JsonNode action) {
+  public static List<String> commands(JsonNode action) {
     return action
         .path("instructions")
         .valueStream()
@@ -30,7 +30,7 @@ record Questions(LoadedLogdiff logdiff, Path folder) {
         .toList();
   }
 
-  static Path logDir(Path copies, int node) {
+  public static Path logDir(Path copies, int node) {
     return copies.resolve("kafka" + node);
   }
 
@@ -51,7 +51,8 @@ record Questions(LoadedLogdiff logdiff, Path folder) {
   /**
    * @param words come before the log dirs
    */
-  Answer ask(String name, List<Object> words, Path copies, List<Integer> nodes) throws Exception {
+  public Answer ask(String name, List<Object> words, Path copies, List<Integer> nodes)
+      throws Exception {
     Path file = Files.createDirectories(folder).resolve(name + ".json");
     List<Object> all = new ArrayList<>(words);
     nodes.forEach(node -> all.add(logDir(copies, node)));

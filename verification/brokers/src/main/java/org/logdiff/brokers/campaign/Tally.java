@@ -9,14 +9,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The outcomes of a campaign, by the question that logdiff was asked. */
-final class Tally {
+public final class Tally {
   private final Map<String, Map<Outcome, Integer>> counts = new LinkedHashMap<>();
   private int failures;
 
   /**
    * @param answer the file of logdiff's answer, beside which the outcome is noted
    */
-  void add(String question, Path answer, String partition, Outcome outcome) throws IOException {
+  public void add(String question, Path answer, String partition, Outcome outcome)
+      throws IOException {
     counts
         .computeIfAbsent(question, any -> new EnumMap<>(Outcome.class))
         .merge(outcome, 1, Integer::sum);
@@ -28,11 +29,11 @@ final class Tally {
         StandardOpenOption.APPEND);
   }
 
-  int failures() {
+  public int failures() {
     return failures;
   }
 
-  void print() {
+  public void print() {
     counts.forEach(
         (question, outcomes) -> {
           System.out.println(question);

@@ -54,7 +54,7 @@ public final class Cluster implements AutoCloseable {
     this.workDirectory = workDirectory;
     this.settings = settings;
     this.release = release;
-    writeLog4j();
+    writeLog4j(workDirectory);
     for (int id : Stream.concat(brokers.stream(), Stream.of(CONTROLLER)).toList()) {
       boolean isZooKeeper = release.needsZooKeeper() && id == CONTROLLER;
       String name = isZooKeeper ? Server.ZOOKEEPER : "kafka" + id;
@@ -210,7 +210,8 @@ public final class Cluster implements AutoCloseable {
     return nodes.get(id).address;
   }
 
-  private void writeLog4j() throws IOException {
+  /** Writes {@link #LOG4J_FILE}, by which a node prints the lines of its server.log. */
+  public static void writeLog4j(Path workDirectory) throws IOException {
     Files.write(
         workDirectory.resolve(LOG4J_FILE),
         List.of(

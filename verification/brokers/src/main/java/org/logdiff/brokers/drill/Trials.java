@@ -3,6 +3,7 @@ package org.logdiff.brokers.drill;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.brokers.campaign.RandomHistories;
+import org.logdiff.brokers.campaign.markers.RandomTransactions;
 import org.logdiff.brokers.trial.AbortTrial;
 import org.logdiff.brokers.trial.AccidentTrial;
 import org.logdiff.brokers.trial.AlarmTrial;
@@ -44,6 +45,11 @@ final class Trials {
               "[play] [answers] [elections] [repairs] RELEASE@SEED...",
               "draws outages for 130 partitions, and holds start, the comparison and their plans against Kafka",
               RandomHistories::main),
+          new Trial(
+              "random-transactions",
+              "[play] [answers] [repairs] SEED...",
+              "draws producers, clocks and outages, and holds each stated outcome and planned marker against what the producers were told",
+              RandomTransactions::main),
           new Trial(
               "repair",
               "[4.4.0] [3.9.1]",

@@ -32,6 +32,8 @@ public class Server {
   /** They follow the usual options of the JVM, and so override them. */
   public final List<String> jvmOptions = new ArrayList<>();
 
+  public final Map<String, String> environment = new LinkedHashMap<>();
+
   private final String name;
   private final Path directory;
   private final ClassArchives archives;
@@ -227,7 +229,9 @@ public class Server {
                 release.jars()));
     command.addAll(jvmOptions);
     command.addAll(words);
-    return new ProcessBuilder(command)
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(environment);
+    return builder
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(output().toFile()))
         .start();

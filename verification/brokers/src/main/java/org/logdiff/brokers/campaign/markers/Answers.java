@@ -1,0 +1,67 @@
+package org.logdiff.brokers.campaign.markers;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.logdiff.brokers.campaign.Questions;
+import org.logdiff.brokers.campaign.Tally;
+
+/**
+ * Asks logdiff about one history, and has each partition judged.
+ *
+ * @param logs by the partition's name
+ */
+record Answers(
+    Path history, Variety variety, Map<String, TrueLog> logs, Questions questions, Tally tally) {
+
+  void judgeCopy(Copy copy) throws Exception {
+    for (Evidence evidence : Evidence.values()) {
+      List<Object> arguments =
+          evidence.arguments(copy.in(history), questions.folder().resolve(copy + "-" + evidence));
+      for (String command : evidence.commands()) {
+        judge(copy, evidence, command, arguments);
+      }
+    }
+  }
+
+  Questions.Answer judge(Copy copy, Evidence evidence, String command, List<Object> arguments)
+      throws Exception {
+    List<Object> words = new ArrayList<>(List.of(command));
+    words.addAll(arguments);
+    Variety.TOPICS.forEach(topic -> words.add("--topic=" + topic));
+    Questions.Answer answer =
+        questions.ask(copy + "-" + command + "-" + evidence, words, history, List.of());
+    for (Map.Entry<String, TrueLog> log : logs.entrySet()) {
+      String partition = log.getKey();
+      PartitionJudge judge =
+          new PartitionJudge(
+              log.getValue(),
+              Shown.of(history, variety, copy, evidence, partition),
+              Said.about(partition, answer));
+      for (PartitionJudge.Ruling ruling : judge.rulings()) {
+        tally.add(
+            evidence == Evidence.ALL_LOG_DIRS && copy.isAtRest()
+                ? command + " of all log dirs, " + copy
+                : command + " of other evidence",
+            answer.file(),
+            partition + " " + ruling.subject() + ":",
+            ruling.outcome());
+      }
+    }
+    return answer;
+  }
+
+  /** For whoever looks into a failure. */
+  void listLosses() throws IOException {
+    List<String> lines = new ArrayList<>();
+    logs.forEach(
+        (partition, log) ->
+            log.records().stream()
+                .filter(TrueRecord::lacksMarker)
+                .forEach(each -> lines.add(partition + " " + each)));
+    Files.write(history.resolve("losses.txt"), lines);
+  }
+}
