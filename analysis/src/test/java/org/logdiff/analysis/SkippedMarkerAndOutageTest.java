@@ -12,7 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.check.CheckReport;
+import org.logdiff.analysis.check.CheckRequest;
+import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.samples.Effort;
@@ -126,5 +131,36 @@ class SkippedMarkerAndOutageTest {
       steps.happen("coordinator compacted");
     }
     return steps;
+  }
+
+  /** Broker 2 missed the ABORT by which the others removed k=1, and took the next COMMIT. */
+  @Test
+  void theCheckCallsNoLossHarmlessThatMayHaveHarmedOtherReplicas() {
+    String skipped = "brokers 4 | p1: begin k=1 | away 2 3 | p1: commit-skipped | back 3 | ";
+    CheckReport disputed =
+        checked(skipped + "p1: begin a=1 abort | p1: begin b=1 commit | clean | back 2");
+    assertEquals(0, harmlessLossesIn(disputed));
+    assertTrue(
+        disputed.partitions().stream()
+            .flatMap(each -> each.notExamined().stream())
+            .anyMatch(note -> note.why().endsWith("compare the replicas")));
+    assertEquals(3, harmlessLossesIn(checked(skipped + "p1: begin b=1 commit | back 2")));
+  }
+
+  private static long harmlessLossesIn(CheckReport report) {
+    return report.partitions().stream()
+        .flatMap(each -> each.findings().stream())
+        .filter(each -> each.kind() == FindingKind.HARMLESS_MARKER_LOSS)
+        .count();
+  }
+
+  private static CheckReport checked(String history) {
+    RealLife life = new RealLife(History.history(history), 0);
+    try (MemoryDirectory directory =
+        new MemoryDirectory(life.files(Knowledge.METADATA), life.aftermath().nowMs())) {
+      CheckRequest.Builder request = CheckRequest.builder();
+      life.logDirs(directory.path()).forEach(request::broker);
+      return Checkup.run(request.build(), Progress.NONE);
+    }
   }
 }

@@ -109,7 +109,10 @@ class SkippedMarkersTest {
     for (List<Path> brokers : List.of(SAMPLE.brokers(), SAMPLE.brokers().subList(0, 1))) {
       String hidden = key("order-2", brokers);
       assertSays(
-          hidden, "all replicas lack the COMMIT marker", "Follow the plan of the comparison");
+          hidden,
+          "was committed",
+          "All replicas lack the COMMIT marker",
+          "Follow the plan of the comparison");
       assertFalse(hidden.contains("was aborted"), hidden);
       assertFalse(key("order-4", brokers).contains("marker"));
     }

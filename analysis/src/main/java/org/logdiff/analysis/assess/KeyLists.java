@@ -7,11 +7,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.KeyIndex;
 import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.Bytes;
 
@@ -50,8 +52,24 @@ public final class KeyLists {
   public static List<Bytes> affected(PartitionReport partition) {
     List<Bytes> differing =
         LazyList.map(partition.background().differingKeys().listed(), each -> each.key().bytes());
+    List<Bytes> named =
+        LazyList.concat(
+            List.of(
+                differing, without(FurtherKeys.keys(partition.findings()), key -> key, differing)));
     return LazyList.concat(
-        List.of(differing, without(FurtherKeys.keys(partition.findings()), key -> key, differing)));
+        List.of(named, without(ofMarkersLostOnAll(partition), key -> key, named)));
+  }
+
+  private static List<Bytes> ofMarkersLostOnAll(PartitionReport partition) {
+    List<Bytes> written =
+        LazyList.concat(
+            partition.findings().stream()
+                .flatMap(each -> Stream.ofNullable(each.detail().loss().keys()))
+                .map(keys -> LazyList.map(keys.writtenKeys(), KeyEvidence::bytes))
+                .toList());
+    try (KeyIndex seen = new KeyIndex(PagePool.unlimited(), written.size())) {
+      return LazyList.filter(written, key -> seen.add(KeyHash.of(key)));
+    }
   }
 
   /** The findings that earlier ones lack, or that are the example of a finding which those lack. */

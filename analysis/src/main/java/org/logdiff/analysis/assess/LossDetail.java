@@ -64,17 +64,24 @@ public record LossDetail(
    * @param digest the {@link KeyListDigest} of all the keys; null if it is not known
    * @param shared those that other transactions with a lost marker wrote too; null if that is not
    *     known
+   * @param writtenKeys those of each record on each replica, if all replicas lack the marker; else
+   *     empty
    */
   public record Keys(
       List<KeyEvidence> examples,
       long count,
       boolean isCountExact,
       String digest,
-      @JsonIgnore SharedKeys shared) {
+      @JsonIgnore SharedKeys shared,
+      @JsonIgnore List<KeyEvidence> writtenKeys) {
     public static final int MOST_EXAMPLES = 3;
 
     public Keys(List<KeyEvidence> examples, long count, boolean isCountExact, String digest) {
-      this(examples, count, isCountExact, digest, null);
+      this(examples, count, isCountExact, digest, null, List.of());
+    }
+
+    public Keys with(List<KeyEvidence> written) {
+      return new Keys(examples, count, isCountExact, digest, shared, written);
     }
 
     /** Counts the distinct keys, and keeps the first few. */

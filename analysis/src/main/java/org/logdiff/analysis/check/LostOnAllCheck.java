@@ -3,9 +3,13 @@ package org.logdiff.analysis.check;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.analysis.transaction.health.LostOnAllFindings;
 import org.logdiff.analysis.transaction.health.Outlook;
@@ -21,6 +25,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
 final class LostOnAllCheck implements BatchCheck {
 
   private final ReplicaFindings findings;
+  private final Consumer<NotExamined> notes;
   private final Judge judge;
 
   /** The producers that were open at a change of leader, and have had no batch since. */
@@ -38,7 +43,8 @@ final class LostOnAllCheck implements BatchCheck {
    */
   record Judged(List<LostOnAll> losses, List<Outlook> outlooks) {}
 
-  LostOnAllCheck(ReplicaFindings findings, Judge judge) {
+  LostOnAllCheck(ReplicaFindings findings, Consumer<NotExamined> notes, Judge judge) {
+    this.notes = notes;
     this.findings = findings;
     this.judge = judge;
   }
@@ -95,9 +101,29 @@ final class LostOnAllCheck implements BatchCheck {
         LostOnAllFindings.confirmed(judged.losses(), judged.outlooks()).toList()) {
       findings.removeIf(finding -> isExplainedBy(loss, finding));
     }
+    Map<Boolean, List<LostOnAll>> isInDoubt =
+        judged.losses().stream()
+            .collect(Collectors.partitioningBy(loss -> mayHarmOthers(loss, state)));
+    for (LostOnAll loss : isInDoubt.get(true)) {
+      notes.accept(
+          new NotExamined(
+              context.name(),
+              "the effect of a lost marker",
+              loss.summary()
+                  + ". This replica has the right outcome, but the others may not; compare the replicas",
+              false));
+    }
     new LostOnAllFindings(context.partition(), context.topicId(), List.of(context.replica()))
-        .of(judged.losses(), judged.outlooks())
+        .of(isInDoubt.get(false), judged.outlooks())
         .forEach(findings::add);
+  }
+
+  /**
+   * This replica may have missed a marker of the other type, which has ended the data elsewhere.
+   */
+  private static boolean mayHarmOthers(LostOnAll loss, WalkedLog state) {
+    return loss.isHarmless()
+        && state.gaps().intersects(loss.offsets().last() + 1, loss.nextMarker().offset());
   }
 
   private static boolean isExplainedBy(LostOnAll loss, Finding finding) {

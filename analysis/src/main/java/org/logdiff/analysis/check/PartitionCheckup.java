@@ -298,6 +298,7 @@ final class PartitionCheckup {
       checks.add(
           new LostOnAllCheck(
               findings,
+              notes::add,
               interrupted ->
                   coordinator.lostOnAll(
                       target.source(), findings.context().replica(), metadata, interrupted)));

@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import org.logdiff.analysis.inspect.Explained.Outcome;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.walk.BatchWalk;
 import org.logdiff.analysis.replica.walk.MarkerReader;
+import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
@@ -51,6 +53,7 @@ final class ReplicaScan implements BatchWalk.Visitor {
   private final BiConsumer<Bytes, Boolean> everyKey;
   private final MarkerReader markers = new MarkerReader();
   private final Map<Long, Transaction> open = new HashMap<>();
+  private final InheritedTransactions inherited;
   private long nextOffset;
   private long previousMs = -1;
 
@@ -71,6 +74,7 @@ final class ReplicaScan implements BatchWalk.Visitor {
     this.reader = reader;
     this.aliases = aliases;
     this.mayHaveExpired = mayHaveExpired;
+    inherited = InheritedTransactions.of(replica);
     nextOffset = replica.logStartOffset();
     startOffset = replica.remoteStartOffset().orElse(nextOffset);
     lastGap = startOffset - 1;
@@ -85,11 +89,13 @@ final class ReplicaScan implements BatchWalk.Visitor {
           .of(batch)
           .filter(marker -> marker.type().isEndTransaction())
           .ifPresent(
-              marker ->
-                  end(
-                      open.remove(batch.producerId()),
-                      marker.type().commitsTransaction() ? Outcome.COMMITTED : Outcome.ABORTED));
-    } else if (batch.isTransactional() && batch.recordsCount() > 0) {
+              marker -> {
+                inherited.end(batch.producerId(), batch.baseOffset());
+                end(
+                    open.remove(batch.producerId()),
+                    marker.type().commitsTransaction() ? Outcome.COMMITTED : Outcome.ABORTED);
+              });
+    } else if (batch.isTransactional()) {
       open.computeIfAbsent(
           batch.producerId(), id -> new Transaction(batch.baseOffset(), new ArrayList<>()));
     }
@@ -137,11 +143,18 @@ final class ReplicaScan implements BatchWalk.Visitor {
   /** After the last batch. */
   void finish() {
     present(replica.logEndOffset(), -1);
+    // A broker also keeps a transaction open whose data is gone.
+    LongStream withoutData =
+        inherited.oldest().isEmpty() || InheritedTransactions.mayBeOutdated(replica)
+            ? LongStream.empty()
+            : inherited.oldest().stream();
     lastStableOffset =
-        open.values().stream()
-            .mapToLong(Transaction::firstOffset)
-            .min()
-            .orElse(replica.logEndOffset());
+        Math.max(
+            replica.logStartOffset(),
+            LongStream.concat(
+                    withoutData, open.values().stream().mapToLong(Transaction::firstOffset))
+                .min()
+                .orElse(replica.logEndOffset()));
     open.values().forEach(transaction -> end(transaction, Outcome.OPEN));
   }
 

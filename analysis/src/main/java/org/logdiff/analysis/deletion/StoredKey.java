@@ -21,6 +21,7 @@ import org.logdiff.format.TopicPartition;
  * @param servedBy the value that each replica serves, without the replicas that are only behind
  * @param deletedValueOn the replicas that still have a value before the tombstone
  * @param isStable whether the latest record is below the last stable offset
+ * @param stops the replicas whose read_committed consumers do not reach the latest record
  * @param earliestMs the lowest timestamp of its records
  * @param heldBack present if the latest record is above the high watermark
  */
@@ -33,8 +34,14 @@ public record StoredKey(
     Map<String, Optional<Write>> servedBy,
     List<String> deletedValueOn,
     boolean isStable,
+    List<Stop> stops,
     long earliestMs,
     Optional<HeldBack> heldBack) {
+
+  /**
+   * @param mayBeLag whether the replica may only have yet to fetch the marker
+   */
+  public record Stop(String replica, long lastStableOffset, boolean mayBeLag) {}
 
   static StoredKey of(
       TopicPartition partition, KeyForm key, List<ReplicaScan> scans, Optional<ShortIsr> shortIsr) {
@@ -73,6 +80,20 @@ public record StoredKey(
             .filter(name -> value == null && traces.get(name).value != null)
             .toList(),
         latest == null || latest.offset() < longest.lastStableOffset,
+        scans.stream()
+            .filter(
+                scan ->
+                    latest != null
+                        && scan.lastStableOffset <= latest.offset()
+                        && latest.offset() < scan.replica.logEndOffset())
+            .map(
+                scan ->
+                    new Stop(
+                        scan.replica.name(),
+                        scan.lastStableOffset,
+                        scan.replica.logEndOffset() < longest.replica.logEndOffset()
+                            && latest.offset() < longest.lastStableOffset))
+            .toList(),
         traces.values().stream().mapToLong(trace -> trace.earliestMs).min().orElseThrow(),
         Optional.ofNullable(latest)
             .flatMap(

@@ -233,8 +233,9 @@ public final class KeyCommand extends ConsoleCommand {
       KeySearch found =
           KeySearch.run(console.view(), brokers, selection, filter, limit, console.brokerNames());
       question.followInFiles(brokers, selection, found);
-      question.compare(console, brokers, found);
-      return tell(found, question, question.diagnosis());
+      KeyDiagnosis diagnosis = question.diagnosis();
+      question.compare(console, brokers, found, diagnosis);
+      return tell(found, question, diagnosis);
     }
     try (FetchedEvidence fetched = connect(selection, brokers)) {
       ClusterStream stream = fetched.stream(FetchSchedule.ALL);

@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.deletion.KeyAnswer;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.deletion.KeyForm;
 import org.logdiff.analysis.deletion.KeyInquiry;
@@ -21,6 +23,7 @@ import org.logdiff.cli.key.cause.Answer;
 import org.logdiff.cli.key.cause.AnswerWords;
 import org.logdiff.cli.key.cause.ComparisonWords;
 import org.logdiff.cli.key.cause.ReaderWords;
+import org.logdiff.cli.key.cause.StableOffsetWords;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.key.history.KeySearch;
 import org.logdiff.cli.output.key.KeyDisclosure;
@@ -68,12 +71,19 @@ final class KeyQuestion {
     inquiry.follow(brokers, isWanted, keys, topicsWithKey);
   }
 
-  /** Compares the replicas of the partitions in which they differ about a key that was found. */
-  void compare(Console console, List<List<Path>> brokers, KeySearch found) {
+  /**
+   * Compares the partitions in which a lost tombstone or marker may bear on a key that was found.
+   */
+  void compare(Console console, List<List<Path>> brokers, KeySearch found, KeyDiagnosis diagnosis) {
     List<String> partitions =
-        found.histories().stream()
-            .filter(ComparisonWords::isWorthComparing)
-            .map(KeyHistory::partition)
+        Stream.concat(
+                found.histories().stream()
+                    .filter(ComparisonWords::isWorthComparing)
+                    .map(KeyHistory::partition),
+                diagnosis.answers().stream()
+                    .map(KeyAnswer::subject)
+                    .filter(key -> !key.stops().isEmpty())
+                    .map(key -> key.partition().toString()))
             .distinct()
             .toList();
     try (ProgressLine progress = console.progress()) {
@@ -114,19 +124,35 @@ final class KeyQuestion {
   private Answer withComparison(Answer answer, KeySearch search, KeyDisclosure keys) {
     StoredKey key = answer.facts().orElseThrow().subject();
     String name = key.partition().toString();
-    assessment(name)
-        .ifPresent(
-            partition ->
-                search.histories().stream()
-                    .filter(
-                        history ->
-                            history.partition().equals(name)
-                                && history.key().equals(key.key().bytes()))
-                    .forEach(history -> ComparisonWords.addTo(answer, history, partition, keys)));
+    StableOffsetWords.addTo(answer, assessment(name));
+    for (KeyHistory history : search.histories()) {
+      if (isOf(key, history)) {
+        assessment(name)
+            .ifPresentOrElse(
+                partition -> ComparisonWords.addTo(answer, history, partition, keys),
+                () -> ComparisonWords.addDoubtTo(answer, history));
+      }
+    }
+    search.histories().stream()
+        .filter(
+            history ->
+                !isOf(key, history)
+                    && answer.facts().orElseThrow().all().stream()
+                        .anyMatch(other -> isOf(other, history)))
+        .forEach(
+            history ->
+                assessment(history.partition())
+                    .ifPresent(
+                        partition -> ComparisonWords.addOtherTo(answer, history, partition)));
     return answer;
   }
 
   private Optional<Assessment> assessment(String partition) {
     return Optional.ofNullable(compared.get(partition));
+  }
+
+  private static boolean isOf(StoredKey key, KeyHistory history) {
+    return history.partition().equals(key.partition().toString())
+        && history.key().equals(key.key().bytes());
   }
 }

@@ -3,10 +3,14 @@ package org.logdiff.cli.risk;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
@@ -77,6 +81,7 @@ final class RiskSummary {
     paragraphs.addAll(
         causes.certainty().isPresent() ? 0 : paragraphs.size(),
         causes.paragraphs(namesPartitions, false));
+    transactionsAtRisk().ifPresent(paragraphs::add);
     absences().forEach(sentence -> paragraphs.add(new Paragraph(sentence)));
     long kept =
         partitions.stream().mapToLong(risk -> risk.kept().size() + risk.keptNotListed()).sum();
@@ -262,6 +267,38 @@ final class RiskSummary {
                     + (all.size() == 1 ? "it" : "them")
                     + " away, the proof is gone."),
         points);
+  }
+
+  private Optional<Paragraph> transactionsAtRisk() {
+    Map<String, Set<String>> byDanger = new LinkedHashMap<>();
+    for (PartitionRisk risk : partitions) {
+      for (AffectedTransaction each :
+          AffectedTransaction.among(risk.errors(), AffectedTransaction::hasRecordsAtRisk)) {
+        byDanger.computeIfAbsent(danger(each), any -> new LinkedHashSet<>()).add(risk.partition());
+      }
+    }
+    return byDanger.entrySet().stream()
+        .map(
+            each ->
+                (namesPartitions
+                        ? "In "
+                            + Phrases.partitions(List.copyOf(each.getValue()))
+                            + ", "
+                            + each.getKey()
+                        : Phrases.capital(each.getKey()))
+                    + ".")
+        .reduce((one, other) -> one + " " + other)
+        .map(Paragraph::new);
+  }
+
+  private static String danger(AffectedTransaction transaction) {
+    return switch (transaction.lacking().get(0).served()) {
+      case ABORTED -> "compaction or retention will erase the hidden records on all replicas";
+      case COMMITTED ->
+          "compaction or retention will erase the earlier values of the transaction's keys";
+      case OPEN, UNKNOWN ->
+          "the producer's next marker can give the open records the wrong outcome for good";
+    };
   }
 
   /** For each broker that is out of the ISR or behind, its earliest time. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.plan.Result;
@@ -197,7 +198,7 @@ final class Comparisons {
     TopicPartition partition = session.position().partition().orElseThrow();
     if (session.holdings().ofPartition(partition).size() > 1) {
       findingsOf(partition.toString()).stream()
-          .filter(each -> TxnCommand.placeOfLostMarker(each.finding()).isPresent())
+          .filter(each -> AffectedTransaction.of(each.finding()).isPresent())
           .limit(FindingGroup.FEW)
           .forEach(
               each ->

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.EachMarker;
-import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
@@ -27,17 +28,20 @@ record MissingMarker(String replica, OffsetRange offsets, String sentence) {
     for (Comparisons.Numbered numbered :
         new Comparisons(session).findingsOf(replicas.get(0).partition().toString())) {
       for (Finding finding : EachMarker.in(List.of(numbered.finding()))) {
-        LossDetail.Offsets.possibleFor(finding)
-            .map(LossDetail.Offsets::span)
-            .filter(
-                span -> span.last() >= offset && TxnCommand.placeOfLostMarker(finding).isPresent())
+        AffectedTransaction.of(finding)
+            .flatMap(AffectedTransaction::markerOffsets)
+            .filter(span -> span.last() >= offset && finding.producerId() != null)
             .ifPresent(
                 span ->
                     all.add(
                         new MissingMarker(
                             finding.replica(),
                             span,
-                            "Finding " + numbered.number() + ": " + finding.summary() + ".")));
+                            "Finding "
+                                + numbered.number()
+                                + ": "
+                                + FindingCertainty.summaryOf(finding)
+                                + ".")));
       }
     }
     return all.stream()

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.Neighbourhood;
@@ -22,6 +23,7 @@ import org.logdiff.analysis.witness.CoordinatorTransaction;
 import org.logdiff.analysis.witness.TransactionCoordinatorLog;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.NotExaminedLines;
+import org.logdiff.cli.output.text.OutcomeWords;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.Times;
@@ -38,6 +40,7 @@ final class TransactionText {
   private final TopicPartition partition;
   private final TransactionBatches transaction;
   private final List<Comparisons.Numbered> findings;
+  private final List<AffectedTransaction> affected;
 
   /**
    * @param findings those about this transaction
@@ -52,6 +55,10 @@ final class TransactionText {
     this.partition = partition;
     this.transaction = transaction;
     this.findings = findings;
+    affected =
+        AffectedTransaction.among(
+            findings.stream().map(Comparisons.Numbered::finding).toList(),
+            each -> Objects.equals(each.producerId(), transaction.producerId()));
   }
 
   /**
@@ -76,6 +83,9 @@ final class TransactionText {
               + ": "
               + Times.readableIn(FindingCertainty.summaryOf(each.finding()))
               + ".");
+    }
+    for (AffectedTransaction each : affected) {
+      page.paragraph(0, OutcomeWords.of("This transaction", each));
     }
     Optional<Long> cited = ofKey.flatMap(each -> each.citedOffsets().stream().findFirst());
     if (cited.isPresent()) {
@@ -223,6 +233,7 @@ final class TransactionText {
     // The comparison has more evidence, so nothing is concluded that its finding does not cite.
     Optional<CoordinatorOutcome> outcome =
         outcome(log)
+            .filter(any -> affected.isEmpty())
             .filter(
                 found -> findings.isEmpty() || found.entries().stream().anyMatch(this::isCited));
     Optional<CoordinatorTransaction> ended = endedWithMarker(log);

@@ -8,9 +8,10 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.assess.AffectedTransaction;
+import org.logdiff.analysis.assess.EachMarker;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
@@ -60,10 +61,10 @@ final class TxnCommand extends ShowingCommand {
       if (batch.isPresent() || chosen.isEmpty()) {
         RecordBatchHeader start = batch.orElseThrow(() -> noTransactionAt(asked));
         batches = TransactionBatches.of(logs, start, new TreeSet<>());
-        if (logs.size() > 1 && (chosen.isPresent() || !isEverywhereWhole(batches))) {
-          List<Comparisons.Numbered> all =
-              new Comparisons(session()).findingsOf(partition.toString());
-          NavigableSet<Long> lost = lostMarkers(all, start.producerId());
+        if (chosen.isPresent()
+            || (logs.size() > 1 && (maySpanLeaders(batches) || !isEverywhereWhole(batches)))) {
+          List<Comparisons.Numbered> all = findingsOf(start.producerId());
+          NavigableSet<Long> lost = lostMarkers(all);
           batches = lost.isEmpty() ? batches : TransactionBatches.of(logs, start, lost);
           findings = concerning(all, batches);
         }
@@ -107,6 +108,16 @@ final class TxnCommand extends ShowingCommand {
 
   private Optional<RecordBatchHeader> batchOf(Comparisons.Numbered numbered) {
     Finding finding = numbered.finding();
+    Optional<AffectedTransaction> onAll = lostOnAll(finding);
+    if (onAll.isPresent()) {
+      return onAll
+          .get()
+          .records()
+          .flatMap(
+              records ->
+                  TransactionBatches.dataBefore(
+                      logs.values(), finding.producerId(), records.last() + 1));
+    }
     Optional<Long> place = placeOfLostMarker(finding);
     if (place.isPresent()) {
       // Such a finding also cites the producer's next transaction, so only the place decides.
@@ -137,7 +148,11 @@ final class TxnCommand extends ShowingCommand {
   }
 
   private static boolean isLostMarker(Finding finding) {
-    return isOfTransaction(finding) && KindTable.of(finding).isLoss();
+    return isOfTransaction(finding) && AffectedTransaction.of(finding).isPresent();
+  }
+
+  private static Optional<AffectedTransaction> lostOnAll(Finding finding) {
+    return AffectedTransaction.of(finding).filter(AffectedTransaction::isLostOnAllReplicas);
   }
 
   private static boolean isOfTransaction(Finding finding) {
@@ -146,27 +161,43 @@ final class TxnCommand extends ShowingCommand {
 
   /** The offset of the marker that a finding says was lost, or the lowest that it can have had. */
   static Optional<Long> placeOfLostMarker(Finding finding) {
-    if (!isLostMarker(finding)) {
+    if (!isLostMarker(finding) || lostOnAll(finding).isPresent()) {
       return Optional.empty();
     }
     return Optional.ofNullable(finding.offset())
         .or(() -> finding.candidateOffsets().stream().map(OffsetRange::first).findFirst());
   }
 
-  private static NavigableSet<Long> lostMarkers(
-      List<Comparisons.Numbered> findings, long producerId) {
-    return findings.stream()
-        .map(Comparisons.Numbered::finding)
-        .filter(finding -> Objects.equals(finding.producerId(), producerId))
-        .flatMap(finding -> placeOfLostMarker(finding).stream())
-        .collect(Collectors.toCollection(TreeSet::new));
+  /** A marker that the report does not list has the number of its example. */
+  private List<Comparisons.Numbered> findingsOf(long producerId) throws NotHere {
+    return new Comparisons(session())
+        .findingsOf(partition.toString()).stream()
+            .flatMap(
+                listed ->
+                    EachMarker.in(List.of(listed.finding())).stream()
+                        .filter(each -> Objects.equals(each.producerId(), producerId))
+                        .map(
+                            each ->
+                                new Comparisons.Numbered(
+                                    listed.number(), listed.partition(), each)))
+            .toList();
+  }
+
+  private static NavigableSet<Long> lostMarkers(List<Comparisons.Numbered> findings) {
+    NavigableSet<Long> ends = new TreeSet<>();
+    for (Comparisons.Numbered each : findings) {
+      placeOfLostMarker(each.finding()).ifPresent(ends::add);
+      lostOnAll(each.finding())
+          .flatMap(AffectedTransaction::records)
+          .ifPresent(records -> ends.addAll(List.of(records.first() - 1, records.last())));
+    }
+    return ends;
   }
 
   /** The findings that cite a batch of the transaction. */
   private List<Comparisons.Numbered> concerning(
       List<Comparisons.Numbered> findings, TransactionBatches batches) {
     return findings.stream()
-        .filter(each -> Objects.equals(each.finding().producerId(), batches.producerId()))
         .filter(each -> each.finding().key() == null || isOfTransaction(each.finding()))
         .filter(
             each ->
@@ -177,7 +208,21 @@ final class TxnCommand extends ShowingCommand {
         .toList();
   }
 
-  /** Then no replica has lost anything of it, and no comparison is needed. */
+  /** Only in a change of leader can all replicas lose a marker. */
+  private static boolean maySpanLeaders(TransactionBatches batches) {
+    return batches.markerOffset().isEmpty()
+        || Stream.concat(
+                    batches.batches().stream(),
+                    batches.parts().stream()
+                        .flatMap(part -> part.marker().stream())
+                        .map(LogEntry::header))
+                .map(RecordBatchHeader::partitionLeaderEpoch)
+                .distinct()
+                .count()
+            > 1;
+  }
+
+  /** Then no replica has missed anything of it. */
   private static boolean isEverywhereWhole(TransactionBatches batches) {
     return batches.parts().stream()
         .allMatch(

@@ -3,6 +3,7 @@ package org.logdiff.cli.txns;
 import java.util.List;
 import org.logdiff.analysis.transaction.health.LostMarker;
 import org.logdiff.cli.output.json.BrokerName;
+import org.logdiff.cli.output.json.MarkerCertaintyJson;
 import org.logdiff.cli.output.json.Names;
 
 /** A marker that a replica lacks, as data for programs. */
@@ -11,6 +12,8 @@ record LostMarkerJson(
     @BrokerName String replica,
     String finding,
     boolean certain,
+    String type,
+    MarkerCertaintyJson certainty,
     Long producerId,
     String transactionalId,
     List<Long> data,
@@ -24,6 +27,8 @@ record LostMarkerJson(
                     each.replica(),
                     each.kind().id(),
                     each.isCertain(),
+                    each.lack().isKnownMarker() ? Names.of(each.lack()) : null,
+                    MarkerCertaintyJson.of(each.certainty()),
                     each.producerId(),
                     each.transactionalId(),
                     Names.of(each.data()),

@@ -107,7 +107,9 @@ public final class CleanerTables {
       throws IOException {
     List<Finding> findings =
         EachMarker.in(shown.findings().stream().filter(ShownLoss::isLoss).toList());
-    List<ShownLoss> losses = ShownLoss.among(findings, request);
+    List<ShownLoss> losses =
+        ShownLoss.among(
+            findings, shown.replicas().stream().map(ReplicaSummary::name).toList(), request);
     SortedSet<Long> offsets = new TreeSet<>();
     request.offsets().ifPresent(offsets::addAll);
     for (ShownLoss loss : losses) {
@@ -181,7 +183,7 @@ public final class CleanerTables {
     ClusterMetadataLog metadata =
         ClusterMetadataLog.read(view, logDirs, Set.of(topic), given.isMigrating());
     boolean wasCleaned =
-        hasLoss(report)
+        report.findings().stream().anyMatch(ShownLoss::isMissed)
             || report.replicas().stream()
                 .anyMatch(replica -> sources.get(replica.directory()).logDir().hasCleaned(topic));
     return TopicConfiguration.of(topic, given, metadata, metadata.topic(topic), wasCleaned);

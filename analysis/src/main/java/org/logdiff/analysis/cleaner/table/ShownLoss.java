@@ -13,6 +13,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
@@ -45,6 +47,15 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
                       : finding.fault().records().get(0).first());
 
   static boolean isLoss(Finding finding) {
+    return isMissed(finding) || lostOnAll(finding).isPresent();
+  }
+
+  private static Optional<AffectedTransaction> lostOnAll(Finding finding) {
+    return AffectedTransaction.of(finding).filter(AffectedTransaction::isLostOnAllReplicas);
+  }
+
+  /** Whether one replica lacks a record that others had. */
+  static boolean isMissed(Finding finding) {
     return KindMeaning.of(finding).isWorsenedByCompaction()
         && finding.replica() != null
         && finding.fault() != null
@@ -52,7 +63,7 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
   }
 
   /** By default one example of each kind and replica, because an outage loses thousands alike. */
-  static List<ShownLoss> among(List<Finding> losses, TableRequest request) {
+  static List<ShownLoss> among(List<Finding> losses, List<String> replicas, TableRequest request) {
     List<ShownLoss> shown = new ArrayList<>();
     Set<List<?>> kinds = new HashSet<>();
     boolean listsAll = request.listedRecords() > 0;
@@ -61,14 +72,21 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
         losses.stream()
             .collect(
                 Collectors.groupingBy(
-                    ShownLoss::identity, Collectors.mapping(Finding::replica, Collectors.toSet())));
+                    ShownLoss::identity,
+                    Collectors.flatMapping(
+                        each ->
+                            each.replica() == null ? replicas.stream() : Stream.of(each.replica()),
+                        Collectors.toSet())));
     for (Finding finding : about(request, losses).stream().sorted(ORDER).toList()) {
       if (room <= 0) {
         break;
       }
       if ((listsAll
               || (!repeats(finding, shown)
-                  && kinds.add(List.of(finding.kind(), finding.replica()))))
+                  && kinds.add(
+                      List.of(
+                          finding.kind(),
+                          Objects.requireNonNullElse(finding.replica(), finding.fingerprint())))))
           && lacking.containsKey(identity(finding))) {
         SortedSet<Long> offsets = offsets(finding, request, listsAll ? room : RECORDS_OF_EXAMPLE);
         shown.add(new ShownLoss(finding, lacking.remove(identity(finding)), offsets));
@@ -124,6 +142,9 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
   }
 
   private static SortedSet<Long> offsets(Finding finding, TableRequest request, int most) {
+    if (lostOnAll(finding).filter(each -> each.records().isEmpty()).isPresent()) {
+      return new TreeSet<>();
+    }
     long from =
         request.offsets().stream()
             .flatMap(SortedSet::stream)
@@ -138,12 +159,22 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
   }
 
   Lack lack() {
-    return KindTable.of(finding.kind()).lack();
+    return AffectedTransaction.of(finding)
+        .map(AffectedTransaction::marker)
+        .orElseGet(() -> KindTable.of(finding).lack());
+  }
+
+  boolean isAbortedOnAllReplicas() {
+    return lostOnAll(finding)
+        .filter(each -> each.lacking().get(0).served() == AffectedTransaction.Served.ABORTED)
+        .isPresent();
   }
 
   /** From the first to the last offset that the lost record can have had. */
   Optional<OffsetRange> place() {
-    return LossDetail.Offsets.possibleFor(finding).map(LossDetail.Offsets::span);
+    return AffectedTransaction.of(finding)
+        .map(AffectedTransaction::markerOffsets)
+        .orElseGet(() -> LossDetail.Offsets.possibleFor(finding).map(LossDetail.Offsets::span));
   }
 
   Optional<Long> exactOffset() {
@@ -160,6 +191,8 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
   }
 
   long recordCount() {
-    return finding.fault().records().stream().mapToLong(OffsetRange::count).sum();
+    return recordOffsets.isEmpty()
+        ? 0
+        : finding.fault().records().stream().mapToLong(OffsetRange::count).sum();
   }
 }

@@ -131,7 +131,9 @@ record TableRows(
       case ABORT -> lacksIt ? Fate.COMPACTED : Fate.REMOVED_AS_ABORTED;
       case COMMIT -> {
         if (lacksIt) {
-          yield loss.finding().fault().event() == LifeEvent.MISLED_CLEANER || isKeptAsLatest(offset)
+          yield loss.finding().fault().event() == LifeEvent.MISLED_CLEANER
+                  || loss.isAbortedOnAllReplicas()
+                  || isKeptAsLatest(offset)
               ? Fate.TAKEN_FOR_ABORTED
               : Fate.COMPACTED;
         }
@@ -176,7 +178,7 @@ record TableRows(
     if (loss.lackedBy().contains(column.replica())) {
       return switch (loss.finding().fault().event()) {
         case CRASH_RECOVERY -> Fate.MARKER_EXPIRED;
-        case AWAY, MADE_ANEW, MISLED_CLEANER -> Fate.NEVER_RECEIVED;
+        case AWAY, MADE_ANEW, MISLED_CLEANER, NO_LEADER -> Fate.NEVER_RECEIVED;
         default -> Fate.ABSENT;
       };
     }
@@ -201,7 +203,7 @@ record TableRows(
         && Stream.concat(report.findings().stream(), report.background().knownFindings().stream())
             .allMatch(
                 finding ->
-                    ShownLoss.isLoss(finding)
+                    ShownLoss.isMissed(finding)
                         ? !finding.replica().equals(column.replica())
                         : KindMeaning.of(finding) == KindMeaning.NONE
                             && finding.severity() != Severity.ERROR);

@@ -106,6 +106,10 @@ public final class PartitionFindings {
     noteLostWitnesses(findings);
     noteKeptData();
 
+    OpenOnAll onAll =
+        new OpenOnAll(context, evidence.transactions(), open, survey.events, request.outlooks());
+    List<Finding> lostOnAll =
+        onAll.lostMarkers().stream().filter(each -> !mayHaveDoneHarm(each, findings)).toList();
     PartitionDraft draft =
         new PartitionDraft(
             context.partition(),
@@ -113,12 +117,11 @@ public final class PartitionFindings {
             IntStream.range(0, replicas.size()).mapToObj(this::summary).toList(),
             compared(),
             new TransactionSummaries(context, evidence.transactions())
-                .summaries(request.listsTransactions()));
+                .summaries(
+                    isKept && request.listsTransactions(),
+                    LazyList.concat(List.of(findings, lostOnAll))));
     draft.setFindings(findings);
-    OpenOnAll onAll =
-        new OpenOnAll(context, evidence.transactions(), open, survey.events, request.outlooks());
-    draft.addFindings(
-        onAll.lostMarkers().stream().filter(each -> !mayHaveDoneHarm(each, findings)).toList());
+    draft.addFindings(lostOnAll);
     notes.addAll(onAll.doubtsAboutLostMarkers());
     draft.addNotes(notes.stream().distinct().toList());
     return draft;

@@ -92,7 +92,8 @@ final class TransactionKeys implements AutoCloseable {
               counts[i],
               areAll,
               areAll ? digests.get(i).toString() : null,
-              sharedBy(i)));
+              sharedBy(i),
+              List.of()));
     }
     return keys;
   }

@@ -32,6 +32,7 @@ import org.logdiff.analysis.compare.evidence.Observations;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.compare.finding.ElectionFindings;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
+import org.logdiff.analysis.compare.finding.WrittenKeys;
 import org.logdiff.analysis.compare.impact.ExpiredEntries;
 import org.logdiff.analysis.compare.impact.Impacts;
 import org.logdiff.analysis.compare.outline.OutlineReader;
@@ -330,6 +331,7 @@ public final class PartitionJob {
                       .allMatch(
                           replica -> replica.inventory().has(EvidenceKind.CLEAN_SHUTDOWN_MARKER))),
           compared.findings().isEmpty() ? List.of() : cluster.leadership().latestReigns());
+      new WrittenKeys(replicas, scratch).addTo(compared);
       compared.setEvidence(evidence(topicId, replicas, files));
       compared.setFindings(exhibits.read(compared.findings()));
       compared.setOutline(isOutlined ? outline(examined) : null);
@@ -360,6 +362,7 @@ public final class PartitionJob {
   private void addEvidence(PartitionDraft ofOne, Replica replica) throws IOException {
     ExhibitReader exhibits =
         new ExhibitReader(view, work.logDirs(), work.request().exhibitBytes(), failures);
+    new WrittenKeys(List.of(replica), work.request().losses().scratch().get()).addTo(ofOne);
     ofOne.setFindings(exhibits.read(exhibits.named(ofOne.findings())));
     ofOne.setEvidence(evidence(ofOne.topicId(), List.of(replica), files(List.of(replica))));
   }

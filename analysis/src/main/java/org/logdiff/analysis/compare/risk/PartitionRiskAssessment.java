@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.compare.ExaminedPartition;
@@ -225,6 +226,7 @@ public final class PartitionRiskAssessment {
             || partition.ranges().stream().anyMatch(r -> r.partsAtEnd() || !r.unknown().isEmpty());
     PartitionRisk.Answer answer =
         !records.isEmpty()
+                || !AffectedTransaction.among(news, AffectedTransaction::hasRecordsAtRisk).isEmpty()
                 || ofReplicas.stream()
                     .anyMatch(finding -> finding.kind() != FindingKind.POSSIBLY_COMMITTED_TAIL)
             ? PartitionRisk.Answer.AT_RISK

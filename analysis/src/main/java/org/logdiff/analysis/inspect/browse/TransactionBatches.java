@@ -62,7 +62,8 @@ public record TransactionBatches(
    *
    * @param logs by the replicas' names
    * @param batch a data batch or a marker of the transaction, from any replica
-   * @param lostMarkers offsets at which a marker of this producer was, although no replica has it
+   * @param lostMarkers offsets at which a transaction of this producer ended, although no replica
+   *     has a marker there
    */
   public static TransactionBatches of(
       Map<String, LogSteps> logs, RecordBatchHeader batch, NavigableSet<Long> lostMarkers) {
@@ -80,7 +81,7 @@ public record TransactionBatches(
         other -> !isData(other) || other.producerEpoch() != batch.producerEpoch();
     long lowest = Objects.requireNonNullElse(lostMarkers.lower(batch.baseOffset()), -1L) + 1;
     long highest =
-        Objects.requireNonNullElse(lostMarkers.higher(batch.lastOffset()), Long.MAX_VALUE);
+        Objects.requireNonNullElse(lostMarkers.ceiling(batch.lastOffset()), Long.MAX_VALUE);
     long first =
         nearest(logs.values(), producerId, lowest, batch.baseOffset() - 1, true, isOther)
             .map(before -> before.lastOffset() + 1)

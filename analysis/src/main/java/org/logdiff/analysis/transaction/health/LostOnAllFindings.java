@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
@@ -13,7 +12,7 @@ import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.finding.Exhibits;
 import org.logdiff.analysis.replica.finding.Fingerprint;
-import org.logdiff.analysis.replica.walk.BatchLocator;
+import org.logdiff.analysis.replica.walk.ProducerKeys;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
@@ -24,7 +23,6 @@ import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.format.Bytes;
-import org.logdiff.format.batch.RecordCursor;
 
 /**
  * Makes the findings about markers that all replicas lack, the same for every command.
@@ -156,23 +154,8 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
 
   private static Set<Bytes> keysOf(LostOnAll loss, Replica replica) throws IOException {
     Set<Bytes> keys = new LinkedHashSet<>();
-    BatchLocator locator = new BatchLocator();
-    RecordCursor records = new RecordCursor();
-    Optional<BatchLocator.Located> next =
-        locator.firstEndingAtOrAbove(replica, loss.offsets().first());
-    while (next.isPresent()
-        && next.get().header().baseOffset() <= loss.offsets().last()
-        && keys.size() < MOST_KEYS) {
-      BatchLocator.Located batch = next.get();
-      if (batch.header().producerId() == loss.producerId() && !batch.header().isControl()) {
-        byte[] bytes = new byte[batch.header().sizeBytes()];
-        batch.segment().log().readFully(bytes, 0, bytes.length, batch.position());
-        for (boolean isOpen = records.open(bytes, 0); isOpen && records.next(); ) {
-          records.key().ifPresent(keys::add);
-        }
-      }
-      next = locator.after(replica, batch);
-    }
+    ProducerKeys.read(
+        replica, loss.producerId(), loss.offsets(), keys::add, () -> keys.size() < MOST_KEYS);
     return keys;
   }
 }

@@ -1,10 +1,13 @@
 package org.logdiff.cli.compare.html;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
@@ -25,11 +28,17 @@ final class FleetSection {
 
   static void write(HtmlWriter html, List<PartitionReport> unwell) throws IOException {
     html.begin("section");
-    Map<String, List<Finding>> byBroker =
-        unwell.stream()
-            .flatMap(partition -> partition.findings().stream())
-            .filter(finding -> finding.replica() != null)
-            .collect(Collectors.groupingBy(Finding::replica));
+    Map<String, List<Finding>> byBroker = new HashMap<>();
+    for (PartitionReport partition : unwell) {
+      for (ReplicaSummary replica : partition.replicas()) {
+        against(replica.name(), partition)
+            .forEach(
+                finding ->
+                    byBroker
+                        .computeIfAbsent(replica.name(), any -> new ArrayList<>())
+                        .add(finding));
+      }
+    }
     List<String> brokers =
         unwell.stream()
             .flatMap(partition -> partition.replicas().stream())
@@ -50,6 +59,13 @@ final class FleetSection {
     for (String broker : brokers) {
       html.element("th", broker);
     }
+    boolean hasUnassigned =
+        unwell.stream()
+            .flatMap(each -> each.findings().stream())
+            .anyMatch(FleetSection::isUnassigned);
+    if (hasUnassigned) {
+      html.element("th", "no single broker");
+    }
     html.end().end().begin("tbody");
     for (TopicSummary topic :
         TopicSummary.of(unwell).stream()
@@ -57,14 +73,13 @@ final class FleetSection {
             .limit(MOST_TOPICS)
             .toList()) {
       html.begin("tr").element("th", topic.topic());
+      List<PartitionReport> partitions =
+          unwell.stream().filter(each -> each.topic().equals(topic.topic())).toList();
       for (String broker : brokers) {
-        List<Finding> findings =
-            topic.findings().stream().filter(finding -> broker.equals(finding.replica())).toList();
-        html.element(
-            "td",
-            findings.isEmpty() ? "none" : Phrases.tally(findings),
-            "class",
-            errors(findings) > 0 ? "bad" : "calm");
+        cell(html, partitions.stream().flatMap(each -> against(broker, each)).toList());
+      }
+      if (hasUnassigned) {
+        cell(html, topic.findings().stream().filter(FleetSection::isUnassigned).toList());
       }
       html.endLine();
     }
@@ -73,5 +88,29 @@ final class FleetSection {
 
   private static long errors(List<Finding> findings) {
     return FurtherKeys.count(findings, Severity.ERROR);
+  }
+
+  private static Stream<Finding> against(String broker, PartitionReport partition) {
+    boolean hasReplica = partition.replicas().stream().anyMatch(each -> each.name().equals(broker));
+    return partition.findings().stream()
+        .filter(each -> broker.equals(each.replica()) || (hasReplica && isOnAllReplicas(each)));
+  }
+
+  private static boolean isOnAllReplicas(Finding finding) {
+    return AffectedTransaction.of(finding)
+        .filter(AffectedTransaction::isLostOnAllReplicas)
+        .isPresent();
+  }
+
+  private static boolean isUnassigned(Finding finding) {
+    return finding.replica() == null && !isOnAllReplicas(finding);
+  }
+
+  private static void cell(HtmlWriter html, List<Finding> findings) throws IOException {
+    html.element(
+        "td",
+        findings.isEmpty() ? "none" : Phrases.tally(findings),
+        "class",
+        errors(findings) > 0 ? "bad" : "calm");
   }
 }

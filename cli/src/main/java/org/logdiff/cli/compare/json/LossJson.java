@@ -53,6 +53,7 @@ record LossJson(
     @BrokerName List<String> correct,
     String confidence,
     String certainty,
+    @JsonInclude(JsonInclude.Include.NON_NULL) MarkerJson marker,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> otherCauses,
     List<OutageJson> outages,
     List<Long> offsets,
@@ -170,6 +171,7 @@ record LossJson(
                 .max(Comparator.naturalOrder())
                 .orElseThrow()),
         Names.of(FindingCertainty.of(findings)),
+        MarkerJson.of(findings),
         otherCauses(first),
         first.timeline().stream()
             .filter(TimelineEntry::isAbsence)

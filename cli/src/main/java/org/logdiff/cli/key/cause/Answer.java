@@ -8,7 +8,7 @@ import org.logdiff.analysis.plan.words.Command;
 
 /** An answer in whole sentences, for the text and the JSON alike. */
 public final class Answer {
-  private final String cause;
+  private String cause;
   private final Optional<KeyAnswer> facts;
   private final List<String> details = new ArrayList<>();
   private final List<Step> advice = new ArrayList<>();
@@ -34,6 +34,15 @@ public final class Answer {
   Answer summary(String sentence) {
     summary = sentence;
     return this;
+  }
+
+  /** Takes back all that was said so far. */
+  void replaceBy(String otherCause, String otherSummary) {
+    cause = otherCause;
+    summary = otherSummary;
+    details.clear();
+    advice.clear();
+    difference = Optional.empty();
   }
 
   /** What consumers get, and why. */

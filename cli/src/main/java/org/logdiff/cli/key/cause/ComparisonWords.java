@@ -1,9 +1,13 @@
 package org.logdiff.cli.key.cause;
 
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
@@ -14,13 +18,15 @@ import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.OutcomeWords;
+import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.privacy.Shown;
@@ -65,57 +71,122 @@ public final class ComparisonWords {
   /** Leaves the answer as it is if no finding of the comparison concerns this key. */
   public static void addTo(
       Answer answer, KeyHistory history, Assessment partition, KeyDisclosure keys) {
-    partition.findings(FindingKind.MARKER_LOST_ON_ALL_REPLICAS).stream()
-        .filter(finding -> isInTransaction(history, finding))
-        .limit(FindingGroup.FEW)
-        .forEach(finding -> addLossOnAll(answer, history, finding));
-    addLossesOnSome(answer, history, partition, keys);
-  }
-
-  /** The records of other producers can lie between those of the transaction. */
-  private static boolean isInTransaction(KeyHistory history, Finding finding) {
-    return history.replicas().stream()
-        .flatMap(replica -> replica.versions().stream())
-        .anyMatch(
-            each ->
-                each.producerId() == finding.producerId()
-                    && finding.fault().records().get(0).contains(each.offset()));
-  }
-
-  /** The outcome that the brokers serve is not the transaction's, so no advice can rest on it. */
-  private static void addLossOnAll(Answer answer, KeyHistory history, Finding finding) {
-    boolean isSuperseded =
+    List<KeyHistory.Version> versions = versionsOf(history);
+    List<AffectedTransaction> affected =
+        AffectedTransaction.among(
+            partition.findings(),
+            each -> versions.stream().anyMatch(version -> isIn(each, version)));
+    // A later record decides the key only if it counts on every replica.
+    long decidedFrom =
         history.replicas().stream()
-            .allMatch(
-                replica ->
-                    replica.latest().stream()
-                        .anyMatch(
-                            latest -> latest.offset() > finding.fault().records().get(0).last()));
-    String loss =
-        "In %s, %s, so %s."
-            .formatted(
-                Shown.partition(history.partition()),
-                finding.summary(),
-                finding.effects().get(0).statement());
-    if (isSuperseded) {
-      answer.detail(loss + " The key has a later record.");
-      return;
+            .mapToLong(replica -> replica.latest().map(KeyHistory.Version::offset).orElse(-1L))
+            .min()
+            .orElse(-1);
+    Set<String> shown = new HashSet<>();
+    for (KeyHistory.Version version : versions) {
+      for (AffectedTransaction each : affected) {
+        if (shown.size() < FindingGroup.FEW
+            && isIn(each, version)
+            && shown.add(each.finding().fingerprint())) {
+          addOutcome(
+              answer, history, version, each, shown.size() == 1 && version.offset() >= decidedFrom);
+        }
+      }
     }
-    answer
-        .summary("This key has a record in a transaction whose marker is lost. " + loss)
-        .detail("The history below has the outcome that each replica serves.");
-    adviseOnlyPlan(answer, history);
+    addLossesOnSome(answer, history, partition, keys);
+    if (!affected.isEmpty()) {
+      answer.detail("The history below has the outcome that each replica serves.");
+    }
   }
 
-  private static void adviseOnlyPlan(Answer answer, KeyHistory history) {
+  /** For the same key in another partition, or with other bytes. */
+  public static void addOtherTo(Answer answer, KeyHistory history, Assessment partition) {
+    for (KeyHistory.Version latest : versionsOf(history).stream().limit(1).toList()) {
+      AffectedTransaction.among(partition.findings(), each -> isIn(each, latest))
+          .forEach(each -> answer.detail(outcome(history, latest, each)));
+    }
+  }
+
+  private static String outcome(
+      KeyHistory history, KeyHistory.Version version, AffectedTransaction transaction) {
+    return OutcomeWords.of(
+        "The %s at offset %d of %s"
+            .formatted(
+                version.value().isPresent() ? "value" : "tombstone",
+                version.offset(),
+                Shown.partition(history.partition())),
+        transaction);
+  }
+
+  /** For the replicas of a running cluster, which are not compared. */
+  public static void addDoubtTo(Answer answer, KeyHistory history) {
+    if (isWorthComparing(history)
+        && versionsOf(history).stream()
+            .limit(1)
+            .anyMatch(each -> each.outcome() != Explained.Outcome.NONE)) {
+      answer.detail(
+          "These are the outcomes that the brokers serve. Only the comparison of the replicas shows whether a lost marker has made one wrong.");
+    }
+  }
+
+  /** The latest first. */
+  private static List<KeyHistory.Version> versionsOf(KeyHistory history) {
+    return history.replicas().stream()
+        .flatMap(replica -> Stream.concat(replica.versions().stream(), replica.latest().stream()))
+        .sorted(Comparator.comparingLong(KeyHistory.Version::offset).reversed())
+        .toList();
+  }
+
+  private static boolean isIn(AffectedTransaction transaction, KeyHistory.Version version) {
+    return transaction.hasRecordIn(
+        version.producerId(), new OffsetRange(version.offset(), version.offset()));
+  }
+
+  /**
+   * @param decidesKey if so, the answer so far rests on an outcome that need not be the true one
+   */
+  private static void addOutcome(
+      Answer answer,
+      KeyHistory history,
+      KeyHistory.Version version,
+      AffectedTransaction transaction,
+      boolean decidesKey) {
+    String outcome = outcome(history, version, transaction);
+    if (decidesKey && !differs(answer)) {
+      answer.replaceBy(
+          transaction.isLostOnAllReplicas()
+              ? transaction.finding().kind().id()
+              : Names.hyphenated(KeyCause.REPLICAS_DIFFER),
+          outcome);
+    } else {
+      answer.detail(outcome);
+    }
+    if (transaction.isLostOnAllReplicas()) {
+      Finding finding = transaction.finding();
+      answer.detail(
+          Phrases.capital(finding.summary())
+              + ", so "
+              + finding.effects().get(0).statement()
+              + (decidesKey ? "." : ". The key has a later record."));
+    }
+    if (decidesKey) {
+      adviseOnlyPlan(answer, history.partition());
+    }
+  }
+
+  private static boolean differs(Answer answer) {
+    return answer.facts().filter(facts -> facts.cause() == KeyCause.REPLICAS_DIFFER).isPresent();
+  }
+
+  static void adviseOnlyPlan(Answer answer, String partition) {
     answer.advice().clear();
     answer.advise(
         "Follow the plan of the comparison, and then look at the key again:",
-        Command.comparison().and(selected(history), "--plan"));
+        Command.comparison().and(selected(partition), "--plan"));
   }
 
-  private static String selected(KeyHistory history) {
-    return "-p " + Shell.word(Shown.partition(history.partition()));
+  static String selected(String partition) {
+    return "-p " + Shell.word(Shown.partition(partition));
   }
 
   private static void addLossesOnSome(
@@ -132,18 +203,14 @@ public final class ComparisonWords {
             .limit(FindingGroup.FEW)
             .toList();
     List<String> wrong = partition.names(ReplicaState.WRONG);
-    boolean differs =
-        answer.facts().filter(facts -> facts.cause() == KeyCause.REPLICAS_DIFFER).isPresent();
-    if (losses.isEmpty() && (wrong.isEmpty() || !differs)) {
+    if (losses.isEmpty() && (wrong.isEmpty() || !differs(answer))) {
       return;
     }
     for (PlacedFinding loss : losses) {
-      answer.detail(
-          summary(loss.finding(), history)
-              + "."
-              + (loss.finding().key() == null
-                  ? " The history below has the outcome that each replica serves."
-                  : ""));
+      String sentence = summary(loss.finding(), history) + ".";
+      if (answer.details().stream().noneMatch(each -> each.endsWith(sentence))) {
+        answer.detail(sentence);
+      }
     }
     if (!wrong.isEmpty()) {
       List<String> correct = partition.correctNames();
@@ -157,14 +224,14 @@ public final class ComparisonWords {
               + ".");
     }
     // Other advice may rest on a record that the wrong replica alone takes for committed.
-    adviseOnlyPlan(answer, history);
+    adviseOnlyPlan(answer, history.partition());
     if (!losses.isEmpty()) {
       answer.advise(
           "See what each broker's cleaner has done with the key:",
           Command.of(
               "logdiff clean",
               Command.DIRS,
-              selected(history),
+              selected(history.partition()),
               "--key " + argument(history.key(), keys)));
     }
   }

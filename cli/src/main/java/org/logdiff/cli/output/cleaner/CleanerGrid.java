@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.LossDetail;
 import org.logdiff.analysis.cleaner.fate.Fate;
@@ -22,6 +23,7 @@ import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.OutcomeWords;
 import org.logdiff.cli.output.text.Times;
 import org.logdiff.format.Bytes;
 
@@ -55,6 +57,9 @@ public record CleanerGrid(
       String caption =
           Stream.of(
                   caption(section),
+                  lostOnAll(section)
+                      .map(each -> OutcomeWords.of("This transaction", each))
+                      .orElse(""),
                   keysOf(section, table.partition(), keys, keysByOffset),
                   candidate
                       .filter(offset -> mayBeLostAt(section, offset))
@@ -69,7 +74,7 @@ public record CleanerGrid(
       blocks.add(
           new Block(
               caption.equals(previous) ? "" : caption,
-              section.rows().stream().map(row -> cells(row, table)).toList()));
+              section.rows().stream().map(row -> cells(row, section, table)).toList()));
       previous = caption;
     }
     blocks.add(
@@ -148,14 +153,21 @@ public record CleanerGrid(
         .orElse("");
   }
 
-  private static List<String> cells(Row row, CleanerTable table) {
+  private static Optional<AffectedTransaction> lostOnAll(Section section) {
+    return section
+        .loss()
+        .flatMap(AffectedTransaction::of)
+        .filter(AffectedTransaction::isLostOnAllReplicas);
+  }
+
+  private static List<String> cells(Row row, Section section, CleanerTable table) {
     return labelled(
-        label(row),
+        label(row, section),
         IntStream.range(0, row.cells().size())
             .mapToObj(i -> CellWords.of(row.cells().get(i), table.columns().get(i), table)));
   }
 
-  private static String label(Row row) {
+  private static String label(Row row, Section section) {
     OffsetRange offsets = row.offsets();
     boolean isRange = offsets != null && offsets.count() > 1;
     String plural = isRange && !row.isLostRecord() ? "s" : "";
@@ -169,7 +181,7 @@ public record CleanerGrid(
           case UNKNOWN -> "record" + plural;
         };
     if (offsets == null) {
-      return type + " at an unknown offset";
+      return lostOnAll(section).isPresent() ? type : type + " at an unknown offset";
     }
     return type
         + (isRange && row.isLostRecord() ? " within " : " at ")

@@ -171,7 +171,8 @@ final class RedactedCopy {
           value instanceof LazyList<?> many ? LazyList.map(many, this::of) : of(value);
       case "clusterId" -> null;
       case "logFolders", "unknownTaggedFields" -> List.of();
-      case "differingKeys" -> value; // it may be in scratch space, and the renderers hash keys
+      // These may be in scratch space, and the renderers hash keys.
+      case "differingKeys", "writtenKeys" -> value;
       case "remedy" ->
           owner instanceof PartitionRisk risk
               ? remedies.ofRisks().apply(Shown.partition(risk.partition()))

@@ -76,7 +76,7 @@ class NamesInSentencesTest {
    */
   private static final Pattern NOT_READ =
       Pattern.compile(
-          ".*(-info.java|/(Words|OutageForecast).java|/analysis/(plan|usage|rescue|collect)/.*|/logdiff/cli/(?!key/|txns/(TransactionFetch|LostMarkers)|input/).*)");
+          ".*(-info.java|/(Words|OutageForecast).java|/analysis/(plan|usage|rescue|collect)/.*|/logdiff/cli/(?!key/|output/text/OutcomeWords|txns/(TransactionFetch|LostMarkers)|input/).*)");
 
   /** These hide a name, or hold none although they are made from private text. */
   private static final Pattern HARMLESS =

@@ -1,0 +1,50 @@
+package org.logdiff.cli.output.text;
+
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.AffectedTransaction;
+import org.logdiff.analysis.assess.FindingCertainty;
+import org.logdiff.analysis.assess.Lack;
+
+/** An {@link AffectedTransaction} in the words that all views share. */
+public final class OutcomeWords {
+  private OutcomeWords() {}
+
+  /**
+   * The true outcome and the one that is served, as a sentence.
+   *
+   * @param subject the transaction or one of its records, as in {@code The value at offset 6}
+   */
+  public static String of(String subject, AffectedTransaction transaction) {
+    return subject
+        + " "
+        + outcome(transaction)
+        + (transaction.marker().isKnownMarker() ? ", but " : "; ")
+        + transaction.lacking().stream()
+            .map(each -> lack(each, transaction))
+            .distinct()
+            .collect(Collectors.joining("; "))
+        + ".";
+  }
+
+  private static String outcome(AffectedTransaction transaction) {
+    String outcome = transaction.marker() == Lack.COMMIT ? "committed" : "aborted";
+    return switch (transaction.certainty().type()) {
+      case PROVEN -> "was " + outcome;
+      case PROBABLE -> "was probably " + outcome;
+      case UNDECIDED -> "may have been committed or aborted";
+    };
+  }
+
+  private static String lack(AffectedTransaction.Lacking lacking, AffectedTransaction transaction) {
+    return Objects.requireNonNullElse(lacking.finding().replica(), "every replica")
+        + (transaction.certainty().replica() == FindingCertainty.PROVEN ? "" : " probably")
+        + " lacks the marker"
+        + switch (lacking.served()) {
+          case COMMITTED -> " and treats the transaction as committed";
+          case ABORTED -> " and treats the transaction as aborted";
+          case OPEN -> " and keeps the transaction open";
+          case UNKNOWN -> "";
+        };
+  }
+}
