@@ -42,7 +42,7 @@ class CauseVerdictsTest {
     Assessment partition = Assessment.of(PartitionFacts.of(report.partitions().get(0)));
     List<String> rebuilt =
         partition.keyRepair().stream()
-            .flatMap(repair -> repair.rebuilt().stream())
+            .flatMap(repair -> repair.faulty().stream())
             .map(AssessedReplica::name)
             .toList();
     return WrittenCase.verdict(report)

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.InternalEntries;
@@ -23,6 +24,7 @@ final class KeyOwner {
   private final boolean callsEveryKeyDeleted;
   private final List<DisputedKey> saved;
   private final Set<String> harms;
+  private boolean hasWritten;
 
   KeyOwner(
       RunningCluster cluster,
@@ -56,6 +58,33 @@ final class KeyOwner {
     return saved.stream().map(key -> text(key.key())).toList();
   }
 
+  /** Whether the leader has no record of a saved key that should exist. */
+  boolean missesKey() {
+    List<ModelRecord> log = cluster.aftermath().replica(cluster.leader()).records();
+    return keys().stream()
+        .filter(key -> living(key).isPresent())
+        .anyMatch(key -> log.stream().noneMatch(record -> key.equals(record.key())));
+  }
+
+  boolean hasWritten() {
+    return hasWritten;
+  }
+
+  /** The brokers that had every key as the owner decides it. */
+  Set<Integer> serving() {
+    Set<Integer> brokers = new TreeSet<>(cluster.replicas());
+    for (DisputedKey key : saved) {
+      Optional<ModelRecord> wanted = living(text(key.key())).filter(any -> !callsEveryKeyDeleted);
+      for (DisputedKey.OnReplica replica : key.replicas()) {
+        Optional<Record> served = replica.committed().filter(each -> !each.isTombstone());
+        if (!served.map(Record::offset).equals(wanted.map(ModelRecord::offset))) {
+          brokers.remove(replica.broker().nodeId());
+        }
+      }
+    }
+    return brokers;
+  }
+
   boolean shouldAnyExist(List<KeyEvidence> keys) {
     return !callsEveryKeyDeleted && keys.stream().anyMatch(key -> living(text(key)).isPresent());
   }
@@ -64,6 +93,7 @@ final class KeyOwner {
    * @param isDecided if not, the keys that the files do not decide are taken for deleted
    */
   void write(boolean isDecided, boolean skipsKeysWrittenSince) {
+    hasWritten = true;
     Set<ModelRecord> values = savedValues();
     List<ModelRecord> log = cluster.aftermath().replica(cluster.leader()).records();
     for (DisputedKey key : saved) {

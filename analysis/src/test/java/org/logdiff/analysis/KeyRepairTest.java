@@ -60,11 +60,13 @@ class KeyRepairTest {
   }
 
   @Test
-  void keysAloneAreWrittenWithoutARebuild() {
+  void keysAloneAreRepairedByARebuildAndWrittenOnlyAtTheEnd() {
     Assessment partition = assess(life(DELETED));
-    assertEquals(List.of(), partition.keyRepair().orElseThrow().rebuilt());
-    assertTrue(
-        types(partition).containsAll(List.of(ClusterAction.DECIDE_KEYS, ClusterAction.WRITE_KEYS)));
+    assertEquals(partition.lacking(), partition.keyRepair().orElseThrow().rebuilt());
+    List<ActionType> types = types(partition);
+    assertTrue(types.contains(ClusterAction.DECIDE_KEYS));
+    assertFalse(types.contains(ClusterAction.WRITE_KEYS));
+    assertEquals(ClusterAction.WRITE_FOR_CONSUMERS, types.get(types.size() - 1));
   }
 
   @Test
@@ -196,7 +198,7 @@ class KeyRepairTest {
     Assessment partition =
         Assessment.of(PartitionFacts.of(life.compare(Knowledge.METADATA).partitions().get(0)));
     assertTrue(types(partition).contains(ClusterAction.REBUILD_BY_REASSIGNMENT));
-    assertEquals(isOffered, types(partition).contains(ClusterAction.WRITE_KEYS));
+    assertEquals(isOffered, types(partition).contains(ClusterAction.WRITE_FOR_CONSUMERS));
     assertEquals(
         Optional.of(new DisputedKey.Proposal(-1, true)),
         life.savedKeys(partition).get(0).proposal());

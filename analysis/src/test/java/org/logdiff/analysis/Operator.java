@@ -84,6 +84,7 @@ final class Operator {
   private boolean areAskedKeysDeleted;
   private boolean shouldAskedKeyExist;
   private boolean isPaused;
+  private final boolean isAskedToWrite;
   private boolean areKeysWrittenSince;
 
   /**
@@ -106,6 +107,8 @@ final class Operator {
     random = new SplittableRandom(seed);
     minIsr = Math.min(2, cluster.replicas().size() - 1);
     owner = ownerOf(List.of());
+    // The repair must not depend on that write.
+    isAskedToWrite = mishap != Mishap.NONE;
   }
 
   /** What went wrong by an action that was carried out. */
@@ -162,9 +165,34 @@ final class Operator {
           refusals.subList(refused, refusals.size()).clear();
         }
       }
+      if (step.phase() == Phase.REBUILD && areKeysDecided) {
+        writeIfContradicted(plan, step);
+      }
+    }
+    if (areKeysDecided
+        && mishap == Mishap.NONE
+        && refusals.isEmpty()
+        && !isRepairedBySample
+        && owner.missesKey()) {
+      harms.add("a living key was deleted");
     }
     if (!assigned.equals(cluster.replicas())) {
       harms.add("the partition is on other brokers");
+    }
+  }
+
+  /** As the script does after the last rebuild, if the copied replica lacks what was decided. */
+  private void writeIfContradicted(Plan plan, Plan.Step step) {
+    Target target = step.actions().get(0).targets().get(0);
+    boolean isLast = plan.steps().get(plan.steps().indexOf(step) + 1).phase() != Phase.REBUILD;
+    if (isLast
+        && !owner.hasWritten()
+        && mishap != Mishap.OTHER_CLUSTER
+        && ignored != Precondition.SOURCE_HAS_DECIDED_KEYS
+        && !target.assessment().keyRepair().orElseThrow().writesKeys()
+        && !owner.serving().containsAll(nodes(target.sources()))
+        && bringAllBack()) {
+      owner.write(true, true);
     }
   }
 
@@ -257,6 +285,10 @@ final class Operator {
     require(target, Precondition.ASKED_KEYS_DELETED, () -> areAskedKeysDeleted);
     require(target, Precondition.DISPUTED_VALUES_SAVED, () -> !owner.keys().isEmpty());
     require(target, Precondition.KEYS_DECIDED, () -> areKeysDecided);
+    require(
+        target,
+        Precondition.SOURCE_HAS_DECIDED_KEYS,
+        () -> owner.serving().containsAll(nodes(target.sources())));
     require(target, Precondition.COPIES_SAVED, () -> areCopiesSaved);
     require(
         target,
@@ -280,9 +312,15 @@ final class Operator {
       case COMMIT_TRANSACTION -> commit(target);
       case COMPARE -> bringAllBack();
       case SAVE_DISPUTED_VALUES -> saveDisputedValues(target);
-      case DECIDE_KEYS -> areKeysDecided = mishap != Mishap.OWNER_DOES_NOT_ANSWER;
+      case DECIDE_KEYS, ASK_ABOUT_APPLICATIONS ->
+          areKeysDecided = mishap != Mishap.OWNER_DOES_NOT_ANSWER;
       case ASK_ABOUT_ENTRIES -> askAboutEntries(target);
       case WRITE_KEYS -> writeKeys(target);
+      case WRITE_FOR_CONSUMERS -> {
+        if (isAskedToWrite) {
+          writeKeys(target);
+        }
+      }
       case COPY_AGAIN,
           ASK_ABOUT_KEYS,
           SAVE_VALUES,

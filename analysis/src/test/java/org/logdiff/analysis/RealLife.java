@@ -39,6 +39,7 @@ import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.TopicConfig;
 import org.logdiff.analysis.model.Witnessed;
 import org.logdiff.analysis.model.WorkloadHistory;
+import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.repair.DisputedKey;
 import org.logdiff.analysis.repair.DisputedKeys;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -293,7 +294,13 @@ final class RealLife {
     Path parent = partition.replicas().get(0).directory().getParent().getParent();
     MemoryDirectory directory = new MemoryDirectory(parent, logs, aftermath().nowMs());
     try (directory) {
-      DisputedKeys.read(EvidenceView.shared(), partition, new MemoryScratch(), keys::add, gaps);
+      DisputedKeys.read(
+          EvidenceView.shared(),
+          Planner.resultOf(partition.facts()).plan(),
+          partition,
+          new MemoryScratch(),
+          keys::add,
+          gaps);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -22,7 +22,6 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.model.ReplicaWriter;
 import org.logdiff.analysis.plan.Phase;
-import org.logdiff.analysis.repair.DisputedKey;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -116,7 +115,7 @@ class TombstoneCountTest {
   }
 
   @Test
-  void theValuesAreProposedAndNoSampleCanDeleteThem() {
+  void theValuesAreOutdatedAndNoSampleCanDeleteThem() {
     RealLife life =
         new RealLife(History.history(lostInElection(9) + emptyOffsets(2) + RESTARTS), 3);
     Assessment partition =
@@ -124,7 +123,12 @@ class TombstoneCountTest {
 
     assertEquals(Optional.empty(), partition.extraValues());
     assertEquals(
-        IntStream.range(0, 9).mapToObj(offset -> new DisputedKey.Proposal(offset, false)).toList(),
+        9,
+        life.savedKeys(partition).stream()
+            .filter(key -> key.replicas().get(1).isOutdated())
+            .count());
+    assertEquals(
+        List.of(),
         life.savedKeys(partition).stream().flatMap(key -> key.proposal().stream()).toList());
   }
 

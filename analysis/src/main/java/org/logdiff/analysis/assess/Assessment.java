@@ -151,16 +151,51 @@ public final class Assessment {
     return keyRepair;
   }
 
+  /** The application whose framework keeps its state in this topic. */
+  public Optional<Application> application() {
+    return disputes().downstream().application();
+  }
+
+  /** Whether a plan may produce records to the topic: it is neither Kafka's nor a framework's. */
+  public boolean mayBeWritten() {
+    return !isInternal() && application().isEmpty();
+  }
+
+  /** False if min.insync.replicas is known to need every replica. */
+  public boolean allowsRebuild() {
+    return !placement().isKnown() || placement().replicas().size() > minInSyncReplicas().orElse(1);
+  }
+
+  /** Whether a replica lacks a transaction marker, at least by the most likely cause. */
+  public boolean lacksMarker(AssessedReplica replica) {
+    return findings().stream()
+        .filter(each -> replica.name().equals(each.replica()) && KindMeaning.asksWhoIsCorrect(each))
+        .anyMatch(each -> KindTable.of(each).lack().isMarker());
+  }
+
   /**
-   * Whether a loss is proven, and consumers may have stored keys that no rebuild corrects for them.
+   * Whether consumers may have read keys from a replica that differs, whether it is blamed or not.
+   */
+  public boolean mayHaveServedDifference() {
+    return !disputes().keys().isEmpty()
+        && (disputes().mayHaveLed()
+            || mayBeReadOnWrongFollower()
+            || keyRepair.filter(repair -> !repair.areSourcesLikelyRight()).isPresent());
+  }
+
+  /**
+   * Whether a rebuild repairs the partition, and leaves consumers with keys that a write corrects.
    */
   public boolean mayHaveServedWrongKeys() {
-    return !correct().isEmpty()
-        && !isInternal()
-        && (disputes().mayHaveLed() || mayBeReadOnWrongFollower())
-        && !disputes().keys().isEmpty()
-        && KeyRepair.differsOnlyInKeys(this)
-        && doCorrectReplicasDecideKeys();
+    return mayBeWritten()
+        && mayHaveServedDifference()
+        && keyRepair
+            .map(repair -> !repair.writesKeys())
+            .orElseGet(
+                () ->
+                    !correct().isEmpty()
+                        && KeyRepair.differsOnlyInKeys(this)
+                        && doCorrectReplicasDecideKeys());
   }
 
   /**
@@ -173,7 +208,7 @@ public final class Assessment {
 
   /** Whether the files prove of every key that it was deleted, and nothing else is wrong. */
   boolean isRepairedByProvenTombstones() {
-    return !isInternal()
+    return mayBeWritten()
         && !hasGaps()
         && deletedKeys().size()
             == findings().stream().filter(KindMeaning::asksWhoIsCorrect).count();
@@ -215,11 +250,12 @@ public final class Assessment {
         && wrong().stream()
             .filter(
                 each ->
-                    findings().stream()
-                        .anyMatch(
-                            own ->
-                                each.name().equals(own.replica())
-                                    && !KindMeaning.of(own).isOfReplicaBehind()))
+                    !each.lacksSomething()
+                        || findings().stream()
+                            .anyMatch(
+                                own ->
+                                    each.name().equals(own.replica())
+                                        && !KindMeaning.of(own).isOfReplicaBehind()))
             .anyMatch(
                 each ->
                     placement().followerReads().reach(each.broker().nodeId())

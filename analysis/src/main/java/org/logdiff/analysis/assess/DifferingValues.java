@@ -2,6 +2,7 @@ package org.logdiff.analysis.assess;
 
 import java.util.BitSet;
 import java.util.List;
+import org.logdiff.analysis.report.ReplicaSummary;
 
 /**
  * Which replicas have a value for the disputed keys. That follows from the records alone, and so
@@ -27,5 +28,13 @@ public final class DifferingValues {
   /** The number of keys on which the logs of a partition differ. */
   public static int count(Assessment partition) {
     return partition.disputes().keys().size();
+  }
+
+  /** Whether an offset lies within a replica's log. */
+  public static boolean covers(ReplicaSummary replica, long offset) {
+    return replica.logStartOffset() != null
+        && replica.logEndOffset() != null
+        && replica.logStartOffset() <= offset
+        && offset < replica.logEndOffset();
   }
 }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.assess;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.format.Bytes;
@@ -14,15 +15,22 @@ import org.logdiff.format.Bytes;
  * @param endOffset the records from this offset on were not yet written or not yet committed
  * @param stuck the replicas on which a transaction is open that has ended on another replica
  * @param unexpired of an internal topic, the keys that Kafka is not known to have expired
- * @param mayHaveLed whether a replica may have been the leader since it has had a loss
+ * @param assumedRetention the setting and its default, if only that makes the other keys expired
+ * @param mayHaveLed whether a replica that differs may have been the leader since it has differed
  */
 public record Disputes(
-    List<Key> keys, long endOffset, Set<Integer> stuck, List<Key> unexpired, boolean mayHaveLed) {
+    List<Key> keys,
+    long endOffset,
+    Set<Integer> stuck,
+    List<Key> unexpired,
+    Optional<String> assumedRetention,
+    boolean mayHaveLed,
+    Downstream downstream) {
   public static final Disputes NOT_COMPARED = of(List.of(), -1, Set.of());
 
   /** Before the expiry and the earlier leaders are known. */
   public static Disputes of(List<Key> keys, long endOffset, Set<Integer> stuck) {
-    return new Disputes(keys, endOffset, stuck, keys, true);
+    return new Disputes(keys, endOffset, stuck, keys, Optional.empty(), true, Downstream.UNKNOWN);
   }
 
   /**
@@ -76,10 +84,20 @@ public record Disputes(
   }
 
   public Disputes withKeys(List<Key> all, List<Key> notExpired) {
-    return new Disputes(all, endOffset, stuck, notExpired, mayHaveLed);
+    return new Disputes(
+        all, endOffset, stuck, notExpired, assumedRetention, mayHaveLed, downstream);
   }
 
   public Disputes withLeadership(boolean mayWrongReplicaHaveLed) {
-    return new Disputes(keys, endOffset, stuck, unexpired, mayWrongReplicaHaveLed);
+    return new Disputes(
+        keys, endOffset, stuck, unexpired, assumedRetention, mayWrongReplicaHaveLed, downstream);
+  }
+
+  public Disputes withAssumedRetention(Optional<String> setting) {
+    return new Disputes(keys, endOffset, stuck, unexpired, setting, mayHaveLed, downstream);
+  }
+
+  public Disputes with(Downstream other) {
+    return new Disputes(keys, endOffset, stuck, unexpired, assumedRetention, mayHaveLed, other);
   }
 }

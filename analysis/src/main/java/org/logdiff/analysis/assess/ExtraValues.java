@@ -47,11 +47,11 @@ public record ExtraValues(
                 each ->
                     withValues.contains(each)
                         || each.lacksSomething()
-                        || repair.rebuilt().contains(each))
+                        || repair.faulty().contains(each))
             .toList();
     List<AssessedReplica> sources =
         repair.sources().stream().filter(each -> !holders.contains(each)).toList();
-    return partition.isInternal()
+    return !partition.mayBeWritten()
             || inDoubt.isEmpty()
             || sources.isEmpty()
             || !partition.findings(FindingKind.UNCLEAN_ELECTION).isEmpty()

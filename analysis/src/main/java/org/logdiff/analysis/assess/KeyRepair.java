@@ -14,13 +14,24 @@ import org.logdiff.analysis.report.OffsetRange;
 
 /**
  * The repair of a partition in which no replica is proven correct: every disputed key is saved and
- * decided, and the decision is written through the leader. That is safe under every cause, because
- * the disputed keys are all that a compacted topic can lose (docs/internals/semantics.md, 5.9).
+ * decided, and all replicas then get what was decided. That is safe under every cause, because the
+ * disputed keys are all that a compacted topic can lose (docs/internals/semantics.md, 5.9). A
+ * rebuild sends no event to consumers, so keys are written only where no replica can be copied.
  *
  * @param sources the replicas that lead meanwhile, and that a rebuild copies
- * @param rebuilt the replicas with a fault that no written key ends
+ * @param rebuilt the replicas that are rebuilt if the decisions are as expected
+ * @param faulty those of them with a fault that no decision ends
+ * @param eligible the replicas that may be copied if they have all keys as decided
+ * @param areSourcesLikelyRight whether one cause explains all keys and clears the sources
+ * @param writesKeys whether the replicas are expected to differ until the keys are written
  */
-public record KeyRepair(List<AssessedReplica> sources, List<AssessedReplica> rebuilt) {
+public record KeyRepair(
+    List<AssessedReplica> sources,
+    List<AssessedReplica> rebuilt,
+    List<AssessedReplica> faulty,
+    List<AssessedReplica> eligible,
+    boolean areSourcesLikelyRight,
+    boolean writesKeys) {
 
   /** What a replica needs, from the best source of a rebuild to the worst. */
   private enum Need {
@@ -51,7 +62,7 @@ public record KeyRepair(List<AssessedReplica> sources, List<AssessedReplica> reb
     }
     List<AssessedReplica> sources =
         least == Need.NOTHING ? best : List.of(leaderAmong(partition, best));
-    List<AssessedReplica> rebuilt =
+    List<AssessedReplica> faulty =
         partition.replicas().stream()
             .filter(each -> !sources.contains(each))
             .filter(
@@ -59,10 +70,53 @@ public record KeyRepair(List<AssessedReplica> sources, List<AssessedReplica> reb
                     needs.get(each).compareTo(Need.REBUILD) >= 0
                         || (least == Need.NOTHING && each.is(ReplicaState.WRONG)))
             .toList();
-    boolean writesKeys = !partition.isInternal() && !partition.disputes().keys().isEmpty();
-    return rebuilt.isEmpty() && !writesKeys
-        ? Optional.empty()
-        : Optional.of(new KeyRepair(sources, rebuilt));
+    List<AssessedReplica> eligible =
+        current.stream()
+            .filter(each -> !faulty.contains(each) && isExaminedWhole(partition, each))
+            .toList();
+    boolean hasKeys = !partition.isInternal() && !partition.disputes().keys().isEmpty();
+    KeyRepair repair =
+        new KeyRepair(sources, faulty, faulty, eligible, least == Need.NOTHING, hasKeys);
+    return hasKeys
+        ? Optional.of(repair.withLeastWriting(partition))
+        : Optional.of(repair).filter(any -> !faulty.isEmpty());
+  }
+
+  /** A framework's topic is rebuilt even from a replica that is probably wrong in some keys. */
+  private KeyRepair withLeastWriting(Assessment partition) {
+    KeyAgreement agreement = new KeyAgreement(partition);
+    // If the blamed replicas do not explain the difference, there is a second cause.
+    boolean isExplained =
+        partition.lacking().isEmpty()
+            || sources.stream().noneMatch(each -> agreement.differ(sources.get(0), each));
+    List<AssessedReplica> likely =
+        areSourcesLikelyRight && isExplained && !showsLostValues(partition)
+            ? sources.stream().filter(each -> !agreement.hasOutdatedValue(each)).toList()
+            : List.of();
+    boolean mayWrite = partition.application().isEmpty();
+    if (mayWrite && likely.isEmpty()) {
+      return new KeyRepair(sources, faulty, faulty, eligible, false, true);
+    }
+    List<AssessedReplica> copied =
+        agreement.majorityOf(likely.isEmpty() ? sources : likely, partition.placement());
+    List<AssessedReplica> differing =
+        partition.replicas().stream()
+            .filter(each -> faulty.contains(each) || agreement.differ(copied.get(0), each))
+            .toList();
+    boolean writes = mayWrite && !partition.allowsRebuild() && !differing.equals(faulty);
+    return new KeyRepair(
+        copied, writes ? faulty : differing, faulty, eligible, !likely.isEmpty(), writes);
+  }
+
+  /** Whether the files speak against the deletion of keys that some replica lacks. */
+  public static boolean showsLostValues(Assessment partition) {
+    return partition.findings().stream()
+        .map(Finding::detail)
+        .anyMatch(
+            each ->
+                each.has(Detail.Fact.PROBABLY_NOT_DELETED)
+                    || each.has(Detail.Fact.TOO_FEW_OFFSETS)
+                    || each.has(Detail.Fact.NO_CAUSE_FITS));
   }
 
   /**
@@ -115,9 +169,7 @@ public record KeyRepair(List<AssessedReplica> sources, List<AssessedReplica> reb
     if (own.isEmpty()) {
       return Need.NOTHING;
     }
-    return own.stream().anyMatch(each -> KindTable.of(each).lack().isMarker())
-        ? Need.REBUILD
-        : Need.WRITTEN_KEYS;
+    return partition.lacksMarker(replica) ? Need.REBUILD : Need.WRITTEN_KEYS;
   }
 
   private static boolean hasValueOfUnknownCause(Assessment partition, int replica) {

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.plan;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
@@ -19,9 +20,10 @@ public final class Action {
   private final List<Target> targets;
   private final List<Broker> started;
   private final List<Broker> leftStopped;
+  private final ApplicationQuestion question;
 
   Action(ActionType type, Phase phase, Broker broker, List<Target> targets) {
-    this(type, phase, broker, targets, List.of(), List.of());
+    this(type, phase, broker, targets, List.of(), List.of(), null);
   }
 
   private Action(
@@ -30,7 +32,9 @@ public final class Action {
       Broker broker,
       List<Target> targets,
       List<Broker> started,
-      List<Broker> leftStopped) {
+      List<Broker> leftStopped,
+      ApplicationQuestion question) {
+    this.question = question;
     this.started = started;
     this.leftStopped = leftStopped;
     this.type = type;
@@ -60,12 +64,28 @@ public final class Action {
 
   /** The same action, beginning with the start of some brokers and not of others. */
   Action after(List<Broker> toStart, List<Broker> notToStart) {
-    return new Action(type, phase, broker, targets, toStart, notToStart);
+    return new Action(type, phase, broker, targets, toStart, notToStart, question);
   }
 
   /** The same action for some of its targets. */
   Action only(List<Target> some) {
-    return new Action(type, phase, broker, some, started, leftStopped);
+    return new Action(type, phase, broker, some, started, leftStopped, question);
+  }
+
+  /** The same action for the partitions of one application. */
+  Action asking(ApplicationQuestion asked) {
+    List<Target> own =
+        targets.stream()
+            .filter(
+                target ->
+                    target.assessment().application().equals(Optional.of(asked.application())))
+            .toList();
+    return new Action(type, phase, broker, own, started, leftStopped, asked);
+  }
+
+  /** Present for {@link ClusterAction#ASK_ABOUT_APPLICATIONS} in a plan. */
+  public Optional<ApplicationQuestion> question() {
+    return Optional.ofNullable(question);
   }
 
   /**

@@ -19,8 +19,13 @@ import org.logdiff.analysis.report.NamedText;
 public final class AskedEntries {
   private AskedEntries() {}
 
-  /** Each name once. Empty unless the action is {@link ClusterAction#ASK_ABOUT_ENTRIES}. */
+  /** Each name once. For a question about an application, these are its connectors or subjects. */
   public static Stream<NamedText> of(Action action) {
+    if (action.type() == ClusterAction.ASK_ABOUT_APPLICATIONS) {
+      return action.assessments().stream()
+          .flatMap(each -> each.disputes().downstream().entries().stream())
+          .distinct();
+    }
     return action.type() != ClusterAction.ASK_ABOUT_ENTRIES
         ? Stream.empty()
         : action.assessments().stream()

@@ -46,6 +46,9 @@ public enum ClusterAction implements ActionType {
   SAVE_DISPUTED_VALUES(Phase.PRESERVE, Effect.NONE),
   /** The owners of the data decide each saved key that the files do not decide. */
   DECIDE_KEYS(Phase.ASK_OWNERS, Effect.NONE),
+  /** One application's team says whether its framework's topics keep what the sources have. */
+  ASK_ABOUT_APPLICATIONS(Phase.ASK_OWNERS, Effect.NONE),
+
   /** The owners say whether groups or transactional ids need the entries that a rebuild removes. */
   ASK_ABOUT_ENTRIES(Phase.ASK_OWNERS, Effect.NONE),
   /** The owners of the data say whether a few keys should exist. */
@@ -111,7 +114,16 @@ public enum ClusterAction implements ActionType {
   COMPARE(Phase.FINISH, Effect.NONE),
   RESUME_COMPACTION(Phase.FINISH, Effect.DESTROYS, COMPARISON_CLEAN),
   RESTORE_PREFERRED_LEADERS(Phase.FINISH, Effect.CHANGES, COMPARISON_CLEAN),
-  RESUME_RECONCILIATION(Phase.FINISH, Effect.CHANGES, COMPARISON_CLEAN);
+  RESUME_RECONCILIATION(Phase.FINISH, Effect.CHANGES, COMPARISON_CLEAN),
+
+  /** The replicas agree already. On request, this corrects what consumers have stored. */
+  WRITE_FOR_CONSUMERS(
+      Phase.WRITE_FOR_CONSUMERS,
+      Effect.DESTROYS,
+      SAME_TOPIC_ID,
+      ALL_REPLICAS_IN_ISR,
+      Precondition.DISPUTED_VALUES_SAVED,
+      KEYS_NOT_WRITTEN_SINCE);
 
   private final Phase phase;
   private final Effect effect;

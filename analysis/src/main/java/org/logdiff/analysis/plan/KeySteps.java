@@ -4,11 +4,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.KeyRepair;
 import org.logdiff.analysis.report.Finding;
 
-/** Rows y and z of docs/reference/plan.md: saving, deciding and writing the disputed keys. */
+/**
+ * Rows y and z of docs/reference/plan.md: saving, deciding and at most writing the disputed keys.
+ */
 final class KeySteps {
   private final Assessment assessment;
   private final boolean isNeeded;
@@ -55,6 +58,11 @@ final class KeySteps {
     return asksAboutKeys || asksAboutEntries;
   }
 
+  /** Whether the replica stays as it is if the decisions contradict the sources. */
+  boolean isRebuiltOnlyForKeys(AssessedReplica replica) {
+    return assessment.keyRepair().filter(repair -> !repair.faulty().contains(replica)).isPresent();
+  }
+
   /** Makes an action wait until the keys are saved and decided. */
   PartitionActions.Draft afterDecision(PartitionActions.Draft action) {
     return action
@@ -72,8 +80,13 @@ final class KeySteps {
       actions.add(ClusterAction.ASK_ABOUT_ENTRIES, null, findings);
     }
     if (asksAboutKeys) {
-      actions.add(ClusterAction.DECIDE_KEYS, null, findings);
-      // A replica that stays out of the ISR could miss the new tombstones too.
+      actions.add(
+          assessment.mayBeWritten()
+              ? ClusterAction.DECIDE_KEYS
+              : ClusterAction.ASK_ABOUT_APPLICATIONS,
+          null,
+          findings);
+      // A replica that stays out of the ISR blocks a reassignment, and could miss new tombstones.
       assessment.replicas().stream()
           .filter(
               each ->
@@ -85,8 +98,10 @@ final class KeySteps {
                       || !assessment.placement().isOffline())
           .forEach(each -> actions.add(ClusterAction.CATCH_UP, each, findings));
     }
-    if (asksAboutKeys || isOffered) {
+    if (assessment.keyRepair().filter(KeyRepair::writesKeys).isPresent()) {
       afterDecision(actions.add(ClusterAction.WRITE_KEYS, null, findings));
+    } else if (isOffered) {
+      afterDecision(actions.add(ClusterAction.WRITE_FOR_CONSUMERS, null, findings));
     }
   }
 }

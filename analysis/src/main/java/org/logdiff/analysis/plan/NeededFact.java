@@ -201,7 +201,7 @@ public enum NeededFact {
               BROKER_CANNOT_BE_ELECTED);
       case WRITE_TOMBSTONES ->
           List.of(KEY_IS_DELETED, SAME_TOPIC, ALL_REPLICAS_IN_ISR, NO_NEWER_VALUE);
-      case WRITE_KEYS ->
+      case WRITE_KEYS, WRITE_FOR_CONSUMERS ->
           List.of(
               TOPIC_IS_NOT_INTERNAL,
               DISPUTED_VALUES_ARE_SAVED,

@@ -36,7 +36,6 @@ import org.logdiff.analysis.assess.ReplicaState;
 import org.logdiff.analysis.assess.TooFewOffsets;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.Verdict;
 
@@ -179,6 +178,7 @@ final class PartitionPlanner {
       start(replica, lacks);
     } else if (hasSource || !(assessment.isCompared() || assessment.hasOneReplica())) { // d, e
       keys.afterDecision(actions.add(REBUILD_BY_REASSIGNMENT, replica, lacks))
+          .requiring(Precondition.SOURCE_HAS_DECIDED_KEYS, keys.isRebuiltOnlyForKeys(replica))
           .requiring(Precondition.SOURCE_COMPARED, !hasSource);
       if (assessment.restsOnStatement()
           || lacks.stream().anyMatch(each -> each.detail().has(Detail.Fact.RETENTION_WAS_STATED))) {
@@ -262,12 +262,7 @@ final class PartitionPlanner {
     if (!hasSource) {
       decide(sure);
     }
-    if (ApplicationAction.mayHaveStuckConsumers(assessment)) { // t
-      actions.add(ApplicationAction.RESTORE_STUCK_CONSUMERS, null, List.of());
-    }
-    for (Impact impact : Target.servedImpacts(assessment)) { // t
-      ApplicationAction.after(impact).ifPresent(action -> actions.add(action, null, List.of()));
-    }
+    ApplicationAction.neededBy(assessment).forEach(each -> actions.add(each, null, List.of())); // t
   }
 
   private void pause(List<Finding> findings) {
@@ -324,7 +319,7 @@ final class PartitionPlanner {
           .replicas(ReplicaState.BEHIND)
           .forEach(each -> actions.add(CATCH_UP, each, findings));
     }
-    List<Finding> deleted = assessment.isInternal() ? List.of() : assessment.deletedKeys();
+    List<Finding> deleted = assessment.mayBeWritten() ? assessment.deletedKeys() : List.of();
     if (!deleted.isEmpty()) { // k
       actions.add(WRITE_TOMBSTONES, null, deleted);
     }
@@ -336,7 +331,7 @@ final class PartitionPlanner {
             .filter(finding -> !FindingActions.isLackedByAll(assessment, finding))
             .toList();
     List<Finding> ofValues =
-        open.stream().filter(each -> !assessment.isInternal() && isOfValues(each)).toList();
+        open.stream().filter(each -> assessment.mayBeWritten() && isOfValues(each)).toList();
     if (!ofValues.isEmpty()) { // l
       actions.add(CHOOSE_VALUES, null, ofValues);
     }

@@ -27,6 +27,8 @@ public enum Phase {
   FINISH,
   /** For applications that have read from a wrong replica. */
   APPLICATIONS,
+  /** A written record is an event that nobody can take back, so it comes after all else. */
+  WRITE_FOR_CONSUMERS,
   REMARKS,
   /** The question on which the rest of the repair depends. */
   QUESTION;

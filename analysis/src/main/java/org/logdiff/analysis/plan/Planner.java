@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Application;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -29,8 +31,11 @@ public final class Planner {
 
   private final FirstStarts starts;
 
-  private Planner(List<Action> ofPartitions) {
-    actions = TailCopies.whereNeeded(merged(ofPartitions));
+  private final Map<Application, ApplicationQuestion> questions;
+
+  private Planner(List<Action> ofPartitions, List<Assessment> partitions) {
+    questions = ApplicationQuestion.in(ofPartitions, partitions);
+    actions = TailCopies.whereNeeded(merged(ofPartitions.stream().map(this::movedEarly).toList()));
     starts = new FirstStarts(actions);
   }
 
@@ -55,8 +60,42 @@ public final class Planner {
   private static Plan of(List<Action> actions, List<Assessment> partitions) {
     return actions.isEmpty()
         ? Plan.NONE
-        : new Planner(UntilAnswered.of(StartOrder.addedTo(KeySteps.savingAll(actions), partitions)))
+        : new Planner(
+                UntilAnswered.of(StartOrder.addedTo(KeySteps.savingAll(actions), partitions)),
+                partitions)
             .plan();
+  }
+
+  /**
+   * A task can restore at any time, so a broker that is proven wrong elsewhere stops leading now.
+   */
+  private Action movedEarly(Action action) {
+    Target target = action.targets().get(0);
+    boolean isUrgent =
+        action.phase() == Phase.MOVE_AFTER_ANSWER
+            && target
+                .assessment()
+                .application()
+                .map(questions::get)
+                .filter(question -> question.isProposed() && !question.provenIn().isEmpty())
+                .isPresent();
+    return isUrgent
+        ? new Action(
+            action.type(),
+            Phase.MOVE_LEADERSHIP,
+            null,
+            List.of(target.requiring(action.type().preconditions())))
+        : action;
+  }
+
+  private Stream<Action> byApplication(Action action) {
+    return action.type() != ClusterAction.ASK_ABOUT_APPLICATIONS
+        ? Stream.of(action)
+        : action.assessments().stream()
+            .flatMap(each -> each.application().stream())
+            .distinct()
+            .map(questions::get)
+            .map(action::asking);
   }
 
   private static List<Action> merged(List<Action> actions) {
@@ -125,7 +164,8 @@ public final class Planner {
       steps.add(
           first.type() == REBUILD_BY_REASSIGNMENT
               ? rebuild(first)
-              : new Plan.Step(together, alternatives(first)));
+              : new Plan.Step(
+                  together.stream().flatMap(this::byApplication).toList(), alternatives(first)));
       i += together.size();
     }
     return new Plan(steps);
@@ -182,6 +222,13 @@ public final class Planner {
     if (starts.mayRun(broker)) {
       ways.add(starts.staysStopped(broker) ? 1 : 0, byReassignment);
       addAs(ways, byReassignment, WRITE_TOMBSTONES, Planner::isRepairedByTombstones);
+      addAs(
+          ways,
+          byReassignment,
+          ClusterAction.WRITE_KEYS,
+          target ->
+              target.assessment().mayBeWritten()
+                  && target.preconditions().contains(Precondition.SOURCE_HAS_DECIDED_KEYS));
     }
     addAs(ways, byReassignment, FileAction.SALVAGE, Planner::mayBeTheOnlyReplica);
     return new Plan.Step(
@@ -218,7 +265,7 @@ public final class Planner {
     Assessment assessment = target.assessment();
     Set<String> deleted =
         assessment.deletedKeys().stream().map(Finding::fingerprint).collect(Collectors.toSet());
-    return !assessment.isInternal()
+    return assessment.mayBeWritten()
         && assessment.keyRepair().isEmpty()
         && !assessment.hasUnlistedFindings()
         && !deleted.isEmpty()

@@ -39,6 +39,9 @@ public enum Precondition {
   ASKED_KEYS_DELETED,
   /** The files or the owners have decided every saved key. */
   KEYS_DECIDED,
+
+  /** The replica that is copied has every saved key as it was decided. */
+  SOURCE_HAS_DECIDED_KEYS,
   /** Only the topic's owner knows. */
   RECORDS_NOT_NEEDED;
 

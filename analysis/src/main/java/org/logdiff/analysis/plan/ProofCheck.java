@@ -48,7 +48,7 @@ final class ProofCheck {
               ? Source.EVIDENCE
               : checked(target, Precondition.DISPUTED_VALUES_SAVED);
       case EACH_KEY_IS_DECIDED -> partition.correct().isEmpty() ? decided(target) : ofVerdict;
-      case TOPIC_IS_NOT_INTERNAL -> onlyIf(!partition.isInternal(), Source.EVIDENCE);
+      case TOPIC_IS_NOT_INTERNAL -> onlyIf(partition.mayBeWritten(), Source.EVIDENCE);
       case KEY_IS_DELETED -> onlyIf(areDeleted(target), ofVerdict);
       case OUTAGE_WAS_HARMLESS, RECORDS_HAVE_EXPIRED ->
           throw new IllegalArgumentException(fact + " is checked where the setting is read");

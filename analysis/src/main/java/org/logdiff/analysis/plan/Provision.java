@@ -25,6 +25,8 @@ import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.config.ConfigKey;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -96,11 +98,18 @@ public enum Provision {
       REBUILD_BY_REASSIGNMENT,
       ClusterAction.SAVE_VALUES,
       ClusterAction.WRITE_KEYS,
+      ClusterAction.WRITE_FOR_CONSUMERS,
       ClusterAction.REBUILD_ON_DISK,
       ClusterAction.WRITE_TOMBSTONES),
   RESTS_ON_OWNERS_ANSWER(REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK),
-  /** A correct replica decides the keys, and writing them only serves the consumers. */
-  KEYS_ARE_PROVEN(ClusterAction.WRITE_KEYS),
+  /** Nobody is asked about some entries of an internal topic, because they have expired. */
+  DROPS_EXPIRED_ENTRIES(REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK),
+
+  /** The replicas differ only in keys that were deleted, if the sources are right. */
+  WRITES_ONLY_TOMBSTONES(ClusterAction.WRITE_FOR_CONSUMERS),
+
+  /** The partition is so large, and its disputed keys are so few, that writing saves hours. */
+  WRITING_IS_QUICKER(ClusterAction.WRITE_KEYS),
   /** No replica was read, so this is the warning of an outage, and each second counts. */
   PAUSE_AT_ONCE(PAUSE_COMPACTION),
   NOTE_DOWN_UNREAD_LAGS(PAUSE_COMPACTION),
@@ -146,6 +155,9 @@ public enum Provision {
   CORRECT_CONSUMED_OFFSETS(ApplicationAction.CHECK_CONSUMER_GROUPS),
   CHECK_RETENTION_IS_UNCHANGED(SpaceAction.MAKE_ROOM),
   SET_LOCAL_RETENTION(SpaceAction.ENABLE_UPLOADS);
+
+  private static final long LARGE_PARTITION_BYTES = 50L << 30;
+  private static final int FEW_KEYS = 1000;
 
   private final ActionType[] types;
 
@@ -216,7 +228,22 @@ public enum Provision {
           all(action.phase().isUrgent()).and(partition(each -> each.correct().isEmpty()));
       case RESTS_ON_OWNERS_ANSWER ->
           target -> target.preconditions().contains(Precondition.ASKED_KEYS_DELETED);
-      case KEYS_ARE_PROVEN -> partition(each -> !each.correct().isEmpty());
+      case DROPS_EXPIRED_ENTRIES ->
+          partition(
+              each ->
+                  each.keyRepair().isPresent()
+                      && each.disputes().unexpired().size() < each.disputes().keys().size()
+                      && AskedEntries.in(each).size() < each.disputes().keys().size());
+      case WRITES_ONLY_TOMBSTONES ->
+          finding(
+                  each ->
+                      each.kind() != FindingKind.DISPUTED_VALUE
+                          && KindTable.of(each).lack() != Lack.TOMBSTONE)
+              .negate();
+      case WRITING_IS_QUICKER ->
+          target ->
+              target.largestSourceBytes() >= LARGE_PARTITION_BYTES
+                  && target.assessment().disputes().keys().size() <= FEW_KEYS;
       case WRONG_REPLICA_LEADS_FIRST ->
           target ->
               electsOnly(
@@ -326,8 +353,16 @@ public enum Provision {
       case WRONG_REPLICA_HAS_LED ->
           target ->
               target.servedImpacts().stream()
-                  .anyMatch(impact -> hasLed(impact, target.assessment()));
-      case APPLICATION_MAY_BE_ONLY_COPY -> target -> target.sources().isEmpty();
+                      .anyMatch(impact -> hasLed(impact, target.assessment()))
+                  || target.assessment().wrong().stream()
+                      .map(AssessedReplica::broker)
+                      .anyMatch(target.assessment().placement()::isLeader);
+      case APPLICATION_MAY_BE_ONLY_COPY ->
+          partition(
+              each ->
+                  each.keyRepair()
+                      .map(repair -> !repair.areSourcesLikelyRight())
+                      .orElse(each.sources().isEmpty()));
       case RESTART_BLOCKED_CONSUMERS ->
           impact(Impact.Kind.COORDINATOR_CANNOT_LOAD, Impact.Kind.OFFSET_PENDING);
       case CORRECT_CONSUMED_OFFSETS ->

@@ -166,18 +166,22 @@ public record Target(
 
   /** The same for another type of action. */
   Target as(ActionType from, ActionType to) {
-    return new Target(
-        assessment,
-        replica,
-        findings,
-        openTransactions,
-        files,
+    return requiring(
         Stream.concat(
                 preconditions.stream()
                     .filter(each -> !from.preconditions().contains(each))
-                    .filter(each -> to instanceof ClusterAction),
+                    .filter(each -> to instanceof ClusterAction)
+                    .filter(
+                        each ->
+                            to != ClusterAction.WRITE_KEYS
+                                || each != Precondition.SOURCE_HAS_DECIDED_KEYS),
                 to.preconditions().stream())
+            .distinct()
             .toList());
+  }
+
+  Target requiring(List<Precondition> others) {
+    return new Target(assessment, replica, findings, openTransactions, files, others);
   }
 
   /**

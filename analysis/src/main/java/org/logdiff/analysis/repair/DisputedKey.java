@@ -26,8 +26,10 @@ public record DisputedKey(
   /**
    * @param committed the key's last record that is neither aborted nor open on this replica
    * @param open a later record, of a transaction that has ended on another replica
+   * @param isOutdated whether a later record, which is gone, had replaced the committed value
    */
-  public record OnReplica(Broker broker, Optional<Record> committed, Optional<Record> open) {}
+  public record OnReplica(
+      Broker broker, Optional<Record> committed, Optional<Record> open, boolean isOutdated) {}
 
   /**
    * @param valueOffset of the right value; -1 if the key should not exist

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Disputes;
+import org.logdiff.analysis.assess.OutdatedValues;
 import org.logdiff.analysis.bulk.Block;
 import org.logdiff.analysis.bulk.Scratch;
 import org.logdiff.analysis.inspect.KeyFilter;
@@ -80,7 +81,11 @@ public final class DisputedKeys {
   public static Set<String> partitionsOf(Plan plan) {
     // A file whose keys the plan writes must have none that an unseen replica may decide.
     boolean isWritten =
-        plan.actions().stream().anyMatch(action -> action.type() == ClusterAction.WRITE_KEYS);
+        plan.actions().stream()
+            .anyMatch(
+                action ->
+                    action.type() == ClusterAction.DECIDE_KEYS
+                        || action.type() == ClusterAction.WRITE_FOR_CONSUMERS);
     return plan.actions().stream()
         .filter(action -> !isWritten || action.type() != Note.GIVE_OTHER_REPLICAS)
         .filter(action -> STEPS_THAT_NEED_KEYS.contains(action.type()))
@@ -96,6 +101,7 @@ public final class DisputedKeys {
    */
   public static long read(
       EvidenceView view,
+      Plan plan,
       Assessment partition,
       Scratch scratch,
       Listener listener,
@@ -123,7 +129,7 @@ public final class DisputedKeys {
       for (int r = 0; r < partition.replicas().size(); r++) {
         reader.readReplica(view, r);
       }
-      return reader.passOn(listener);
+      return reader.passOn(new Proposals(plan, partition, rows), listener);
     }
   }
 
@@ -162,8 +168,8 @@ public final class DisputedKeys {
     }
   }
 
-  private long passOn(Listener listener) throws IOException {
-    Proposals proposals = new Proposals(partition, rows);
+  private long passOn(Proposals proposals, Listener listener) throws IOException {
+    OutdatedValues outdated = new OutdatedValues(partition);
     int replicas = partition.replicas().size();
     long count = 0;
     for (Disputes.Key key : partition.disputes().keys()) {
@@ -186,7 +192,8 @@ public final class DisputedKeys {
                           new DisputedKey.OnReplica(
                               partition.replicas().get(r).broker(),
                               recordIn(row, COLUMNS_PER_REPLICA * r, key.bytes()),
-                              recordIn(row, COLUMNS_PER_REPLICA * r + 1, key.bytes())))
+                              recordIn(row, COLUMNS_PER_REPLICA * r + 1, key.bytes()),
+                              outdated.has(key, r)))
                   .toList(),
               proposals.of(key, row)));
       count++;

@@ -4,44 +4,45 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Assessment;
-import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.assess.Disputes;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KeyRepair;
+import org.logdiff.analysis.assess.OutdatedValues;
+import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.repair.DisputedKey.Proposal;
+import org.logdiff.analysis.repair.RepairScope.Basis;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.KeyIndex;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.ReplicaSummary;
 
 /** Proposes a value or a deletion for each disputed key of a partition. */
 final class Proposals {
   private final Assessment partition;
   private final BitSet deleted;
   private final BitSet probablyDeleted;
-  private final BitSet probablyNotDeleted;
+
   private final BitSet withoutLikelyCause;
 
   /** The numbers of the correct replicas, or else of those that the most likely cause clears. */
   private final List<Integer> trusted;
 
   private final boolean isWholeDifference;
+  private final Basis basis;
+  private final OutdatedValues outdated;
 
   /**
    * @param rows numbers the disputed keys
    */
-  Proposals(Assessment partition, KeyIndex rows) {
+  Proposals(Plan plan, Assessment partition, KeyIndex rows) {
+    basis = basisOf(plan, partition);
+    outdated = new OutdatedValues(partition);
     this.partition = partition;
     isWholeDifference = KeyRepair.differsOnlyInKeys(partition);
     deleted = rowsOf(partition.deletedKeys(), rows);
     probablyDeleted = rowsOf(partition.findings(FindingKind.LOST_TOMBSTONE), rows);
-    probablyNotDeleted =
-        rowsOf(
-            partition.findings(FindingKind.DISPUTED_VALUE).stream()
-                .filter(each -> each.detail().has(Detail.Fact.PROBABLY_NOT_DELETED))
-                .toList(),
-            rows);
+
     withoutLikelyCause = rowsOf(partition.findings(FindingKind.DISPUTED_VALUE), rows);
     trusted =
         partition.sources().stream()
@@ -59,14 +60,38 @@ final class Proposals {
     return found;
   }
 
-  Optional<Proposal> of(Disputes.Key key, int row) {
-    if (isWholeDifference && probablyNotDeleted.get(row)) {
-      return key.committed().stream()
-          .filter(last -> last.isValue() && last.offset() == key.lastOffset())
-          .findFirst()
-          .map(last -> new Proposal(last.offset(), false));
+  static Basis basisOf(Plan plan, Assessment partition) {
+    if (!partition.correct().isEmpty()) {
+      if (!partition.doCorrectReplicasDecideKeys()) {
+        return Basis.PER_KEY;
+      }
+      return partition.restsOnStatement() ? Basis.STATED : Basis.PROVEN;
     }
-    if (!isWholeDifference || withoutLikelyCause.get(row)) {
+    if (partition.application().isPresent()) {
+      return partition.keyRepair().isPresent()
+              && plan.actions().stream()
+                  .flatMap(action -> action.question().stream())
+                  .anyMatch(
+                      question ->
+                          question.application().equals(partition.application().get())
+                              && question.isProposed())
+          ? Basis.LIKELY
+          : Basis.NONE;
+    }
+    if (partition.findings(FindingKind.DISPUTED_VALUE).isEmpty()
+        && partition.keyRepair().filter(KeyRepair::areSourcesLikelyRight).isPresent()) {
+      return Basis.LIKELY;
+    }
+    return partition.findings(FindingKind.LOST_TOMBSTONE).isEmpty()
+            && partition.replicas().stream().noneMatch(partition::lacksMarker)
+        ? Basis.NONE
+        : Basis.PER_KEY;
+  }
+
+  Optional<Proposal> of(Disputes.Key key, int row) {
+    if (!isWholeDifference
+        || basis == Basis.NONE
+        || (basis == Basis.PER_KEY && withoutLikelyCause.get(row))) {
       return Optional.empty();
     }
     if (!partition.correct().isEmpty()) {
@@ -79,21 +104,20 @@ final class Proposals {
     return trustedValue(key).map(offset -> new Proposal(offset, false));
   }
 
-  /** Empty unless the trusted replicas agree, as far as their logs cover the key's last record. */
+  /**
+   * Empty unless the trusted replicas agree on a current value, as far as their logs cover the
+   * key's last record.
+   */
   private Optional<Long> trustedValue(Disputes.Key key) {
     List<Long> offsets =
         trusted.stream()
-            .filter(r -> covers(partition.facts().replicas().get(r), key.lastOffset()))
+            .filter(
+                r -> DifferingValues.covers(partition.facts().replicas().get(r), key.lastOffset()))
             .map(r -> key.committed().get(r).valueOffset())
             .distinct()
             .toList();
-    return offsets.size() == 1 ? Optional.of(offsets.get(0)) : Optional.empty();
-  }
-
-  private static boolean covers(ReplicaSummary replica, long offset) {
-    return replica.logStartOffset() != null
-        && replica.logEndOffset() != null
-        && replica.logStartOffset() <= offset
-        && offset < replica.logEndOffset();
+    return offsets.size() == 1 && trusted.stream().noneMatch(r -> outdated.has(key, r))
+        ? Optional.of(offsets.get(0))
+        : Optional.empty();
   }
 }

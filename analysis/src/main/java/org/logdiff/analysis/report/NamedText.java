@@ -19,7 +19,9 @@ public record NamedText(String template, List<Name> names) {
     TRANSACTIONAL_ID,
     CONNECTOR,
     /** As in {@code foo-0}, or a topic id and a number as in {@code TOPIC_ID:0}. */
-    PARTITION
+    PARTITION,
+    /** Of a Schema Registry. */
+    SUBJECT
   }
 
   /** A name as the key has it. */

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,6 +38,7 @@ public final class GroupLogs {
   private final EvidenceView view;
   private final Map<TopicPartition, List<Copy>> copies = new TreeMap<>();
   private final List<NotExamined> notes;
+  private final Set<String> topics = new HashSet<>();
 
   private record Copy(String broker, PartitionDirectory directory) {
     long sizeBytes() {
@@ -74,6 +77,11 @@ public final class GroupLogs {
             note(Shown.path(path), Unreadable.why(e));
           }
         });
+  }
+
+  /** The names of all topics in the log dirs. */
+  public Set<String> topics() {
+    return topics;
   }
 
   public boolean isEmpty() {
@@ -121,6 +129,7 @@ public final class GroupLogs {
 
   private void add(LogDirectory logDir, String broker) throws IOException {
     for (PartitionDirectoryName name : logDir.partitions()) {
+      topics.add(name.partition().topic());
       if (name.state() == PartitionDirectoryName.State.CURRENT
           && TOPICS.contains(name.partition().topic())) {
         logDir

@@ -157,6 +157,6 @@ class RepairSourcesTest {
   private static void assertRepair(String sources, String rebuilt, StatedPartition partition) {
     KeyRepair repair = partition.assess().keyRepair().orElseThrow();
     assertEquals(
-        List.of(sources, rebuilt), List.of(names(repair.sources()), names(repair.rebuilt())));
+        List.of(sources, rebuilt), List.of(names(repair.sources()), names(repair.faulty())));
   }
 }

@@ -3,10 +3,14 @@ package org.logdiff.analysis.compare.impact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.NamedText;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 
@@ -24,6 +28,16 @@ enum ConnectTopic {
   STATUS("status-connector-.+|status-task-.+-\\d+|status-topic-.+:connector-.+", ".*"),
   /** A connector's name and a source partition in JSON; older workers put an envelope around. */
   OFFSETS("(\\{\"schema\":null,\"payload\":)?\\[\".+\",(\\{.*\\}|null)\\]\\}?", ".*");
+
+  /** Each has the connector's name as its first group. */
+  private static final List<Pattern> KEYS_OF_CONNECTOR =
+      Stream.of(
+              "(?:connector|target-state|commit|tasks-fencing|restart-connector|status-connector)-(.+)",
+              "(?:status-)?task-(.+)-\\d+",
+              "status-topic-[^:]+:connector-(.+)",
+              "[^\\[]*\\[\"(.+?)\",.*")
+          .map(Pattern::compile)
+          .toList();
 
   private static final int RECORDS_TRIED = 1000;
 
@@ -47,6 +61,18 @@ enum ConnectTopic {
     Trial trial = new Trial(hasValues);
     LogRecords.read(replica, replica.logStartOffset(), replica.logEndOffset(), trial);
     return trial.fitting.stream().filter(trial.shown::contains).findFirst();
+  }
+
+  /** The connector to which a key of any of these topics belongs. */
+  static Optional<NamedText> connectorOf(String key) {
+    return KEYS_OF_CONNECTOR.stream()
+        .map(pattern -> pattern.matcher(key))
+        .filter(Matcher::matches)
+        .findFirst()
+        .map(
+            found ->
+                NamedText.of(
+                    "connector ", new NamedText.Name(NamedText.Role.CONNECTOR, found.group(1))));
   }
 
   private static final class Trial implements LogRecords.Visitor {

@@ -15,6 +15,7 @@ import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.compare.ExaminedPartition;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.config.ConfigKey;
+import org.logdiff.analysis.config.ConfigValue;
 import org.logdiff.analysis.config.TopicConfiguration;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.key.KeyHash;
@@ -87,12 +88,15 @@ public final class ExpiredEntries implements LogRecords.Visitor {
         LongTable expiryMs = new LongTable(memory, 1)) {
       disputes.keys().forEach(key -> index.add(KeyHash.of(key.bytes())));
       expiryMs.add(disputes.keys().size());
+      ConfigValue retention = retention(topic.get(), partition, configuration.get());
       ExpiredEntries entries =
           new ExpiredEntries(
               topic.get(),
               index,
               expiryMs,
-              retentionMs(topic.get(), partition, configuration.get()));
+              topic.get() == InternalTopic.TRANSACTION_STATE
+                  ? retention.asLong()
+                  : TimeUnit.MINUTES.toMillis(retention.asLong()));
       // The longest log comes last, because it shows which groups exist now.
       for (Replica replica :
           partition.replicas().stream()
@@ -104,23 +108,26 @@ public final class ExpiredEntries implements LogRecords.Visitor {
       }
       long nowMs = Math.max(metadataEndMs, entries.lastWriteMs);
       draft.setDisputes(
-          disputes.withKeys(
-              disputes.keys(),
-              LazyList.filter(disputes.keys(), key -> !entries.hasExpired(key, nowMs))));
+          disputes
+              .withKeys(
+                  disputes.keys(),
+                  LazyList.filter(disputes.keys(), key -> !entries.hasExpired(key, nowMs)))
+              .withAssumedRetention(
+                  Optional.of(retention)
+                      .filter(each -> !each.isKnown())
+                      .map(each -> each.key().kafkaName() + "=" + each.text())));
     }
   }
 
-  private static long retentionMs(
+  private static ConfigValue retention(
       InternalTopic topic, ExaminedPartition partition, TopicConfiguration configuration) {
+    ConfigKey setting =
+        topic == InternalTopic.TRANSACTION_STATE
+            ? ConfigKey.TRANSACTIONAL_ID_EXPIRATION_MS
+            : ConfigKey.OFFSETS_RETENTION_MINUTES;
     return partition.replicas().stream()
-        .map(replica -> configuration.last(replica.nodeId()))
-        .mapToLong(
-            config ->
-                topic == InternalTopic.TRANSACTION_STATE
-                    ? config.value(ConfigKey.TRANSACTIONAL_ID_EXPIRATION_MS).asLong()
-                    : TimeUnit.MINUTES.toMillis(
-                        config.value(ConfigKey.OFFSETS_RETENTION_MINUTES).asLong()))
-        .max()
+        .map(replica -> configuration.last(replica.nodeId()).value(setting))
+        .max(Comparator.comparingLong(ConfigValue::asLong))
         .orElseThrow();
   }
 

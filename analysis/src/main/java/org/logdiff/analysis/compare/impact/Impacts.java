@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.logdiff.analysis.assess.Application;
 import org.logdiff.analysis.assess.Disputes;
+import org.logdiff.analysis.assess.Downstream;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.ReplicaState;
@@ -16,6 +19,7 @@ import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.LifeEvent;
@@ -63,15 +67,51 @@ public final class Impacts {
             .differingKeys()
             .disputes()
             .withLeadership(
-                losses.stream()
-                    .anyMatch(loss -> loss.leadership() != Impact.Leadership.HAS_NOT_LED));
-    draft.setDisputes(keys.map(decoder -> decoded(disputes, decoder)).orElse(disputes));
+                losses.stream().anyMatch(loss -> loss.leadership() != Impact.Leadership.HAS_NOT_LED)
+                    || mayUnblamedHaveLed(draft, partition, events));
+    draft.setDisputes(
+        keys.isPresent()
+            ? decoded(disputes, keys.get())
+            : disputes.with(downstream(draft, partition, disputes)));
     keys.ifPresent(
         decoder ->
             draft.setFindings(
                 draft.findings().stream()
                     .map(example -> FurtherKeys.changeAll(example, each -> decoded(each, decoder)))
                     .toList()));
+  }
+
+  /** A disputed value blames no replica, but an application may have read it all the same. */
+  private static boolean mayUnblamedHaveLed(
+      PartitionDraft draft, ExaminedPartition partition, List<PartitionEvent> events) {
+    return has(draft, FindingKind.DISPUTED_VALUE)
+        && IntStream.range(0, partition.replicas().size())
+            .filter(
+                r -> PastLeadership.mayEverHaveLed(partition.replicas().get(r).nodeId(), events))
+            .anyMatch(
+                r ->
+                    draft.differingKeys().disputes().keys().stream()
+                        .anyMatch(key -> key.hasValueOn(r)));
+  }
+
+  private static Downstream downstream(
+      PartitionDraft draft, ExaminedPartition partition, Disputes disputes) throws IOException {
+    if (disputes.keys().isEmpty() && disputes.stuck().isEmpty()) {
+      return Downstream.UNKNOWN;
+    }
+    Downstream known = FrameworkTopics.of(partition, disputes.keys());
+    // The other frameworks do not compute a value from the key's earlier one.
+    boolean mayBuildOnValues =
+        known.application().isEmpty() || known.isOf(Application.Framework.STREAMS);
+    return mayBuildOnValues
+            && disputes.mayHaveLed()
+            && (has(draft, FindingKind.LOST_TOMBSTONE) || has(draft, FindingKind.DISPUTED_VALUE))
+        ? known.withRewrittenKeys(RewrittenKeys.in(partition.replicas(), disputes.keys()))
+        : known;
+  }
+
+  private static boolean has(PartitionDraft draft, FindingKind kind) {
+    return draft.findings().stream().anyMatch(finding -> finding.kind() == kind);
   }
 
   private static List<Loss> losses(

@@ -28,6 +28,16 @@ final class PastLeadership {
     return gravest;
   }
 
+  /** For a replica that differs since an unknown time, only the whole history rules that out. */
+  static boolean mayEverHaveLed(Optional<Integer> nodeId, List<PartitionEvent> events) {
+    return nodeId.isEmpty()
+        || events.isEmpty()
+        || events.stream()
+            .anyMatch(
+                event ->
+                    event.leader() == nodeId.get() || event.kind() == PartitionEvent.Kind.SNAPSHOT);
+  }
+
   private static Leadership of(
       Optional<Integer> nodeId, Finding finding, List<PartitionEvent> events) {
     boolean isKnown = nodeId.isPresent() && !events.isEmpty();

@@ -22,6 +22,7 @@ final class SchemaRegistryTopic {
   private static final String USUAL_NAME = "_schemas";
 
   private static final Pattern KEY_TYPE = Pattern.compile("\"keytype\"\\s*:\\s*\"[A-Z_]+\"");
+  private static final Pattern SUBJECT = Pattern.compile("\"subject\"\\s*:\\s*\"([^\"]+)\"");
   private static final int RECORDS_TRIED = 1000;
 
   private SchemaRegistryTopic() {}
@@ -33,7 +34,7 @@ final class SchemaRegistryTopic {
             || has(loss, FindingKind.TOMBSTONE_GONE_BEFORE_CATCH_UP);
     boolean lacksRecords = has(loss, FindingKind.UNEXPLAINED_LOSS);
     boolean isByName = topic.equals(USUAL_NAME);
-    if (!(lacksTombstones || lacksRecords) || !(isByName || hasItsKeys(replica))) {
+    if (!(lacksTombstones || lacksRecords) || !is(topic, replica)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -53,6 +54,21 @@ final class SchemaRegistryTopic {
                         + " schema versions or removed settings back."
                     : "",
                 " Instances that keep running are not affected, so the instances can disagree.")));
+  }
+
+  static boolean is(String topic, Replica replica) throws IOException {
+    return topic.equals(USUAL_NAME) || hasItsKeys(replica);
+  }
+
+  static Optional<NamedText> subjectOf(String key) {
+    return SUBJECT
+        .matcher(key)
+        .results()
+        .findFirst()
+        .map(
+            found ->
+                NamedText.of(
+                    "subject ", new NamedText.Name(NamedText.Role.SUBJECT, found.group(1))));
   }
 
   private static boolean has(Loss loss, FindingKind kind) {

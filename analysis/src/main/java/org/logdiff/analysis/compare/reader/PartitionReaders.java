@@ -155,6 +155,11 @@ final class PartitionReaders implements Consumer<GroupPosition> {
         : wrong.subMap(from, until).values().stream().flatMap(List::stream);
   }
 
+  /** The groups that have a committed offset, after all positions were accepted. */
+  List<String> groups() {
+    return groups.keySet().stream().filter(name -> !groups.get(name).isDeleted).toList();
+  }
+
   /** Adds the findings and the groups to the draft, after all positions were accepted. */
   void finish(ExhibitReader exhibits) {
     List<Finding> lost =

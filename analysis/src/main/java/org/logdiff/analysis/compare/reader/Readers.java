@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Application;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.config.GivenConfig;
@@ -73,10 +75,32 @@ public final class Readers {
         readers.put(draft.topicId() + ":" + draft.topicPartition().partition(), ofPartition);
       }
     }
-    logs.read(Map.copyOf(readers));
+    StreamsGroups streams =
+        new StreamsGroups(
+            Stream.concat(
+                logs.topics().stream(),
+                drafts.stream().map(draft -> draft.topicPartition().topic())));
+    if (drafts.stream()
+        .anyMatch(
+            draft ->
+                draft
+                    .differingKeys()
+                    .disputes()
+                    .downstream()
+                    .isOf(Application.Framework.STREAMS))) {
+      // The application of a changelog commits in other topics, which need not be compared.
+      logs.readInto(
+          name ->
+              readers.containsKey(name) ? readers.get(name).andThen(streams::note) : streams::note);
+    } else {
+      logs.read(Map.copyOf(readers));
+    }
     for (PartitionDraft draft : drafts) {
       if (!draft.replicas().isEmpty()) {
         readers.get(draft.partition()).finish(exhibits);
+        if (!draft.findings().isEmpty()) {
+          streams.addTo(draft, readers.get(draft.partition()).groups());
+        }
       }
     }
   }

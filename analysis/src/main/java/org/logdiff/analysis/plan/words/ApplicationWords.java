@@ -5,6 +5,11 @@ import static org.logdiff.analysis.plan.Provision.CORRECT_CONSUMED_OFFSETS;
 import static org.logdiff.analysis.plan.Provision.RESTART_BLOCKED_CONSUMERS;
 import static org.logdiff.analysis.plan.Provision.WRONG_REPLICA_HAS_LED;
 
+import java.util.List;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Application;
+import org.logdiff.analysis.assess.AssessedReplica;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Target;
@@ -21,6 +26,7 @@ record ApplicationWords(Subject subject) {
       case RESTART_CONNECT_WORKERS -> connect();
       case RESTORE_STREAMS_STORES -> streams();
       case RESTORE_STUCK_CONSUMERS -> stuckConsumers();
+      case CHECK_REWRITTEN_KEYS -> rewrittenKeys();
     };
   }
 
@@ -38,7 +44,7 @@ record ApplicationWords(Subject subject) {
                 + " had no coordinator or got no offsets while that replica was the leader. See that their consumers make progress, and restart those that have given up.")
         .sayIf(
             subject.has(CORRECT_CONSUMED_OFFSETS),
-            "A consumer that started from a wrong offset has committed later offsets since, and the repair keeps those. If it has skipped records that its owners need, stop the group, and set the correct offset with kafka-consumer-groups.sh --reset-offsets --to-offset (kafka-share-groups.sh for a share group). The group then reads everything after that offset again.")
+            "A consumer that started from a wrong offset has committed later offsets since, and the repair keeps those. If it has skipped records that its application needs, stop the group, and set the correct offset with kafka-consumer-groups.sh --reset-offsets --to-offset (kafka-share-groups.sh for a share group). The group then reads everything after that offset again.")
         .build();
   }
 
@@ -50,16 +56,16 @@ record ApplicationWords(Subject subject) {
         .say(
             "First save each instance's answer to GET /schemas?deleted=true, because an instance may have schemas that the topic lacks. Then restart the instances one after the other.")
         .say(
-            "Compare their answers with the saved ones. If an id has two different schemas, it was given out twice: tell the owners of both subjects.")
+            "Compare their answers with the saved ones. If an id has two different schemas, it was given out twice: tell the teams that use both subjects.")
         .build();
   }
 
   /** A worker's {@code KafkaBasedLog} reads from the start only once (Kafka 4.4.0). */
   private Advice connect() {
     return begun(
-            "Restart the Connect workers that use "
-                + subject.topics()
-                + ", before you resume or create a connector",
+            "Restart the Connect workers"
+                + (subject.isBrief() ? "" : " that use " + subject.topics() + ",")
+                + " before you resume or create a connector",
             "A worker reads its topics from the start only when it starts, and keeps what it has read in memory. Restarting a connector or a task is not enough.")
         .sayIf(
             subject.has(APPLICATION_MAY_BE_ONLY_COPY),
@@ -72,17 +78,73 @@ record ApplicationWords(Subject subject) {
   }
 
   private Advice streams() {
+    List<String> names =
+        subject.targets().stream()
+            .map(target -> target.assessment().disputes().downstream())
+            .flatMap(
+                each ->
+                    Stream.concat(
+                        each
+                            .application()
+                            .filter(any -> each.isOf(Application.Framework.STREAMS))
+                            .map(Application::name)
+                            .stream(),
+                        each.streamsGroups().stream()))
+            .distinct()
+            .sorted()
+            .toList();
+    List<String> inputs =
+        subject.targets().stream()
+            .map(Target::assessment)
+            .filter(each -> !each.disputes().downstream().streamsGroups().isEmpty())
+            .map(Assessment::topic)
+            .distinct()
+            .toList();
     return begun(
-            "Have Kafka Streams restore the state stores of " + subject.topics() + " again",
+            names.isEmpty()
+                ? "Have Kafka Streams restore the stores of " + subject.topics()
+                : "Have "
+                    + streamsApplications(names)
+                    + " restore "
+                    + (names.size() == 1 ? "its" : "their")
+                    + " stores",
             "An instance that restored a store in that time keeps the wrong state on its disk, also through a restart. That includes standby tasks.")
         .sayIf(
             subject.has(APPLICATION_MAY_BE_ONLY_COPY),
-            onlyCopy("instance") + " Agree on this step with the application's owners.")
+            onlyCopy("instance") + " Agree on this step with the application's team.")
+        .sayIf(
+            !inputs.isEmpty(),
+            "Ask the team whether the application has processed wrong records of "
+                + Words.and(inputs)
+                + ", as after a first start or a reset of its offsets. Its results then include those records, and only writing the keys corrects them. Write after this step if the table has its own changelog. If the table is restored from the input topic (topology.optimization), write before this step, while the store still has the wrong records.")
         .say(
-            "Stop one instance, move the application's whole directory out of state.dir, and start the instance. When it has restored its stores, go on with the next. Keep the moved directories: a store without a changelog cannot be restored.")
+            "Stop all instances, move the application's whole directory out of each state.dir, and start them. If you restart one instance at a time, a standby with the wrong state can become active meanwhile. Keep the moved directories: a store without a changelog cannot be restored.")
         .say(
-            "Do not use kafka-streams-application-reset.sh, which deletes the changelogs. Results that were computed from the wrong state stay in the changelog and in the output topics: give the owners the keys from the comparison's --keys FILE.")
-        .risk("An instance's tasks process nothing until their stores are restored.");
+            "Do not use kafka-streams-application-reset.sh, which deletes the changelogs. Results that were computed from the wrong state stay in the changelogs and in the output topics. The replicas agree on those, so a comparison cannot list them all.")
+        .risk("The application processes nothing until its stores are restored.");
+  }
+
+  static String streamsApplications(List<String> names) {
+    return (names.size() == 1 ? "the Streams application " : "the Streams applications ")
+        + Words.some(names, 3);
+  }
+
+  private Advice rewrittenKeys() {
+    int keys =
+        subject.targets().stream()
+            .mapToInt(target -> target.assessment().disputes().downstream().rewrittenKeys().size())
+            .sum();
+    return new AdviceBuilder(
+            "Check "
+                + (keys == 1 ? "a key" : keys + " keys")
+                + " that may have been written on top of a deleted value")
+        .say(
+            "In "
+                + subject.partitions()
+                + ", one replica still had an old value of each such key when the key was written again, and another had removed that value. If the producer had loaded its state from the first replica, the new value includes the deleted one, as in a sum. All replicas have the new value, so no step corrects it: the application's team must compute it again.")
+        .say(
+            "There may be more such keys. The files show one only until its new record is compacted.")
+        .build();
   }
 
   private Advice stuckConsumers() {
@@ -96,7 +158,7 @@ record ApplicationWords(Subject subject) {
             subject.checks(Precondition.COMPARISON_CLEAN)
                 + " Then have the consumer read "
                 + subject.one("that partition", "those partitions")
-                + " from the start into an empty store. Keep the old store until the owners have checked the new one.")
+                + " from the start into an empty store. Keep the old store until its team has checked the new one.")
         .risk(
             "The consumer processes all records again. The new store lacks whatever the topic's retention has deleted.");
   }
@@ -113,8 +175,7 @@ record ApplicationWords(Subject subject) {
     String brokers =
         Words.or(
             subject.targets().stream()
-                .flatMap(target -> target.servedImpacts().stream())
-                .map(Impact::replica)
+                .flatMap(ApplicationWords::suspects)
                 .distinct()
                 .sorted()
                 .toList());
@@ -124,7 +185,7 @@ record ApplicationWords(Subject subject) {
             .anyMatch(each -> each.placement().isKnown() && each.mayBeReadOnWrongFollower());
     String cause =
         subject.has(WRONG_REPLICA_HAS_LED)
-            ? "A wrong replica has been the leader of "
+            ? "A replica that differs has been the leader of "
                 + subject.partitions(WRONG_REPLICA_HAS_LED)
                 + ". "
             : "Skip this step if you know that "
@@ -144,5 +205,15 @@ record ApplicationWords(Subject subject) {
                     + PlanWords.asClause(title))
         .say(cause + why)
         .say(subject.checks(Precondition.COMPARISON_CLEAN));
+  }
+
+  /** If no replica is treated as wrong, any of them may be. */
+  private static Stream<String> suspects(Target target) {
+    if (!target.servedImpacts().isEmpty()) {
+      return target.servedImpacts().stream().map(Impact::replica);
+    }
+    List<AssessedReplica> wrong = target.assessment().wrong();
+    return (wrong.isEmpty() ? target.assessment().replicas() : wrong)
+        .stream().map(AssessedReplica::name);
   }
 }

@@ -84,7 +84,9 @@ record ClusterWords(Subject subject) {
       case DECIDE_KEYS -> new KeyRepairWords(subject).decide();
       case ASK_ABOUT_KEYS -> new KeyRepairWords(subject).askAboutSample();
       case ASK_ABOUT_ENTRIES -> new KeyRepairWords(subject).askAboutEntries();
-      case WRITE_KEYS -> new KeyRepairWords(subject).write();
+      case ASK_ABOUT_APPLICATIONS -> new FrameworkWords(subject).question();
+      case WRITE_KEYS -> new KeyWriteWords(subject).needed();
+      case WRITE_FOR_CONSUMERS -> new KeyWriteWords(subject).forConsumers();
       case EXPORT_RECORDS -> exportRecords();
       case SAVE_VALUES -> new RebuildWords(subject).saveValues();
       case CATCH_UP -> catchUp();
@@ -105,6 +107,7 @@ record ClusterWords(Subject subject) {
                       + subject.partitions()
                       + " again"
                       + subject.reservation())
+              .say(new KeyWriteWords(subject).stopStreams())
               .say(
                   "Kafka has no conditional write. "
                       + subject.checks(WRITERS_STOPPED)
@@ -115,14 +118,14 @@ record ClusterWords(Subject subject) {
               .risk("A value that is written between the check and the tombstone is deleted too.");
       case CHOOSE_VALUES ->
           new AdviceBuilder(
-                  "Have the application's owner decide each disputed key of "
+                  "Have the producers' team decide each disputed key of "
                       + subject.partitions()
                       + ", and write or delete it")
               .say(
                   "This needs no answer to which replica is correct. Run logdiff again with --disputed-keys FILE, which lists each key with what every replica has.")
               .say(
                   subject.checks(COPIES_SAVED, ALL_REPLICAS_IN_ISR)
-                      + " Then the owner chooses a value or a tombstone for each key, and writes it. All replicas agree on these keys from then on.")
+                      + " Then that team chooses a value or a tombstone for each key, and writes it. All replicas agree on these keys from then on.")
               .sayIf(
                   subject.has(ACCEPT_MARKER_FINDINGS),
                   "A finding about a transaction marker stays until compaction has removed the old records. Give its fingerprint to --known.")
@@ -424,7 +427,7 @@ record ClusterWords(Subject subject) {
                     .toList())
             .on(Nodes.REPLICAS)
             .say(
-                "With the owners of the data, choose the replica whose faults cost least. Make it the leader, and rebuild the others as logdiff explain unexplained-loss shows.");
+                "With the teams that produce to the topic, choose the replica whose faults cost least. Make it the leader, and rebuild the others as logdiff explain unexplained-loss shows.");
     return new RebuildWords(subject)
         .ofOutdated(advice)
         .say(subject.writingAgain("Write again what is still wanted of the others' records."))

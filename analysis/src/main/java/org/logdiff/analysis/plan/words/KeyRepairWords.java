@@ -2,16 +2,17 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.plan.AskedEntries;
 import org.logdiff.analysis.plan.AskedKeys;
-import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.report.Premises;
+import org.logdiff.analysis.report.Words;
 
 /**
- * The words for saving, deciding and writing the disputed keys. The renderers add keys and names,
- * because only they know how much of a key may be shown.
+ * The words for saving and deciding the disputed keys. The renderers add keys and names, because
+ * only they know how much of a key may be shown.
  */
 record KeyRepairWords(Subject subject) {
   private static final String SAVED = "disputed-values.jsonl";
@@ -37,29 +38,63 @@ record KeyRepairWords(Subject subject) {
   }
 
   Advice decide() {
+    boolean isOneTopic = subject.topicNames().size() == 1;
     return new AdviceBuilder(
-            keys() == 1
-                ? "Have the topic's owners decide the key"
-                : "Have the owners decide the keys, or list the keys that exist")
+            "Ask "
+                + teams()
+                + (keys() == 1 ? " whether the key should exist" : " which keys should exist"))
         .say(
             "This changes nothing. It writes a table of the keys that the files do not decide, with each replica's value and a proposal.",
-            Command.of("bash " + SCRIPT, "--write-keys " + SAVED, CLUSTER))
+            keysCommand(false, false))
         .say(
-            "The "
-                + owners()
+            "Have "
+                + (isOneTopic ? "that team" : "those teams")
                 + " fill in the table's column \"decision\", and save the table as decisions.csv. Or they export a list of all keys that exist today. A list cannot choose between two values of a key.")
         .say(
             "They must look in the system that the data comes from. The topic, or a store that was filled from it, only shows what the leader has.")
         .say(
-            "If a key exists that the leader lacks, consumers miss that key now. Then write the decided keys at once, before any rebuild.")
+            "This checks their answer, and shows for each partition which replicas already have all keys as decided. For a list of keys, give TOPIC=FILE in place of decisions.csv.",
+            keysCommand(false, true))
+        .say(
+            "If the answer contradicts the replicas that the next steps copy, go on with the script of --plan-script. It rebuilds from any replica that is right, and writes keys only if none is.")
+        .say(
+            "A key that should exist may have an outdated saved value: the other replicas compacted that value away because a later record had replaced it. The command lists such keys, and the application must send them again.")
         .build();
+  }
+
+  /** The script's command for the saved keys of these partitions, and of no other. */
+  Command keysCommand(boolean writes, boolean hasDecisions) {
+    return Command.of("bash " + SCRIPT)
+        .and(writes ? List.of("--execute") : List.of())
+        .and("--write-keys " + SAVED)
+        .and(
+            (writes ? subject.directories() : subject.topicNames())
+                .stream().map(name -> "--only " + Shell.quoted(name)).toList())
+        .and(hasDecisions ? List.of("--decisions decisions.csv") : List.of())
+        .and(CLUSTER);
+  }
+
+  /** Why a rebuild asks nobody about some entries of an internal topic; empty if it drops none. */
+  String expiry() {
+    if (!subject.has(Provision.DROPS_EXPIRED_ENTRIES)) {
+      return "";
+    }
+    List<String> assumed = subject.assumedRetentions();
+    return "The rebuild of "
+        + subject.partitions(Provision.DROPS_EXPIRED_ENTRIES)
+        + " removes entries without a question, because they have expired and the current coordinator lacks them."
+        + (assumed.isEmpty()
+            ? ""
+            : " That assumes Kafka's default, "
+                + Words.and(assumed)
+                + ". If the brokers have a higher value, compare again with that value after --config.");
   }
 
   Advice askAboutSample() {
     boolean isOne = AskedKeys.of(subject.action()).size() == 1;
     return new AdviceBuilder(
-            "Ask the "
-                + owners()
+            "Ask "
+                + teams()
                 + " whether "
                 + (isOne ? "this key" : "these keys")
                 + " should exist today")
@@ -79,7 +114,7 @@ record KeyRepairWords(Subject subject) {
   Advice askAboutEntries() {
     long names = AskedEntries.of(subject.action()).count();
     return new AdviceBuilder(
-            "Ask the owners whether "
+            "Find out whether "
                 + (names == 1
                     ? "a group or transactional id is"
                     : names + " groups or transactional ids are")
@@ -93,44 +128,10 @@ record KeyRepairWords(Subject subject) {
         .risk("A group that loses its committed offsets starts where auto.offset.reset says.");
   }
 
-  Advice write() {
-    boolean isOffer = subject.targets(Provision.KEYS_ARE_PROVEN).size() == subject.targets().size();
-    String keys = keys() == 1 ? "key" : "keys";
-    return new AdviceBuilder(
-            isOffer
-                ? "If consumers store what they read, write the saved " + keys + " again"
-                : "Write the decided " + keys + " again")
-        .sayIf(
-            subject.has(Provision.KEYS_ARE_PROVEN),
-            "Consumers may have read a wrong replica of "
-                + subject.partitions(Provision.KEYS_ARE_PROVEN)
-                + ", and a rebuild does not correct what they have stored. The correct replicas decide those keys.")
-        .say(
-            subject.checks(
-                Precondition.DISPUTED_VALUES_SAVED,
-                Precondition.KEYS_DECIDED,
-                Precondition.SAME_TOPIC_ID,
-                Precondition.ALL_REPLICAS_IN_ISR))
-        .say(
-            "This writes the right record or a tombstone for each key, and verifies that every replica serves it. It skips the keys that were written since, so producers can keep running. Without --execute, it only shows what it would write."
-                + (isOffer
-                    ? ""
-                    : " For a list of keys, give TOPIC=FILE in place of decisions.csv."),
-            Command.of("bash " + SCRIPT, "--execute", "--write-keys " + SAVED)
-                .and(isOffer ? List.of() : List.of("--decisions decisions.csv"))
-                .and(CLUSTER))
-        .risk(
-            "Consumers see these records as new events, and a tombstone also deletes the key from their stores."
-                + (subject.has(Provision.RESTS_ON_STATEMENT)
-                    ? " If your statement is false, this can delete keys that should exist."
-                    : ""));
-  }
-
   /** The command of this run where possible. Only a comparison has the options. */
   private Command savingCommand() {
     Premises.Answer known = known();
-    boolean writesKeys =
-        subject.action().assessments().stream().anyMatch(each -> !each.isInternal());
+    boolean writesKeys = subject.action().assessments().stream().anyMatch(Assessment::mayBeWritten);
     String options = SAVING + (writesKeys ? " --plan-script " + SCRIPT : "");
     if (known.commandLine().isEmpty()
         || known.commandLine().stream().anyMatch(Set.of("start", "risk")::contains)) {
@@ -144,12 +145,15 @@ record KeyRepairWords(Subject subject) {
         options);
   }
 
-  private long keys() {
+  long keys() {
     return subject.action().assessments().stream().mapToLong(DifferingValues::count).sum();
   }
 
-  private String owners() {
-    return subject.topicNames().size() == 1 ? "application's owners" : "applications' owners";
+  private String teams() {
+    return subject.topicNames().size() == 1
+        ? "the team that produces to " + (subject.isBrief() ? "the topic" : subject.topics())
+        : "the teams that produce to "
+            + (subject.isBrief() ? subject.topicNames().size() + " topics" : subject.topics());
   }
 
   private Premises.Answer known() {

@@ -37,7 +37,11 @@ public final class PlanOutline {
 
   public static List<Line> of(List<Plan.Step> steps) {
     if (steps.size() <= MOST_STEPS_IN_FULL
-        && steps.stream().noneMatch(step -> is(step, ClusterAction.WRITE_KEYS))) {
+        && steps.stream()
+            .noneMatch(
+                step ->
+                    is(step, ClusterAction.WRITE_KEYS)
+                        || is(step, ClusterAction.WRITE_FOR_CONSUMERS))) {
       return inFull(steps);
     }
     List<Line> lines = new ArrayList<>();

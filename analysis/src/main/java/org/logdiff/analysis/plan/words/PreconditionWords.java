@@ -68,8 +68,9 @@ final class PreconditionWords {
               + subject.topics()
               + " no longer need the records that go, and that all consumers have read them";
       case DISPUTED_VALUES_SAVED -> "the file of the disputed values is complete";
-      case ASKED_KEYS_DELETED -> "the owners have said that none of the named entries is needed";
+      case ASKED_KEYS_DELETED -> "none of the named groups and transactional ids is in use";
       case KEYS_DECIDED -> "every saved key is decided";
+      case SOURCE_HAS_DECIDED_KEYS -> "the leader has every saved key as it was decided";
       case COMPARISON_CLEAN -> "a new comparison finds nothing";
     };
   }

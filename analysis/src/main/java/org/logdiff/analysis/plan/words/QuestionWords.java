@@ -99,7 +99,7 @@ public final class QuestionWords {
                 + (subject.has(LEAVE_COMPACTION_PAUSED) ? "leave compaction paused and " : "")
                 + "rebuild none of these replicas: the better data may be lost with one.")
         .say(
-            "If you cannot find out, add --cannot-answer instead. That plan has the owners of the data choose what to keep.")
+            "If you cannot find out, add --cannot-answer instead. That plan has the producers' teams choose what to keep.")
         .risk("An answer that is not true can make a wrong replica look correct.");
   }
 

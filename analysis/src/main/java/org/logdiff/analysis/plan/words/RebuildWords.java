@@ -272,9 +272,11 @@ record RebuildWords(Subject subject) {
     List<TopicPartition> partitions =
         subject.targets().stream().flatMap(Subject::topicPartition).toList();
     return advice
+        .say(new KeyRepairWords(subject).expiry())
         .say(
             subject.checks(
                 Precondition.KEYS_DECIDED,
+                Precondition.SOURCE_HAS_DECIDED_KEYS,
                 ASKED_KEYS_DELETED,
                 DISPUTED_VALUES_SAVED,
                 COPIES_SAVED,
@@ -361,9 +363,11 @@ record RebuildWords(Subject subject) {
                         + subject.one("that partition's directory", "those partitions' directories")
                         + " out of the log dir, then start it")
                 + subject.reservation())
+        .say(new KeyRepairWords(subject).expiry())
         .say(
             subject.checks(
                 Precondition.KEYS_DECIDED,
+                Precondition.SOURCE_HAS_DECIDED_KEYS,
                 ASKED_KEYS_DELETED,
                 DISPUTED_VALUES_SAVED,
                 SAME_TOPIC_ID,

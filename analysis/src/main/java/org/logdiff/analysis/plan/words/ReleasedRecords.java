@@ -171,6 +171,9 @@ public final class ReleasedRecords {
 
   /** Thousands of findings can share a repair, so that has only its checks here. */
   private static String particulars(Action action) {
+    if (action.question().isPresent()) {
+      return "The whole plan has the proposal, which depends on the other partitions.";
+    }
     if (!(action.type() instanceof ClusterAction)) {
       return PlanWords.of(action).instructions().stream()
           .map(each -> (each.text() + " " + commands(each, "; ")).strip())

@@ -235,8 +235,21 @@ record Subject(Action action, List<Action> alike, boolean isBrief) {
     return findings().stream().flatMap(finding -> Stream.ofNullable(finding.detail().hazard()));
   }
 
-  /** The end of a title whose step destroys good data if the operator's statement is false. */
+  /** The end of a title whose step destroys good data if a statement or a default is false. */
   String reservation() {
-    return has(Provision.RESTS_ON_STATEMENT) ? " (only if your statement is true)" : "";
+    if (has(Provision.RESTS_ON_STATEMENT)) {
+      return " (only if your statement is true)";
+    }
+    return assumedRetentions().isEmpty()
+        ? ""
+        : " (assuming " + Words.and(assumedRetentions()) + ")";
+  }
+
+  /** As in {@code offsets.retention.minutes=10080}. */
+  List<String> assumedRetentions() {
+    return targets(Provision.DROPS_EXPIRED_ENTRIES).stream()
+        .flatMap(target -> target.assessment().disputes().assumedRetention().stream())
+        .distinct()
+        .toList();
   }
 }

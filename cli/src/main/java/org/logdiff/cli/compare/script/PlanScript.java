@@ -406,7 +406,7 @@ public final class PlanScript {
                   .with(text);
           case DECIDE_KEYS ->
               call("decide_keys", action, KeyRows::scope).with(keyRows.sampleText());
-          case WRITE_KEYS -> call(WRITE_KEYS, action, KeyRows::scope);
+          case WRITE_KEYS, WRITE_FOR_CONSUMERS -> call(WRITE_KEYS, action, KeyRows::scope);
           case ASK_ABOUT_ENTRIES ->
               call("ask_about_entries", action).with(KeyRows.entries(action)).with(text);
           case COMPARE -> call("compare", action).with(text);

@@ -55,6 +55,7 @@ public record DisputedKeysFile(EvidenceView view, BrokerNames names, RecordDecod
         count +=
             DisputedKeys.read(
                 view,
+                result.plan(),
                 partition.assessment(),
                 ScratchFile.next(),
                 key -> out.append(line(key).toString()).append('\n'),
@@ -80,6 +81,9 @@ public record DisputedKeysFile(EvidenceView view, BrokerNames names, RecordDecod
                 line.putObject("proposal")
                     .put("offset", proposal.valueOffset() < 0 ? null : proposal.valueOffset())
                     .put("proven", proposal.isProven()));
+    if (key.proposal().isPresent() && partition.restsOnStatement()) {
+      line.withObjectProperty("proposal").put("stated", true);
+    }
     ArrayNode replicas = line.putArray("replicas");
     for (DisputedKey.OnReplica replica : key.replicas()) {
       ObjectNode node =
@@ -92,6 +96,9 @@ public record DisputedKeysFile(EvidenceView view, BrokerNames names, RecordDecod
           .ifPresentOrElse(
               record -> put(node, topic, record),
               () -> node.putNull("offset").putNull("timestampMs").putNull("value"));
+      if (replica.committed().flatMap(Record::value).isPresent()) {
+        node.put("outdated", replica.isOutdated());
+      }
       replica.open().ifPresent(record -> put(node.putArray("open").addObject(), topic, record));
     }
     return line;

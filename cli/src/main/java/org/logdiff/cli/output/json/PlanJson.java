@@ -9,6 +9,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.bulk.LazyList;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.AskedEntries;
 import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
@@ -163,7 +164,9 @@ public record PlanJson(
                   ? target.keys()
                   : action.type() == ClusterAction.ASK_ABOUT_ENTRIES
                       ? AskedEntries.in(target.assessment())
-                      : askedIn(target, asked),
+                      : action.type() == ApplicationAction.CHECK_REWRITTEN_KEYS
+                          ? target.assessment().disputes().downstream().rewrittenKeys()
+                          : askedIn(target, asked),
               key -> KeyJson.of(key, keys)),
           action.type() == ClusterAction.COMMIT_TRANSACTION
               ? target.startOffsets()

@@ -6,10 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.AskedEntries;
 import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
+import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.Words;
 
@@ -47,6 +50,15 @@ public final class AskedKeyLines {
               ? "logdiff compare -k names the groups and transactional ids."
               : entries(action, mostNames));
     }
+    if (keys != null && AskedEntries.of(action).findAny().isPresent()) {
+      return Optional.of(entries(action, mostNames));
+    }
+    if (action.type() == ApplicationAction.CHECK_REWRITTEN_KEYS) {
+      return mostNames == NAMES_ON_SCREEN
+          ? Optional.empty()
+          : Optional.of(
+              keys == null ? "logdiff compare -k --plan names the keys." : rewritten(action));
+    }
     List<AskedKeys.Key> asked = AskedKeys.of(action);
     if (asked.isEmpty()) {
       return Optional.empty();
@@ -71,6 +83,20 @@ public final class AskedKeyLines {
                             + each.getKey())
                 .collect(Collectors.joining("; "))
             + (isHidden ? " (-k shows the " + (asked.size() == 1 ? "key)" : "keys)") : ""));
+  }
+
+  private String rewritten(Action action) {
+    List<String> parts = new ArrayList<>();
+    boolean isHidden = false;
+    for (Assessment each : action.assessments()) {
+      List<KeyEvidence> own = each.disputes().downstream().rewrittenKeys();
+      parts.add(
+          Words.and(own.stream().map(key -> keys.whole(each.partition(), key, List.of())).toList())
+              + " in "
+              + each.partition());
+      isHidden |= own.stream().anyMatch(key -> keys.hides(key.bytes()));
+    }
+    return String.join("; ", parts) + (isHidden ? " (-k shows the keys)" : "");
   }
 
   private String entries(Action action, long mostNames) {

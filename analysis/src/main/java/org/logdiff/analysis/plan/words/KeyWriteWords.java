@@ -1,0 +1,111 @@
+package org.logdiff.analysis.plan.words;
+
+import java.util.List;
+import java.util.function.Function;
+import org.logdiff.analysis.assess.Downstream;
+import org.logdiff.analysis.plan.Phase;
+import org.logdiff.analysis.plan.Precondition;
+import org.logdiff.analysis.plan.Provision;
+import org.logdiff.analysis.report.Words;
+
+/** The words for producing the decided keys, and for the consumers that get them as new events. */
+record KeyWriteWords(Subject subject) {
+  private static final int NAMED_GROUPS = 20;
+
+  /** Where no rebuild makes the replicas right, or as the alternative to a rebuild. */
+  Advice needed() {
+    boolean isAlternative = subject.action().phase() == Phase.REBUILD;
+    List<String> streams = groups(Downstream::streamsGroups);
+    return writing(
+        new AdviceBuilder(
+                (streams.isEmpty()
+                        ? "Produce"
+                        : "Stop " + ApplicationWords.streamsApplications(streams) + ", and produce")
+                    + " a tombstone or the decided value for "
+                    + (isOneKey() ? "the key" : "each key")
+                    + (isAlternative ? " of " + subject.partitions() : ""))
+            .sayIf(
+                isAlternative,
+                "A rebuild sends no event to consumers. So write only where the cluster allows no rebuild, where no replica has all keys as decided, or where a few keys differ in a very large partition"
+                    + (subject.has(Provision.WRITING_IS_QUICKER)
+                        ? ", as in " + subject.partitions(Provision.WRITING_IS_QUICKER) + "."
+                        : "."))
+            .say(readers())
+            .say(stopStreams()));
+  }
+
+  Advice forConsumers() {
+    List<String> streams = groups(Downstream::streamsGroups);
+    String title =
+        subject.targets(Provision.WRITES_ONLY_TOMBSTONES).size() < subject.targets().size()
+            ? "wrong data, produce the correct records"
+            : isOneKey()
+                ? "the deleted key, produce a tombstone for it"
+                : "deleted keys, produce tombstones for those";
+    return writing(
+        new AdviceBuilder("If consumers have stored " + title)
+            .say(
+                "The replicas need no write. But consumers may have read a wrong replica of "
+                    + subject.partitions()
+                    + ", and a rebuild does not correct what they have stored. Skip this step unless a consumer's team asks for it. "
+                    + readers())
+            .say(
+                streams.isEmpty()
+                    ? "If a Kafka Streams application reads these records, have it restore its stores first, or its aggregates count each deletion twice."
+                    : "Wait until "
+                        + ApplicationWords.streamsApplications(streams)
+                        + (streams.size() == 1 ? " has" : " have")
+                        + " restored all stores, or aggregates count each deletion twice."));
+  }
+
+  /** A restore forwards nothing, so a tombstone for a restored key is subtracted a second time. */
+  String stopStreams() {
+    List<String> streams = groups(Downstream::streamsGroups);
+    return "First stop "
+        + (streams.isEmpty()
+            ? "any Kafka Streams application that reads " + subject.topics()
+            : ApplicationWords.streamsApplications(streams))
+        + ", or its aggregates can count a deletion twice. Start it again when its changelogs are repaired too, and without its directory in state.dir.";
+  }
+
+  private Advice writing(AdviceBuilder advice) {
+    return advice
+        .say(
+            subject.checks(
+                Precondition.DISPUTED_VALUES_SAVED,
+                Precondition.KEYS_DECIDED,
+                Precondition.SAME_TOPIC_ID,
+                Precondition.ALL_REPLICAS_IN_ISR))
+        .say(
+            "This produces a tombstone for each key that should not exist, and the right value for any other. It skips the keys that were written since, so producers can keep running, and verifies every replica. Without --execute, it only shows what it would write.",
+            new KeyRepairWords(subject)
+                .keysCommand(
+                    true, subject.action().preconditions().contains(Precondition.KEYS_DECIDED)))
+        .risk(
+            "Consumers see these records as new events, which nobody can take back. A tombstone also deletes the key from their stores."
+                + (subject.has(Provision.RESTS_ON_STATEMENT)
+                    ? " If your statement is false, this can delete keys that should exist."
+                    : ""));
+  }
+
+  private String readers() {
+    List<String> groups = groups(Downstream::groups);
+    return groups.isEmpty()
+        ? "The evidence shows no group that reads " + subject.topics() + "."
+        : (groups.size() == 1 ? "The group " : "The groups ")
+            + Words.some(groups, NAMED_GROUPS)
+            + " will get these records.";
+  }
+
+  private List<String> groups(Function<Downstream, List<String>> which) {
+    return subject.targets().stream()
+        .flatMap(target -> which.apply(target.assessment().disputes().downstream()).stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private boolean isOneKey() {
+    return new KeyRepairWords(subject).keys() == 1;
+  }
+}
