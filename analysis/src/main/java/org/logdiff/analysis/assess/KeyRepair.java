@@ -23,7 +23,7 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param faulty those of them with a fault that no decision ends
  * @param eligible the replicas that may be copied if they have all keys as decided
  * @param areSourcesLikelyRight whether one cause explains all keys and clears the sources
- * @param writesKeys whether the replicas are expected to differ until the keys are written
+ * @param writesKeys whether no rebuild is expected to give all replicas the decided keys
  */
 public record KeyRepair(
     List<AssessedReplica> sources,
@@ -94,7 +94,8 @@ public record KeyRepair(
             ? sources.stream().filter(each -> !agreement.hasOutdatedValue(each)).toList()
             : List.of();
     boolean mayWrite = partition.application().isEmpty();
-    if (mayWrite && likely.isEmpty()) {
+    boolean isFavoured = !partition.lacking().isEmpty() || 2 * likely.size() > sources.size();
+    if (mayWrite && (likely.isEmpty() || !isFavoured)) {
       return new KeyRepair(sources, faulty, faulty, eligible, false, true);
     }
     List<AssessedReplica> copied =

@@ -78,7 +78,7 @@ record FrameworkWords(Subject subject) {
     return switch (doubt) {
       case UNCLEAN_ELECTION -> "There was an unclean leader election in " + partitions + ".";
       case NO_REPLICA_IS_LIKELY_RIGHT ->
-          "Probably no replica of " + partitions + " is right in all keys.";
+          "In " + partitions + ", the files favour no replica for all keys.";
       case SOURCE_IS_WRONG_ELSEWHERE ->
           "A broker that would be copied seems to be wrong in " + partitions + ".";
       case NO_MAJORITY ->

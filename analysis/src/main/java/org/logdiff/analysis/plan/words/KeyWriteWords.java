@@ -15,15 +15,21 @@ record KeyWriteWords(Subject subject) {
   /** Where no rebuild makes the replicas right, or as the alternative to a rebuild. */
   Advice needed() {
     boolean isAlternative = subject.action().phase() == Phase.REBUILD;
-    List<String> streams = groups(Downstream::streamsGroups);
+    boolean mayRebuild =
+        !isAlternative
+            && subject.action().assessments().stream().anyMatch(Assessment::allowsRebuild);
+    String title =
+        mayRebuild
+            ? "Rebuild from a replica that fits the answer, or produce what was decided"
+            : "Produce a tombstone or the decided value for each saved key of "
+                + subject.partitions();
     return writing(
-        new AdviceBuilder(
-                (streams.isEmpty()
-                        ? "Produce"
-                        : "Stop " + ApplicationWords.streamsApplications(streams) + ", and produce")
-                    + " a tombstone or the decided value for "
-                    + (isOneKey() ? "the key" : "each key")
-                    + (isAlternative ? " of " + subject.partitions() : ""))
+        new AdviceBuilder(title)
+            .sayIf(
+                mayRebuild,
+                "The answer decides whether any replica of "
+                    + subject.partitions()
+                    + " is right. If one is, let the script of --plan-script rebuild the others from it, which sends no event to consumers. Otherwise go on here.")
             .sayIf(
                 isAlternative,
                 "A rebuild sends no event to consumers. So write only where the cluster allows no rebuild, where no replica has all keys as decided, or where a few keys differ in a very large partition"
@@ -65,7 +71,7 @@ record KeyWriteWords(Subject subject) {
         + (streams.isEmpty()
             ? "any Kafka Streams application that reads " + subject.topics()
             : ApplicationWords.streamsApplications(streams))
-        + ", or its aggregates can count a deletion twice. Start it again when its changelogs are repaired too, and without its directory in state.dir.";
+        + ", or its aggregates can count a deletion twice. The application may run again when its changelogs are repaired too, and its directory is moved out of each state.dir.";
   }
 
   private Advice writing(AdviceBuilder advice) {

@@ -10,6 +10,7 @@ import org.logdiff.brokers.trial.AlarmTrial;
 import org.logdiff.brokers.trial.ApplicationTrial;
 import org.logdiff.brokers.trial.BrokerLogsTrial;
 import org.logdiff.brokers.trial.CommitTrial;
+import org.logdiff.brokers.trial.FrameworksTrial;
 import org.logdiff.brokers.trial.FullDisk;
 import org.logdiff.brokers.trial.LargeClusterTrial;
 import org.logdiff.brokers.trial.LargeOutageTrial;
@@ -65,6 +66,11 @@ final class Trials {
               "",
               "carries out the plan's last steps on a Connect worker and a Streams store that have read a wrong replica",
               ApplicationTrial::main),
+          new Trial(
+              "frameworks",
+              "",
+              "repairs under Streams with standbys and under Connect, and judges both before and after",
+              FrameworksTrial::main),
           new Trial(
               "broker-logs",
               "[4.4.0] [3.9.1] [2.8.2]",

@@ -54,11 +54,8 @@ public final class ApplicationTrial {
     this.stage = stage;
     tools = new KafkaTools(work.resolve("bin"), stage.release(), stage.bootstrapServers());
     tools.set("LOGDIFF", "none");
-    Files.writeString(
-        Files.createDirectories(work.resolve("plugin/META-INF/services"))
-            .resolve(SourceConnector.class.getName()),
-        ThreeLines.class.getName());
-    worker = new ConnectWorker(java(), stage.bootstrapServers(), stage.aside());
+
+    worker = new ConnectWorker(java(work, tools), stage.bootstrapServers(), stage.aside());
     state = stage.aside().resolve("state");
   }
 
@@ -246,7 +243,7 @@ public final class ApplicationTrial {
   }
 
   private void startStreams() throws IOException {
-    List<String> command = java();
+    List<String> command = java(work, tools);
     command.addAll(
         List.of(PersistentTable.class.getName(), stage.bootstrapServers(), state.toString()));
     streams = new ClientProcess(command, stage.aside().resolve("streams.out"));
@@ -265,7 +262,11 @@ public final class ApplicationTrial {
   }
 
   /** A JVM that has RocksDB and the connector, and logs to standard error. */
-  private List<String> java() {
+  static List<String> java(Path work, KafkaTools tools) throws IOException {
+    Files.writeString(
+        Files.createDirectories(work.resolve("plugin/META-INF/services"))
+            .resolve(SourceConnector.class.getName()),
+        ThreeLines.class.getName());
     return new ArrayList<>(
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
