@@ -317,7 +317,7 @@ final class Operator {
       case ASK_ABOUT_ENTRIES -> askAboutEntries(target);
       case WRITE_KEYS -> writeKeys(target);
       case WRITE_FOR_CONSUMERS -> {
-        if (isAskedToWrite) {
+        if (isAskedToWrite && !owner.hasWritten()) {
           writeKeys(target);
         }
       }

@@ -71,13 +71,13 @@ class ApplicationsTest {
     assertEquals(
         List.of(
             "Check the consumer groups that are stored in __consumer_offsets-0.",
-            "Have Kafka Streams restore the state stores of carts-items-changelog again."),
+            "Have the Streams application carts restore its stores."),
         steps.subList(steps.size() - 2, steps.size()));
   }
 
   @ParameterizedTest
   @CsvSource({
-    "carts-items-changelog-0, have Kafka Streams restore the state stores of carts-items-changelog again",
+    "carts-items-changelog-0, have the Streams application carts restore its stores",
     "_schemas-0, restart the Schema Registry instances that use _schemas"
   })
   void withoutTheMetadataLogTheStepStatesItsCondition(String partition, String title)

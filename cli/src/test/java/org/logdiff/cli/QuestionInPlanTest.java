@@ -44,7 +44,7 @@ class QuestionInPlanTest {
                 .findFirst()
                 .orElseThrow();
 
-    assertTrue(question < types(asking).indexOf("write-keys"));
+    assertTrue(question < types(asking).indexOf("write-for-consumers"));
     assertTrue(
         asking.subList(0, question).stream()
             .noneMatch(each -> each.at("/effect").asText().equals("destroys")));
@@ -87,7 +87,8 @@ class QuestionInPlanTest {
     copy(VANISHED_ABORT);
     String screen = run("compare", "-k");
 
-    assertTrue(screen.matches("(?s).*1 key has a value only on .*owners decide the key.*"), screen);
+    assertTrue(
+        screen.matches("(?s).*1 key has a value only on .*whether the key should exist.*"), screen);
     String plan = run("compare", "-k", "--plan");
     assertTrue(plan.matches("(?s).*should exist today:\\s+\"[a-z]+\" in topic foo.*"), plan);
     assertFalse(

@@ -183,14 +183,12 @@ public final class Assessment {
             || keyRepair.filter(repair -> !repair.areSourcesLikelyRight()).isPresent());
   }
 
-  /**
-   * Whether a rebuild repairs the partition, and leaves consumers with keys that a write corrects.
-   */
+  /** Whether a rebuild may leave consumers with keys that a write corrects. */
   public boolean mayHaveServedWrongKeys() {
     return mayBeWritten()
         && mayHaveServedDifference()
         && keyRepair
-            .map(repair -> !repair.writesKeys())
+            .map(repair -> allowsRebuild() || !repair.rebuilt().isEmpty())
             .orElseGet(
                 () ->
                     !correct().isEmpty()

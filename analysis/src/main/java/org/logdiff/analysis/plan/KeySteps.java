@@ -100,7 +100,8 @@ final class KeySteps {
     }
     if (assessment.keyRepair().filter(KeyRepair::writesKeys).isPresent()) {
       afterDecision(actions.add(ClusterAction.WRITE_KEYS, null, findings));
-    } else if (isOffered) {
+    }
+    if (isOffered) {
       afterDecision(actions.add(ClusterAction.WRITE_FOR_CONSUMERS, null, findings));
     }
   }

@@ -24,6 +24,7 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Hazard;
+import org.logdiff.analysis.assess.KeyRepair;
 import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
@@ -239,7 +240,10 @@ public enum Provision {
                   each ->
                       each.kind() != FindingKind.DISPUTED_VALUE
                           && KindTable.of(each).lack() != Lack.TOMBSTONE)
-              .negate();
+              .negate()
+              .and(
+                  partition(
+                      each -> each.keyRepair().map(KeyRepair::areSourcesLikelyRight).orElse(true)));
       case WRITING_IS_QUICKER ->
           target ->
               target.largestSourceBytes() >= LARGE_PARTITION_BYTES

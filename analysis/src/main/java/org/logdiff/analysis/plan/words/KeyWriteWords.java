@@ -2,6 +2,7 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.List;
 import java.util.function.Function;
+import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Downstream;
 import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Precondition;
@@ -44,7 +45,7 @@ record KeyWriteWords(Subject subject) {
     List<String> streams = groups(Downstream::streamsGroups);
     String title =
         subject.targets(Provision.WRITES_ONLY_TOMBSTONES).size() < subject.targets().size()
-            ? "wrong data, produce the correct records"
+            ? "wrong data, produce the right records"
             : isOneKey()
                 ? "the deleted key, produce a tombstone for it"
                 : "deleted keys, produce tombstones for those";
