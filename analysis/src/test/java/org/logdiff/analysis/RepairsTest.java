@@ -112,8 +112,7 @@ class RepairsTest {
     "KEYS_NOT_WRITTEN_SINCE, 0, KEYS_WRITTEN_SINCE, a living key was deleted, " + ONE_WRONG,
     "KEYS_DECIDED, 0, OWNER_DOES_NOT_ANSWER, a living key was deleted, "
         + VALUE_LOST_TO_ABORTED_TOMBSTONE,
-    "SOURCE_HAS_DECIDED_KEYS, 0, NONE, a living key was deleted, "
-        + VALUE_LOST_TO_ABORTED_TOMBSTONE,
+    "SOURCE_HAS_DECIDED_KEYS, 0, NONE, a living key was deleted, brokers 4 | k=1 | p1: begin k=- | kill 1 | kill 3 | p1: abort | f=2 | clean | back 1 3 | p1: begin f=3 commit | kill 2 | f=4 | f=5 | clean | back 2 | f=6 | clean",
     "ASKED_KEYS_DELETED, 0, NONE, a committed record is on no replica any more, "
         + OFFSET_LOST_IN_ELECTION,
     "DISPUTED_VALUES_SAVED, 0, OWNER_IS_WRONG_AND_SAVING_FAILS, a committed record is on no replica any more, "

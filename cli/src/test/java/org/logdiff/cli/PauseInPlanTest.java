@@ -69,8 +69,8 @@ class PauseInPlanTest {
             "save-copies",
             "save-disputed-values",
             "rebuild-by-reassignment",
-            "write-keys",
-            "compare"),
+            "compare",
+            "write-for-consumers"),
         types());
   }
 
@@ -109,7 +109,7 @@ class PauseInPlanTest {
   private void assertReconciliationIsPaused() throws IOException {
     List<String> types = types();
     assertEquals("pause-reconciliation", types.get(0));
-    assertEquals("resume-reconciliation", types.get(types.size() - 1));
+    assertEquals("resume-reconciliation", types.get(types.indexOf("write-for-consumers") - 1));
   }
 
   private void copy(String sample) throws IOException {
