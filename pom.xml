@@ -90,6 +90,11 @@
         <version>1.14.1</version>
       </dependency>
       <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel-reader</artifactId>
+        <version>0.20.2</version>
+      </dependency>
+      <dependency>
         <!-- These three come with commons-compress, in older versions. -->
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>

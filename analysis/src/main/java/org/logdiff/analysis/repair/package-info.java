@@ -1,2 +1,5 @@
-/** Reads the records of the disputed keys, which a repair saves before it changes a replica. */
+/**
+ * Saves the disputed keys, and decides what a repair may do with them. Every rebuild and write of a
+ * script passes {@link org.logdiff.analysis.repair.Gate}.
+ */
 package org.logdiff.analysis.repair;

@@ -1,5 +1,6 @@
 package org.logdiff.cli.compare;
 
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.logdiff.analysis.plan.Result;
@@ -7,6 +8,9 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.script.ScriptFile;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.decide.DecisionTable;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.key.history.AffectedKeys;
 import org.logdiff.cli.key.history.DisputedKeysFile;
 import org.logdiff.cli.option.FormOptions;
@@ -42,6 +46,13 @@ public final class PageOptions {
           "Write the keys that the plan saves, with each replica's record, as lines of JSON.")
   private String disputedKeys;
 
+  @Option(
+      names = "--decision-table",
+      paramLabel = "FILE",
+      description =
+          "Write the keys that their owners have to decide, as a CSV table for the script's --decisions.")
+  private String decisionTable;
+
   /**
    * For the plan's script, which saves the values from other copies than the plan was made from.
    */
@@ -71,7 +82,38 @@ public final class PageOptions {
         FormOptions.writeTo(
             keys, true, console, out -> AffectedKeys.write(result.report(), out, gaps));
     gaps.forEach(gap -> console.complain("--keys: the list may be incomplete: " + gap));
+    written &= writeDecisionTable(console, result, decoder);
     return writeDisputedKeys(console, result, decoder) && written && gaps.isEmpty();
+  }
+
+  private boolean writeDecisionTable(
+      Console console, Result<ComparisonReport> result, RecordDecoder decoder) {
+    Set<String> gaps = new LinkedHashSet<>();
+    DisputedKeysFile keysFile =
+        new DisputedKeysFile(console.view(), console.brokerNames(), decoder);
+    boolean written =
+        FormOptions.writeTo(
+            decisionTable,
+            true,
+            console,
+            out -> {
+              Path scratch =
+                  TemporaryFiles.directory(Path.of(System.getProperty("java.io.tmpdir")));
+              try {
+                Path saved = scratch.resolve("saved.jsonl");
+                OutputFile.at(saved.toString())
+                    .write(lines -> keysFile.write(result, false, lines, gaps), true);
+                if (DecisionTable.write(console.view(), result.plan(), saved, decoder, out) == 0
+                    && gaps.isEmpty()) {
+                  console.complain(
+                      "--decision-table: the table is empty, because the plan asks about no key");
+                }
+              } finally {
+                TemporaryFiles.remove(scratch);
+              }
+            });
+    gaps.forEach(gap -> console.complain("--decision-table: the table may be incomplete: " + gap));
+    return written && gaps.isEmpty();
   }
 
   private boolean writeDisputedKeys(
@@ -97,12 +139,16 @@ public final class PageOptions {
 
   /** Whether a file that is wanted is made from a partition's replicas, and not from its report. */
   public boolean needsReplicasOf(PartitionReport partition) {
-    return disputedKeys != null && DisputedKeysFile.mayHaveKeysOf(partition);
+    return (disputedKeys != null || decisionTable != null)
+        && DisputedKeysFile.mayHaveKeysOf(partition);
   }
 
   /** Whether a file is wanted by which keys can be deleted. */
   public boolean mayDeleteKeys() {
-    return remedyScript != null || planScript != null || disputedKeys != null;
+    return remedyScript != null
+        || planScript != null
+        || disputedKeys != null
+        || decisionTable != null;
   }
 
   public boolean wantsReport() {

@@ -12,8 +12,11 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.logdiff.analysis.repair.BadInput;
+import org.logdiff.analysis.repair.Decision;
+import org.logdiff.analysis.repair.Decisions;
+import org.logdiff.analysis.repair.ScopedPartition;
 import org.logdiff.cli.output.decode.RecordDecoder;
-import org.logdiff.cli.output.text.Phrases;
 
 /** Reads what the operator has given: tables, lists, and directories of both. */
 final class Answers {
@@ -23,10 +26,12 @@ final class Answers {
   private record Given(TextFile file, Optional<String> topic, Optional<Character> tableDelimiter) {}
 
   private final Decisions decisions;
+  private final Path scratch;
   private final Set<String> topics = new TreeSet<>();
   private final List<Given> files = new ArrayList<>();
 
-  Answers(Decisions decisions, List<String> answers) throws IOException {
+  Answers(Decisions decisions, List<String> answers, Path scratch) throws IOException {
+    this.scratch = scratch;
     this.decisions = decisions;
     decisions.scope().values().forEach(each -> topics.add(each.topic()));
     for (String answer : answers) {
@@ -51,8 +56,8 @@ final class Answers {
               + answers.get(0)
               + " has the name of a topic with disputed keys, as in TOPIC.txt.");
     }
-    // A table is the more exact answer, so it is read last.
-    files.sort(Comparator.comparing(each -> each.tableDelimiter().isPresent()));
+    // A table settles the lists before it, and must not hide one that came with it.
+    files.sort(Comparator.comparing(each -> each.tableDelimiter().isEmpty()));
   }
 
   /** No shell has seen a path that was typed at the prompt. */
@@ -63,51 +68,66 @@ final class Answers {
   }
 
   private void add(Path path, Optional<String> topic) throws IOException {
-    TextFile file = TextFile.of(path);
-    files.add(new Given(file, topic, FilledTable.delimiterOf(file)));
+    for (TextFile file :
+        Workbook.isOne(path) ? Workbook.answersIn(path, scratch) : List.of(TextFile.of(path))) {
+      files.add(new Given(file, topic, FilledTable.delimiterOf(file)));
+    }
   }
 
   private Optional<String> topicInName(Path file) {
     String name = file.getFileName().toString();
-    return Stream.of(name, name.replaceFirst("\\.(txt|csv|tsv|keys|list)$", ""))
+    return Stream.of(name, name.replaceFirst("\\.(txt|csv|tsv|keys|list|xlsx)$", ""))
         .filter(topics::contains)
         .findFirst();
   }
 
-  boolean hasList() {
-    return files.stream().anyMatch(each -> each.tableDelimiter().isEmpty());
-  }
-
   /** Returns the sentences that say what each file has decided. */
-  List<String> apply(Copies copies, RecordDecoder decoder, Path missingFile) throws IOException {
+  List<String> apply(FreshCopies copies, RecordDecoder decoder) throws IOException {
+    Decision[] ofTables = new Decision[decisions.saved().size()];
+    boolean isAnyUsed = files.isEmpty();
     List<String> sentences = new ArrayList<>();
     for (Given given : files) {
       TextFile file = given.file();
       if (given.tableDelimiter().isPresent()) {
-        long count = FilledTable.read(file, given.tableDelimiter().get(), decisions);
-        sentences.add(file.path() + " decides " + Phrases.count(count, "key", "keys") + ".");
+        sentences.addAll(
+            FilledTable.read(file, given.tableDelimiter().get(), decisions, ofTables, copies));
+        isAnyUsed = true;
         continue;
       }
       Set<String> inRows = ListLayout.topicsIn(file, topics);
       for (String topic :
           given.topic().isEmpty() && !inRows.isEmpty() ? inRows : Set.of(topicOf(given))) {
-        if (topics.contains(topic)) {
+        if (topics.contains(topic) && decisions.saved().size() > 0) {
           List<ListLayout> layouts =
               ListLayout.of(file, Optional.of(topic).filter(any -> !inRows.isEmpty()));
-          sentences.addAll(
-              new KeyList(topic, decisions, decoder).decide(layouts, copies, missingFile));
+          sentences.addAll(new KeyList(topic, decisions, decoder).decide(layouts, copies));
+          isAnyUsed = true;
         } else {
           sentences.add(
               file.path() + " is not used, because no key of " + topic + " is to be decided.");
         }
       }
     }
+    if (!isAnyUsed) {
+      throw new BadInput(String.join(" ", sentences));
+    }
     return sentences;
   }
 
   private String topicOf(Given list) throws BadInput {
+    List<String> asked =
+        decisions.scope().values().stream()
+            .filter(
+                each ->
+                    each.correct().isEmpty()
+                        && each.acceptance().isEmpty()
+                        && !each.isOfFramework())
+            .map(ScopedPartition::topic)
+            .distinct()
+            .toList();
     return list.topic()
         .or(() -> topicInName(list.file().path()))
+        .or(() -> asked.stream().findFirst().filter(any -> asked.size() == 1))
         .or(() -> topics.stream().findFirst().filter(any -> topics.size() == 1))
         .orElseThrow(
             () ->

@@ -12,6 +12,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.repair.BadInput;
+import org.logdiff.analysis.repair.Copies;
+import org.logdiff.analysis.repair.Digests;
+import org.logdiff.analysis.repair.SavedIndex;
+import org.logdiff.analysis.repair.SavedKey;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.KeyIndex;
 import org.logdiff.analysis.replica.key.PagePool;
@@ -19,6 +24,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.batch.Record;
 
 /**
  * Checks that a rebuild can lose no value that the saved file lacks. It reads the backup again, and
@@ -95,7 +101,8 @@ final class BackupCheck implements AutoCloseable {
       backup.read(
           partition,
           broker,
-          (record, isCommitted) -> {
+          (found, isCommitted) -> {
+            Record record = found.record();
             int key = Arrays.binarySearch(numbers, numberOf(partition, record.key().orElseThrow()));
             if (key >= 0 && (!isCommitted || record.offset() > common.last())) {
               unsettled.set(key);

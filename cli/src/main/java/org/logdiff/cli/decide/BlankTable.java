@@ -1,67 +1,181 @@
 package org.logdiff.cli.decide;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.commons.csv.CSVFormat;
+import org.logdiff.analysis.repair.AnswerCheck;
+import org.logdiff.analysis.repair.ControlKeys;
+import org.logdiff.analysis.repair.Copies;
+import org.logdiff.analysis.repair.Decision;
+import org.logdiff.analysis.repair.Decisions;
+import org.logdiff.analysis.repair.Ruling;
+import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.writer.Escaped;
 
-/** Writes the undecided keys as a table for a spreadsheet. */
+/** Writes the undecided keys as a table for a spreadsheet, with control rows among them. */
 final class BlankTable {
   static final String ID = "id";
   static final String DECISION = "decision";
   static final String PROPOSAL = "proposal";
+  static final String KEY = "key";
 
-  /** A cell of Excel holds 32,767 characters. */
-  private static final int MOST_CHARS = 30_000;
+  private static final int MOST_CONTROLS = 20;
+  private static final int ROWS_PER_CONTROL = 10;
 
-  /** A spreadsheet that expects semicolons begins a new cell at each, even within our quotes. */
-  private static final Pattern BEFORE_FORMULA = Pattern.compile(";(?=[\\s\"]*+[-=+@])");
+  /** The rows of one topic. */
+  private static final class Part {
+    final Map<Integer, Integer> rowsByGroup = new HashMap<>();
+    final List<List<String>> controls = new ArrayList<>();
+    long rows;
+    long writtenRows;
+    int writtenControls;
+  }
 
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+  private final Decisions decisions;
+  private final Map<String, Part> parts = new TreeMap<>();
+  private final BitSet keys = new BitSet();
+  private int mostValues = 1;
+  private int digest;
 
-  private BlankTable() {}
+  BlankTable(Decisions decisions) {
+    this.decisions = decisions;
+  }
 
-  /**
-   * @param mostValues how many values compete for one key at most
-   */
-  static void write(Decisions decisions, int mostValues, Appendable out) throws IOException {
-    out.append('\uFEFF'); // else Excel does not read UTF-8
-    List<String> head =
-        new ArrayList<>(List.of(ID, DECISION, PROPOSAL, "topic", "partition", "key"));
+  void add(SavedKey key) {
+    keys.set(key.number());
+    Part part = parts.computeIfAbsent(key.topic(), any -> new Part());
+    part.rows++;
+    part.rowsByGroup.merge(ControlId.groupOf(key.topic(), key.readable()), 1, Integer::sum);
+    mostValues = Math.max(mostValues, key.values().size());
+    digest = Objects.hash(digest, key.id(), key.sinceOffset(), decisions.of(key).ground().name());
+  }
+
+  int size() {
+    return keys.cardinality();
+  }
+
+  /** As in "3 of foo, 1 of bar". */
+  String countsByTopic() {
+    return parts.entrySet().stream()
+        .map(each -> each.getValue().rows + " of " + each.getKey())
+        .collect(Collectors.joining(", "));
+  }
+
+  /** The owners may be filling in an earlier table, so other keys get another name. */
+  Path path(String stem) {
+    return Path.of("%s.table-%08x.csv".formatted(stem, digest));
+  }
+
+  void addControls(Copies copies, RecordDecoder decoder) throws IOException {
+    for (Map.Entry<String, Part> each : parts.entrySet()) {
+      addControls(
+          each.getKey(),
+          each.getValue(),
+          ControlKeys.of(each.getKey(), decisions, copies, any -> true, true).all(),
+          decoder);
+    }
+  }
+
+  /** A control has no proposal, or a copy of that column would pass for an answer. */
+  private static void addControls(
+      String topic, Part part, List<ControlKeys.Control> all, RecordDecoder decoder) {
+    Map<String, Integer> taken = new HashMap<>();
+    for (ControlKeys.Control control :
+        all.stream()
+            .sorted(Comparator.comparingInt(each -> ControlId.hashOf(topic, each.key())))
+            .toList()) {
+      String key =
+          KnownKey.of(decoder, topic, control.key(), control.headers())
+              .readable()
+              .orElseGet(() -> Escaped.of(control.key().toArray()));
+      int group = ControlId.groupOf(topic, key);
+      Integer rows = part.rowsByGroup.get(group);
+      if (rows != null
+          && taken.merge(group + " " + control.isLive(), 1, Integer::sum)
+              <= Math.min(MOST_CONTROLS, AnswerCheck.LEAST_CONTROLS + rows / ROWS_PER_CONTROL)) {
+        String value =
+            control
+                .value()
+                .map(
+                    bytes ->
+                        decoder
+                            .translate(RecordDecoder.Part.VALUE, topic, bytes, control.headers())
+                            .json()
+                            .map(Cells::of)
+                            .orElseGet(() -> Cells.of(bytes)))
+                .orElse("");
+        part.controls.add(
+            List.of(
+                new ControlId(ControlId.hashOf(topic, control.key()), group, control.isLive())
+                    .text(),
+                "",
+                "",
+                Cells.of(topic),
+                Integer.toString(control.partition()),
+                Cells.of(key),
+                value,
+                Decision.KEEP_WORD));
+      }
+    }
+  }
+
+  void write(Appendable out) throws IOException {
+    List<String> head = new ArrayList<>(List.of(ID, DECISION, PROPOSAL, "topic", "partition", KEY));
     for (int i = 1; i <= mostValues; i++) {
       head.addAll(List.of("value " + i, "decision for value " + i, "origin of value " + i));
     }
-    CSVFormat.RFC4180.printRecord(out, head.toArray());
+    Cells.writeHead(out, head);
     decisions.forEach(
         key -> {
-          if (decisions.of(key).isEmpty()) {
-            CSVFormat.RFC4180.printRecord(out, Arrays.copyOf(cells(key).toArray(), head.size()));
+          if (!keys.get(key.number())) {
+            return;
+          }
+          CSVFormat.RFC4180.printRecord(out, Arrays.copyOf(cells(key).toArray(), head.size()));
+          Part part = parts.get(key.topic());
+          part.writtenRows++;
+          while (part.writtenControls * part.rows < part.writtenRows * part.controls.size()) {
+            CSVFormat.RFC4180.printRecord(
+                out,
+                Arrays.copyOf(part.controls.get(part.writtenControls++).toArray(), head.size()));
           }
         });
   }
 
-  private static List<String> cells(SavedKey key) {
+  private List<String> cells(SavedKey key) {
+    boolean isContradicted =
+        EnumSet.range(Ruling.Ground.OUTDATED, Ruling.Ground.BACKUP_AGAINST_PLAN)
+            .contains(decisions.of(key).ground());
     List<String> cells =
         new ArrayList<>(
             List.of(
                 key.id(),
                 "",
-                key.proposal().map(each -> each.words(key)).orElse(""),
-                text(key.topic()),
+                decisions
+                    .proposal(key)
+                    .filter(any -> !isContradicted)
+                    .map(each -> each.words(key))
+                    .orElse(""),
+                Cells.of(key.topic()),
                 Integer.toString(key.partition()),
-                text(key.readable())));
+                Cells.of(key.readable())));
     List<SavedKey.Version> values = key.values();
     for (int i = 0; i < values.size(); i++) {
       cells.addAll(
           List.of(
-              text(values.get(i).readable()),
+              Cells.of(values.get(i).readable()),
               new Decision(i).words(key),
               origin(key, values.get(i))));
     }
@@ -77,29 +191,12 @@ final class BlankTable {
                     (each.nodeId() < 0 ? each.replica() : "broker " + each.nodeId())
                         + (each.isOpen() ? " (in an open transaction)" : ""))
             .toList();
-    return harmless(
+    return Cells.of(
         "on "
             + Phrases.joined(replicas)
             + (value.timestampMs() < 0
                 ? ""
-                : " with the timestamp " + Phrases.time(value.timestampMs())));
-  }
-
-  /** Behind an apostrophe, a spreadsheet takes nothing for a number, a date or a formula. */
-  private static String text(String content) {
-    return "'" + harmless(content);
-  }
-
-  private static String harmless(String content) {
-    String line =
-        CONTROL
-            .matcher(content)
-            .replaceAll(
-                found -> Matcher.quoteReplacement(Escaped.of(found.group().getBytes(UTF_8))));
-    String whole = BEFORE_FORMULA.matcher(line).replaceAll(";'");
-    return whole.length() <= MOST_CHARS
-        ? whole
-        : whole.substring(0, whole.offsetByCodePoints(MOST_CHARS, -1))
-            + " ... (the saved file has the rest)";
+                : " with the timestamp " + Phrases.time(value.timestampMs()))
+            + (value.isOutdated().orElse(false) ? " (a later record replaced or deleted it)" : ""));
   }
 }

@@ -4,11 +4,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.logdiff.cli.file.OutputFile;
+import java.util.stream.Collectors;
+import org.logdiff.analysis.repair.BadInput;
+import org.logdiff.analysis.repair.Digests;
 
 /** A column of a list, and the spelling in which it has all undisputed keys of a topic. */
 record ListColumn(ListLayout layout, int index, Spelling spelling) {
@@ -25,11 +29,8 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
   /**
    * Finds the columns that have the undisputed keys. Nothing else shows that a key is absent
    * because it does not exist.
-   *
-   * @param missingFile gets the keys that the best column lacks, if no column has all
    */
-  static List<ListColumn> find(
-      List<ListLayout> layouts, String topic, List<KnownKey> undisputed, Path missingFile)
+  static List<ListColumn> find(List<ListLayout> layouts, String topic, List<KnownKey> undisputed)
       throws IOException {
     List<Match> matches = new ArrayList<>();
     BadInput malformed = null;
@@ -55,26 +56,34 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
     List<ListColumn> whole =
         matches.stream().filter(each -> each.missing().isEmpty()).map(Match::column).toList();
     if (whole.isEmpty()) {
-      throw incomplete(matches.get(0), topic, missingFile);
+      throw incomplete(matches.get(0), topic);
     }
     return whole;
   }
 
-  private static BadInput incomplete(Match best, String topic, Path missingFile)
-      throws IOException {
-    List<String> missing =
-        best.missing().stream().map(key -> best.column().spelling().of(key).orElseThrow()).toList();
-    OutputFile.at(missingFile.toString())
-        .write(out -> out.append(String.join("\n", missing)).append('\n'), true);
+  private static BadInput incomplete(Match best, String topic) throws IOException {
+    ListLayout layout = best.column().layout();
+    Set<String> missing =
+        best.missing().stream()
+            .map(key -> best.column().spelling().of(key).orElseThrow())
+            .collect(Collectors.toCollection(LinkedHashSet::new));
+    layout.readUneven(
+        (cells, line) -> {
+          if (cells.stream().anyMatch(cell -> missing.contains(cell.strip()))) {
+            throw new BadInput(
+                layout.file().path(),
+                line,
+                "this row cannot be divided into cells like the others. Export the list again, with proper quoting or with the keys alone.");
+          }
+        });
     return new BadInput(
-        "%s lacks %s of %s keys that every replica of %s has, so it is cut short, older than the comparison or changed by a spreadsheet. Export it again. If the list is whole, add the keys in %s to it, which changes none of them. One of them is: %s"
+        "%s lacks %s of %s keys that every replica of %s has, such as %s. So it may lack live keys that are disputed too. It is cut short, older than the comparison or changed by a spreadsheet. Export it again."
             .formatted(
-                best.column().layout().file().path(),
-                missing.size(),
-                missing.size() + best.found(),
+                layout.file().path(),
+                best.missing().size(),
+                best.missing().size() + best.found(),
                 topic,
-                missingFile,
-                missing.get(0)));
+                missing.iterator().next()));
   }
 
   private static List<Match> match(ListLayout layout, Spelling spelling, List<KnownKey> undisputed)

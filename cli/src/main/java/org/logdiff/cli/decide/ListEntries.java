@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.repair.Digests;
 
 /**
  * What one column of a list says about the disputed keys. An absence counts only if it is certain.
@@ -35,7 +36,7 @@ final class ListEntries {
   /**
    * What a spreadsheet makes of a long number, and of a key that looks like a date or a formula.
    */
-  private static final Pattern CONVERTED =
+  static final Pattern CONVERTED =
       Pattern.compile(
           "-?\\d([.,]\\d+)?E[+-]\\d+|\\d{15}0+|\\d\\d?-[A-Z][a-z]{2}|[A-Z][a-z]{2}-\\d\\d|\\d\\d?[/.]\\d\\d?[/.]\\d{2,4}|#[A-Z/0]+[?!]");
 
@@ -51,11 +52,15 @@ final class ListEntries {
   private final BitSet roughlyListed = new BitSet();
   private final Set<String> shapes = new HashSet<>();
   private final ListOrder order;
+  private final Digests disputedKeys = new Digests();
+  private long entryCount;
   private boolean isEncodingChecked;
   private boolean hasConvertedEntries;
 
-  ListEntries(ListColumn column, List<KnownKey> undisputed) throws IOException {
+  ListEntries(ListColumn column, List<KnownKey> undisputed, List<KnownKey> deleted)
+      throws IOException {
     this.column = column;
+    deleted.forEach(key -> column.spelling().of(key).ifPresent(exact::add));
     order = new ListOrder(column.layout().file());
     for (KnownKey key : undisputed) {
       column
@@ -80,12 +85,14 @@ final class ListEntries {
             text -> {
               exact.add(text);
               rough.add(roughly(text));
+              disputedKeys.add(text);
             });
   }
 
   void read() throws IOException {
     column.forEachEntry(
         entry -> {
+          entryCount++;
           int index = exact.indexOf(entry);
           if (index >= 0) {
             listed.set(index);
@@ -93,11 +100,45 @@ final class ListEntries {
             return;
           }
           hasConvertedEntries |= CONVERTED.matcher(entry).matches();
-          index = rough.indexOf(roughly(entry));
-          if (index >= 0) {
-            roughlyListed.set(index);
-          }
+          doubt(entry);
         });
+    column
+        .layout()
+        .readUneven(
+            (pieces, line) ->
+                pieces.forEach(piece -> doubt(column.spelling().ofEntry(piece.strip()))));
+  }
+
+  private void doubt(String entry) {
+    int index = rough.indexOf(roughly(entry));
+    if (index >= 0) {
+      roughlyListed.set(index);
+    }
+  }
+
+  long entryCount() {
+    return entryCount;
+  }
+
+  /** Two keys can have one spelling, as after a change of their schema. */
+  boolean hasDeleted(KnownKey deleted) {
+    return column
+        .spelling()
+        .of(deleted)
+        .filter(
+            text ->
+                undisputedKeys.indexOf(text) < 0
+                    && disputedKeys.indexOf(text) < 0
+                    && listed.get(exact.indexOf(text)))
+        .isPresent();
+  }
+
+  boolean has(KnownKey undisputed) {
+    return column
+        .spelling()
+        .of(undisputed)
+        .filter(text -> listed.get(exact.indexOf(text)))
+        .isPresent();
   }
 
   private String roughly(String entry) {

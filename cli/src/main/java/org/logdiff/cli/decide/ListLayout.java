@@ -3,11 +3,14 @@ package org.logdiff.cli.decide;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One way to divide a list into rows and columns.
@@ -43,6 +46,36 @@ record ListLayout(TextFile file, Optional<Character> delimiter, Optional<String>
           }
         });
     return found;
+  }
+
+  /**
+   * Reads the rows that bad quoting may have damaged, each as the pieces that may be keys: a row
+   * with an unusual number of cells, and a cell that may have swallowed further rows.
+   */
+  void readUneven(TextFile.Rows into) throws IOException {
+    if (delimiter.isEmpty()) {
+      return;
+    }
+    Map<Integer, Long> rowsByWidth = new TreeMap<>();
+    read((cells, line) -> rowsByWidth.merge(cells.size(), 1L, Long::sum));
+    int usual =
+        rowsByWidth.entrySet().stream()
+            .max(Map.Entry.comparingByValue())
+            .map(Map.Entry::getKey)
+            .orElse(0);
+    Pattern between = Pattern.compile("[\r\n\"" + delimiter.get() + "]");
+    read(
+        (cells, line) -> {
+          if (cells.size() != usual
+              || cells.stream().anyMatch(cell -> cell.contains("\n") || cell.contains("\r"))) {
+            into.accept(
+                cells.stream()
+                    .flatMap(cell -> Stream.concat(Stream.of(cell), between.splitAsStream(cell)))
+                    .filter(piece -> !piece.isBlank())
+                    .toList(),
+                line);
+          }
+        });
   }
 
   void read(TextFile.Rows into) throws IOException {

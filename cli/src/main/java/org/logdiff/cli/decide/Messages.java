@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.repair.Decision;
+import org.logdiff.analysis.repair.SavedKey;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.cli.writer.Message;
+import org.logdiff.cli.writer.Row;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;
 
@@ -30,8 +33,19 @@ public final class Messages {
         Message.NOW);
   }
 
-  static Message value(Bytes key, Bytes value, List<RecordHeader> headers, long timestampMs) {
-    return of(key, value.toArray(), headers, timestampMs);
+  static Row row(SavedKey key, Decision decision) {
+    Message message =
+        decision
+            .kept(key)
+            .map(
+                each ->
+                    of(
+                        key.key(),
+                        each.value().orElseThrow().toArray(),
+                        each.headers().orElse(List.of()),
+                        each.timestampMs()))
+            .orElseGet(() -> tombstone(key.key(), key.newestHeaders()));
+    return new Row(key.topic(), key.partition(), key.sinceOffset(), message);
   }
 
   private static Message of(Bytes key, byte[] value, List<RecordHeader> headers, long timestampMs) {

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import org.logdiff.cli.decide.SavedKey.Version;
+import org.logdiff.analysis.repair.BadInput;
+import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.repair.SavedKey.Version;
+import org.logdiff.analysis.repair.SavedKeys;
 import org.logdiff.cli.writer.Escaped;
 import org.logdiff.cli.writer.Message;
 import org.logdiff.format.Bytes;
@@ -23,7 +26,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordHeader;
 
 /** Reads the file of {@code --disputed-keys}, of this release or an earlier one, line by line. */
-final class SavedFile {
+final class SavedFile implements SavedKeys {
   private static final ObjectMapper JSON =
       new ObjectMapper(
               JsonFactory.builder()
@@ -31,11 +34,6 @@ final class SavedFile {
                       StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
                   .build())
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-
-  /** Takes the keys, one at a time. */
-  interface Listener {
-    void accept(SavedKey key) throws IOException;
-  }
 
   private final TextFile file;
   private final int size;
@@ -50,15 +48,18 @@ final class SavedFile {
     }
   }
 
-  Path path() {
+  @Override
+  public Path path() {
     return file.path();
   }
 
-  int size() {
+  @Override
+  public int size() {
     return size;
   }
 
-  void forEach(Listener listener) throws IOException {
+  @Override
+  public void forEach(Listener listener) throws IOException {
     read(line -> true, listener);
   }
 
@@ -66,7 +67,8 @@ final class SavedFile {
    * Parses no line that cannot be of the topic, so that a list for each topic costs little more
    * than one.
    */
-  void forEachOf(String topic, Listener listener) throws IOException {
+  @Override
+  public void forEachOf(String topic, Listener listener) throws IOException {
     String quoted = '"' + topic + '"';
     read(
         line -> line.contains(quoted),
@@ -135,7 +137,8 @@ final class SavedFile {
         proposal.isObject()
             ? OptionalLong.of(proposal.required("offset").asLong(SavedKey.NONE))
             : OptionalLong.empty(),
-        proposal.path("proven").asBoolean());
+        proposal.path("proven").asBoolean(),
+        proposal.path("stated").asBoolean());
   }
 
   private static Version version(JsonNode replica, JsonNode record, boolean isOpen) {
@@ -152,7 +155,8 @@ final class SavedFile {
         record.path("timestampMs").asLong(Message.NOW),
         value,
         value.isEmpty() ? "" : readable(record.path("decodedValue"), record.get("value")),
-        record.has("headers") ? Optional.of(headers) : Optional.empty());
+        record.has("headers") ? Optional.of(headers) : Optional.empty(),
+        Optional.ofNullable(record.get("outdated")).map(JsonNode::asBoolean));
   }
 
   private static Optional<Bytes> valueOf(JsonNode owner) {

@@ -10,29 +10,44 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.repair.AnswerStore;
+import org.logdiff.analysis.repair.BadInput;
+import org.logdiff.analysis.repair.Copies;
+import org.logdiff.analysis.repair.Decisions;
+import org.logdiff.analysis.repair.Gate;
+import org.logdiff.analysis.repair.PresentLogs;
+import org.logdiff.analysis.repair.SavedIndex;
+import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.repair.Verification;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.option.SchemaOptions;
+import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.message.InternalTopic;
+import org.logdiff.live.file.DurableFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
  * The work on files that a plan's script hands to logdiff. It is not a command for users, and its
- * arguments are no promise to them. Status 1 means that the input was refused, and 3 that a list
- * can be checked only with {@code --copies}.
+ * arguments are no promise to them. Status 1 means that the input was refused, and 3 that the step
+ * needs {@code --copies}.
  */
 @Command(name = "logdiff")
 public final class ScriptStep extends ConsoleCommand {
   public static final String OPTION = "--script-step";
+  private static final String APPROVAL_VARIABLE = "LOGDIFF_APPROVE";
   private static final int REFUSED = 1;
   private static final int NEEDS_COPIES = 3;
 
-  @Option(names = OPTION, description = "runtime, check, decide or verify.")
+  @Option(names = OPTION, description = "runtime, check, decide, verify or tombstones.")
   private String task;
 
   @Option(names = "--saved", description = "The file of --disputed-keys.")
@@ -56,6 +71,29 @@ public final class ScriptStep extends ConsoleCommand {
   @Option(names = "--put-back", description = "The only key to decide or verify.")
   private String putBack;
 
+  @Option(
+      names = "--writes",
+      description = "needed or all. The scripts of release 0.6.0 leave it out.")
+  private String writes;
+
+  @Option(names = "--approve", description = "The code of the change that a person has approved.")
+  private String approvedCode;
+
+  @Option(names = "--journal", description = "Where the writer's journal belongs.")
+  private Path journal;
+
+  @Option(names = "--attended", description = "A person is at the terminal.")
+  private boolean isAttended;
+
+  @Option(names = "--no-copies", description = "The script cannot fetch the replicas.")
+  private boolean cannotFetch;
+
+  @Option(names = "--decided-by", description = "Who has chosen the script's own tombstones.")
+  private String decidedBy;
+
+  @Option(names = "--only", description = "A topic or a partition to which the work is limited.")
+  private List<String> onlyNames = new ArrayList<>();
+
   @Mixin private SchemaOptions schemas;
 
   public ScriptStep(Console console) {
@@ -78,12 +116,19 @@ public final class ScriptStep extends ConsoleCommand {
         case "runtime" -> runtime().forEach(console.out()::println);
         case "check" -> check();
         case "verify" -> verify();
-        case "decide" -> {
-          return decide();
-        }
+        case "decide" -> decide();
+        case "tombstones" -> showTombstones();
         default -> throw problem("this script is of another release of logdiff");
       }
       return 0;
+    } catch (FreshCopies.Needed e) {
+      return NEEDS_COPIES;
+    } catch (Gate.MissingJournal e) {
+      say(e.getMessage());
+      say(
+          "Copy the journal from the host of that run to %s. Only if no run has ever written these keys, create that directory empty."
+              .formatted(journal));
+      return REFUSED;
     } catch (BadInput e) {
       say(e.getMessage());
       return REFUSED;
@@ -96,13 +141,19 @@ public final class ScriptStep extends ConsoleCommand {
     console.out().println(console.printable().text(sentence));
   }
 
-  private Copies copies() {
-    return new Copies(console.view(), copiesPath);
+  private Copies copies() throws IOException {
+    return FreshCopies.in(console.view(), copiesPath);
   }
 
   private Decisions decisions() throws IOException {
-    return new Decisions(
-        new SavedFile(savedPath), ScopedPartition.read(work.resolve("scope")), store);
+    SavedFile saved = new SavedFile(savedPath);
+    byte[] stored = Files.exists(store) ? Files.readAllBytes(store) : new byte[saved.size()];
+    if (!AnswerStore.fits(saved.size(), stored)) {
+      throw new BadInput(
+          "%s does not belong to %s. Remove it, and give the answers again."
+              .formatted(store, savedPath));
+    }
+    return new Decisions(saved, ScopeFile.read(work), new AnswerStore(saved.size(), stored));
   }
 
   /** Leaves {@code TOPIC PARTITION END_OFFSET TOPIC_ID} of the applications' topics in a file. */
@@ -112,7 +163,10 @@ public final class ScriptStep extends ConsoleCommand {
     Map<String, String> rows = new LinkedHashMap<>();
     saved.forEach(
         key -> {
-          if (InternalTopic.of(key.topic()).isEmpty()) {
+          if (InternalTopic.of(key.topic()).isEmpty()
+              && (onlyNames.isEmpty()
+                  || onlyNames.contains(key.topic())
+                  || onlyNames.contains(key.partitionName()))) {
             rows.computeIfAbsent(
                 key.partitionName(),
                 any ->
@@ -124,27 +178,82 @@ public final class ScriptStep extends ConsoleCommand {
                             Objects.requireNonNullElse(key.topicId(), "-")));
           }
         });
+    onlyNames.stream()
+        .filter(
+            name ->
+                !rows.containsKey(name)
+                    && rows.values().stream().noneMatch(row -> row.startsWith(name + " ")))
+        .forEach(name -> say(savedPath + " has no key of " + name + "."));
     Files.write(work.resolve("saved-partitions"), rows.values());
     if (copiesPath != null) {
       BackupCheck.check(saved, copies(), keyList);
     }
   }
 
-  private int decide() throws IOException {
+  /** Nothing is stored before the end, so a refused answer changes nothing. */
+  private void decide() throws IOException {
     Decisions decisions = decisions();
-    Answers given = new Answers(decisions, answers);
-    if (given.hasList() && copiesPath == null) {
-      return NEEDS_COPIES;
-    }
     String stem = savedPath.toString().replaceFirst("(\\.disputed-values)?\\.jsonl$", "");
-    given
-        .apply(copies(), schemas.decoder(console, List.of()), Path.of(stem + ".missing-keys.txt"))
-        .forEach(this::say);
-    DecidedRows rows = new DecidedRows(decisions);
-    rows.write(wanted(decisions), work);
-    decisions.store();
-    rows.report(stem, this::say);
-    return 0;
+    AddedPartitions.checkUnchanged(
+        decisions, Path.of(stem + ".partitions"), store.getFileName().toString());
+    boolean isOldScript = writes == null;
+    RecordDecoder decoder = schemas.decoder(console, List.of());
+    List<String> sentences =
+        new Answers(decisions, answers, work)
+            .apply(new FreshCopies(console.view(), copiesPath, !cannotFetch), decoder);
+    Gate.Request request =
+        new Gate.Request(
+            !"needed".equals(writes),
+            journal == null || Files.isDirectory(journal),
+            isAttended,
+            wanted(decisions),
+            AddedPartitions.grownTopics(decisions));
+    Gate gate =
+        new Gate(
+            decisions,
+            copiesPath == null
+                ? Optional.empty()
+                : Optional.of(new PresentLogs(decisions, copies())),
+            request);
+    // An old script does not say whether it can fetch, and stops if it cannot.
+    FreshCopies fresh = new FreshCopies(console.view(), copiesPath, !cannotFetch && !isOldScript);
+    if (gate.restsOnLogs() && copiesPath == null && fresh.canBeFetched()) {
+      throw new FreshCopies.Needed();
+    }
+    GateResult result = new GateResult(gate, decisions, stem, request.writesAll());
+    result.writeTable(fresh, decoder);
+    sentences.forEach(this::say);
+    Path shown = work.resolve("shown");
+    boolean isRepeated =
+        !isOldScript
+            && answers.isEmpty()
+            && Files.exists(shown)
+            && Files.readString(shown).equals(gate.code());
+    result.show(!isOldScript && putBack == null, isRepeated ? sentence -> {} : this::say);
+    Files.writeString(shown, gate.code());
+    String approved = isOldScript ? console.variable(APPROVAL_VARIABLE) : approvedCode;
+    result.handOn(work, approved, isOldScript);
+    if (isOldScript && !gate.isOpenWith(approved)) {
+      say(
+          "Nothing is rebuilt or written until this change is approved. Review its file, and then run the script again with %s=%s in its environment."
+              .formatted(APPROVAL_VARIABLE, gate.code()));
+    }
+    DurableFiles.publish(
+        Files.write(Path.of(store + ".new"), decisions.store().bytes()),
+        store.toAbsolutePath(),
+        true);
+  }
+
+  private void showTombstones() throws IOException {
+    String file = copiesPath + ".change.csv";
+    AtomicLong count = new AtomicLong();
+    OutputFile.at(file)
+        .write(
+            out -> count.set(ChangeFile.write(work.resolve("rows"), copies(), decidedBy, out)),
+            true);
+    say(
+        "The change deletes %s. Each key and its saved value is in %s"
+            .formatted(ChangeText.keys(count.get()), file));
   }
 
   /** All keys, or the one that is put back, which this decides. */
@@ -153,7 +262,7 @@ public final class ScriptStep extends ConsoleCommand {
       return key -> true;
     }
     PutBack one = PutBack.of(putBack, decisions);
-    decisions.answer(one.key(), one.decision());
+    decisions.putBack(one.key(), one.decision());
     return key -> key.number() == one.key().number();
   }
 

@@ -17,13 +17,16 @@ import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import org.logdiff.analysis.repair.BadInput;
 import org.logdiff.cli.file.InputText;
 
 /**
  * A text file of any size, as an editor, a shell or a spreadsheet has saved it. Unlike {@link
  * InputText}, it changes no character, because the text has keys.
+ *
+ * @param content the file itself, or a workbook's cells as CSV
  */
-record TextFile(Path path, Charset charset) {
+record TextFile(Path path, Path content, Charset charset) {
   private static final int START_CHARS = 1 << 16;
 
   /** Takes a row's cells, and the number of its last line. */
@@ -39,15 +42,16 @@ record TextFile(Path path, Charset charset) {
     try (InputStream in = Files.newInputStream(path)) {
       start = in.readNBytes(8);
     }
-    TextFile file = new TextFile(path, InputText.unicodeOf(start));
+    TextFile file = new TextFile(path, path, InputText.unicodeOf(start));
     if (InputText.isOfficeDocument(start) || file.start().indexOf('\0') >= 0) {
-      throw new BadInput(path + " is not plain text. In a spreadsheet, save it as CSV in UTF-8.");
+      throw new BadInput(
+          path + " is not plain text. In a spreadsheet, save it as CSV in UTF-8, or as .xlsx.");
     }
     try (Reader strict = Files.newBufferedReader(path, file.charset)) {
       strict.transferTo(Writer.nullWriter());
       return file;
     } catch (CharacterCodingException e) {
-      return new TextFile(path, InputText.LEGACY);
+      return new TextFile(path, path, InputText.LEGACY);
     }
   }
 
@@ -58,7 +62,7 @@ record TextFile(Path path, Charset charset) {
 
   BufferedReader open() throws IOException {
     BufferedReader text =
-        new BufferedReader(new InputStreamReader(Files.newInputStream(path), charset));
+        new BufferedReader(new InputStreamReader(Files.newInputStream(content), charset));
     text.mark(1);
     if (text.read() != '\uFEFF') {
       text.reset();

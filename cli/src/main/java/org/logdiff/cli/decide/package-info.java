@@ -1,5 +1,5 @@
 /**
- * Turns the saved values and the owners' answers into rows for the writer, and verifies the result.
- * It works on files only, for the script of {@code --plan-script}.
+ * Reads the saved values and the owners' answers for the gate in {@code analysis/repair}, and
+ * writes what the gate has found. It works on files only, for the scripts.
  */
 package org.logdiff.cli.decide;

@@ -51,7 +51,8 @@ public final class RedactOptions {
             "--remedy-script",
             "--keys",
             "--plan-script",
-            "--disputed-keys")) {
+            "--disputed-keys",
+            "--decision-table")) {
       if (command.getParseResult().hasMatchedOption(name)) {
         throw new ParameterException(
             command,

@@ -28,7 +28,7 @@ record Batch(
   record Attempt(
       String key, long digest, long timestampMs, boolean isCopy, long lowestOffset, long offset) {
     boolean isInLog() {
-      return offset != Leaders.UNACKNOWLEDGED;
+      return offset >= 0;
     }
 
     Attempt at(long foundOffset) {
@@ -59,6 +59,14 @@ record Batch(
           Long.parseLong(fields[4]),
           Long.parseLong(fields[5]));
     }
+  }
+
+  /**
+   * An unacknowledged record can wait above the high watermark, where no consumer sees it. Only a
+   * later record that is in the log shows that the high watermark has passed it.
+   */
+  boolean isSettled() {
+    return attempts.isEmpty() || attempts.get(attempts.size() - 1).isInLog();
   }
 
   String text() {

@@ -1,6 +1,7 @@
 package org.logdiff.cli.writer;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -21,6 +24,11 @@ import org.logdiff.cli.writer.Batch.Attempt;
  */
 final class BatchWriter {
   private static final int MOST_ROUNDS = 100;
+  private static final int END_WAIT_SECONDS = 25;
+  private static final ReentrantLock UNDER_WAY = new ReentrantLock(true);
+
+  /** A leader appends a record within this time or never, even if its clock is off. */
+  private static final long LONGEST_DELIVERY_MS = Duration.ofHours(1).toMillis();
 
   private record Produced(long offset, Message message) {}
 
@@ -45,11 +53,28 @@ final class BatchWriter {
   }
 
   /** After a failure the batch stays in the journal, because a record may still arrive. */
-  void write(List<Message> messages) throws IOException {
-    Optional<String> failure = send(messages, false);
-    restoreOverwritten();
-    check(failure);
-    session.journal().finish(batch);
+  void write(List<Message> messages, long checkedOffset) throws IOException {
+    endOffset = checkedOffset;
+    UNDER_WAY.lock();
+    try {
+      Optional<String> failure = send(messages, false);
+      resume();
+      check(failure);
+    } finally {
+      UNDER_WAY.unlock();
+    }
+  }
+
+  /** For a process that is told to end: lets the present batch be read back, and no other begin. */
+  static void endBetweenBatches() {
+    try {
+      if (!UNDER_WAY.tryLock(END_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        System.out.println(
+            "The writer ends before its records are read back. Run the script again soon.");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Completes the batch of a run that was interrupted. */
@@ -84,6 +109,7 @@ final class BatchWriter {
     for (int i = 0; i < stamped.size(); i++) {
       attempts.set(first + i, attempts.get(first + i).at(sent.offsets().get(i)));
     }
+    attempts.removeIf(each -> each.offset() == Leaders.REJECTED);
     session.journal().save(batch);
     return sent.failure();
   }
@@ -96,7 +122,12 @@ final class BatchWriter {
       Map<String, Attempt> lastOwn = new HashMap<>();
       batch.attempts().stream()
           .filter(Attempt::isInLog)
-          .forEach(each -> lastOwn.put(each.key(), each));
+          .forEach(
+              each ->
+                  lastOwn.merge(
+                      each.key(),
+                      each,
+                      (one, other) -> one.offset() > other.offset() ? one : other));
       Map<String, Long> raced = racedKeys(lastOwn);
       if (raced.isEmpty()) {
         return;
@@ -133,10 +164,10 @@ final class BatchWriter {
   /** Looks for the records whose acknowledgement was lost in a kill or a timeout. */
   private void findUnacknowledged() throws IOException {
     List<Attempt> attempts = batch.attempts();
-    Map<String, Integer> missing = new HashMap<>();
+    Map<String, List<Integer>> missing = new HashMap<>();
     for (int i = 0; i < attempts.size(); i++) {
       if (!attempts.get(i).isInLog()) {
-        missing.put(attempts.get(i).key(), i);
+        missing.computeIfAbsent(attempts.get(i).key(), any -> new ArrayList<>()).add(i);
       }
     }
     if (missing.isEmpty()) {
@@ -146,10 +177,14 @@ final class BatchWriter {
         IsolationLevel.READ_UNCOMMITTED,
         endOffset,
         (offset, message) -> {
-          Integer index = missing.get(message.key());
-          if (index != null && isRecordOf(attempts.get(index), offset, message)) {
+          Integer index =
+              missing.getOrDefault(message.key(), List.of()).stream()
+                  .filter(each -> isRecordOf(attempts.get(each), offset, message))
+                  .findFirst()
+                  .orElse(null);
+          if (index != null) {
             attempts.set(index, attempts.get(index).at(offset));
-            missing.remove(message.key());
+            missing.get(message.key()).remove(index);
             if (topic.hasLogAppendTime()) {
               guessed.add(message.key());
             }
@@ -160,7 +195,9 @@ final class BatchWriter {
   private boolean isRecordOf(Attempt attempt, long offset, Message message) {
     return offset >= attempt.lowestOffset()
         && message.digest() == attempt.digest()
-        && (topic.hasLogAppendTime() || message.timestampMs() == attempt.timestampMs());
+        && (topic.hasLogAppendTime()
+            ? message.timestampMs() < attempt.timestampMs() + LONGEST_DELIVERY_MS
+            : message.timestampMs() == attempt.timestampMs());
   }
 
   /** The keys that a producer wrote before the writer, each with the producers' last offset. */
@@ -196,13 +233,17 @@ final class BatchWriter {
   private void readOthers(IsolationLevel isolation, long to, Leaders.Records into)
       throws IOException {
     Set<Long> own = batch.attempts().stream().map(Attempt::offset).collect(Collectors.toSet());
+    Map<String, Long> checkedOffsets =
+        batch.attempts().stream()
+            .collect(Collectors.toMap(Attempt::key, Attempt::lowestOffset, Math::min));
     leaders.read(
         partition,
         isolation,
         Math.max(batch.checkedOffset(), leaders.logStartOffset(partition)),
         to,
         (offset, message) -> {
-          if (!own.contains(offset)) {
+          if (!own.contains(offset)
+              && offset >= checkedOffsets.getOrDefault(message.key(), Long.MAX_VALUE)) {
             into.accept(offset, message);
           }
         });

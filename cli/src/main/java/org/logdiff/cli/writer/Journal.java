@@ -6,10 +6,13 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -17,9 +20,13 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * What distinguishes the writer's records from those of producers, also after a kill. A record is
  * written byte for byte, so it cannot carry a mark. The file {@code batch} has the records that are
- * under way, and {@code written} has the offsets of the earlier ones.
+ * under way, and {@code written} has the offsets of the earlier ones. A batch that is not settled
+ * waits in {@code batch-PARTITION}.
  */
 final class Journal {
+  /** The job of the scripts that carry their tombstones. Any later job may undo those. */
+  private static final String TOMBSTONES_JOB = "tombstones";
+
   private final Path directory;
   private final Path batchFile;
   private final Path writtenFile;
@@ -44,13 +51,41 @@ final class Journal {
   }
 
   Optional<Batch> unfinished() throws IOException {
+    return read(batchFile);
+  }
+
+  Optional<Batch> waiting(TopicPartition partition) throws IOException {
+    return read(waitingFile(partition));
+  }
+
+  List<Batch> allWaiting() throws IOException {
+    List<Batch> batches = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "batch-*")) {
+      for (Path file : files) {
+        read(file).ifPresent(batches::add);
+      }
+    }
+    return batches;
+  }
+
+  private Path waitingFile(TopicPartition partition) {
+    return directory.resolve("batch-" + partition);
+  }
+
+  private static Optional<Batch> read(Path file) throws IOException {
     try {
-      return Files.exists(batchFile)
-          ? Optional.of(Batch.parse(Files.readAllLines(batchFile)))
+      return Files.exists(file)
+          ? Optional.of(Batch.parse(Files.readAllLines(file)))
           : Optional.empty();
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw new IOException(batchFile + " is damaged", e);
+      throw new IOException(file + " is damaged", e);
     }
+  }
+
+  /** Forgets the batch that was taken up last. */
+  void drop(Batch batch) throws IOException {
+    Files.deleteIfExists(waitingFile(batch.partition()));
+    Files.deleteIfExists(batchFile);
   }
 
   void save(Batch batch) throws IOException {
@@ -70,13 +105,19 @@ final class Journal {
     // The line break before and the full stop behind make a line harmless that was cut short.
     offsets.forEachRange((first, last) -> lines.append("\n" + prefix + first + " " + last + " ."));
     write(writtenFile, lines.toString(), StandardOpenOption.APPEND);
-    Files.delete(batchFile);
+    if (batch.isSettled()) {
+      drop(batch);
+    } else {
+      save(batch);
+      Files.move(batchFile, waitingFile(batch.partition()), StandardCopyOption.ATOMIC_MOVE);
+    }
   }
 
   OffsetSet written(String job, TopicPartition partition, String topicId) throws IOException {
     OffsetSet offsets = new OffsetSet();
-    String prefix = prefix(job, partition, topicId);
-    if (Files.exists(writtenFile)) {
+    for (String each :
+        Files.exists(writtenFile) ? List.of(job, TOMBSTONES_JOB) : List.<String>of()) {
+      String prefix = prefix(each, partition, topicId);
       try (Stream<String> lines = Files.lines(writtenFile)) {
         lines
             .filter(line -> line.startsWith(prefix) && line.endsWith(" ."))

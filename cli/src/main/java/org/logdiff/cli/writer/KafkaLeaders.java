@@ -16,12 +16,14 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.IsolationLevel;
@@ -29,6 +31,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -38,15 +41,31 @@ final class KafkaLeaders implements Leaders {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final String LARGEST_RECORD_BYTES = Integer.toString(32 << 20);
 
+  /** A large value may have been within max.message.bytes only with the codec of its producer. */
+  private static final List<String> CODECS = List.of("gzip", "zstd", "lz4", "snappy", "none");
+
   private final Properties given;
   private final Duration readTimeout;
   private final Map<String, TopicRules> topics = new HashMap<>();
   private final Map<IsolationLevel, KafkaConsumer<byte[], byte[]>> consumers =
       new EnumMap<>(IsolationLevel.class);
   private Admin admin;
-  private KafkaProducer<byte[], byte[]> producer;
+  private final Function<Properties, Producer<byte[], byte[]>> newProducer;
+  private final Map<String, Producer<byte[], byte[]>> producersByCodec = new HashMap<>();
 
   KafkaLeaders(Properties given, Duration readTimeout) {
+    this(
+        given,
+        readTimeout,
+        settings ->
+            new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer()));
+  }
+
+  KafkaLeaders(
+      Properties given,
+      Duration readTimeout,
+      Function<Properties, Producer<byte[], byte[]>> newProducer) {
+    this.newProducer = newProducer;
     this.given = given;
     this.readTimeout = readTimeout;
   }
@@ -199,11 +218,35 @@ final class KafkaLeaders implements Leaders {
 
   @Override
   public Sent send(TopicPartition partition, List<Message> messages) throws IOException {
-    if (producer == null) {
-      producer = newProducer();
+    String usualCodec = given.getProperty("compression.type", CODECS.get(0)).strip();
+    Sent first = send(partition, messages, usualCodec);
+    List<Long> offsets = new ArrayList<>(first.offsets());
+    Optional<String> failure = first.failure();
+    for (int i = 0; i < messages.size() && failure.isEmpty(); i++) {
+      for (String codec : CODECS) {
+        if (offsets.get(i) == REJECTED && failure.isEmpty() && !codec.equals(usualCodec)) {
+          Sent again = send(partition, List.of(messages.get(i)), codec);
+          offsets.set(i, again.offsets().get(0));
+          failure = again.failure();
+        }
+      }
     }
+    if (failure.isEmpty() && offsets.contains(REJECTED)) {
+      failure =
+          Optional.of(
+              "the record of key %s is too large with every codec. Raise the topic's max.message.bytes, or have the application send that key"
+                  .formatted(messages.get(offsets.indexOf(REJECTED)).key()));
+    }
+    return new Sent(offsets, failure);
+  }
+
+  /** A record that is too large is {@link #REJECTED}, and is no failure. */
+  private Sent send(TopicPartition partition, List<Message> messages, String codec)
+      throws IOException {
+    Producer<byte[], byte[]> producer =
+        producersByCodec.computeIfAbsent(codec, any -> newProducer.apply(producerSettings(codec)));
     List<Future<RecordMetadata>> answers = new ArrayList<>();
-    AtomicReference<Exception> failure = new AtomicReference<>();
+    AtomicReference<String> failure = new AtomicReference<>();
     for (int i = 0; i < messages.size() && failure.get() == null; i++) {
       Message message = messages.get(i);
       try {
@@ -216,26 +259,33 @@ final class KafkaLeaders implements Leaders {
                     Escaped.bytes(message.key()),
                     message.value(),
                     message.headers()),
-                (written, problem) -> failure.compareAndSet(null, problem)));
+                (written, problem) -> note(problem, message, failure)));
       } catch (KafkaException e) {
-        failure.compareAndSet(null, e);
+        note(e, message, failure);
       }
     }
     producer.flush();
-    List<Long> offsets = new ArrayList<>(Collections.nCopies(messages.size(), UNACKNOWLEDGED));
+    List<Long> offsets = new ArrayList<>(Collections.nCopies(messages.size(), REJECTED));
     for (int i = 0; i < answers.size(); i++) {
       try {
         offsets.set(i, answers.get(i).get().offset());
       } catch (ExecutionException e) {
-        failure.compareAndSet(null, e);
+        offsets.set(i, e.getCause() instanceof RecordTooLargeException ? REJECTED : UNACKNOWLEDGED);
+        note(e.getCause(), messages.get(i), failure);
       } catch (InterruptedException e) {
         throw interrupted();
       }
     }
-    return new Sent(offsets, Optional.ofNullable(failure.get()).map(Exception::toString));
+    return new Sent(offsets, Optional.ofNullable(failure.get()));
   }
 
-  private KafkaProducer<byte[], byte[]> newProducer() {
+  private static void note(Throwable problem, Message message, AtomicReference<String> failure) {
+    if (problem != null && !(problem instanceof RecordTooLargeException)) {
+      failure.compareAndSet(null, "key " + message.key() + " has failed with " + problem);
+    }
+  }
+
+  private Properties producerSettings(String codec) {
     Properties settings = settings();
     settings.put("acks", "all");
     // A duplicate of a record would be taken for a producer's.
@@ -246,11 +296,12 @@ final class KafkaLeaders implements Leaders {
       settings.remove("retries");
       settings.remove("max.in.flight.requests.per.connection");
     }
-    // A large value may have been within max.message.bytes only because it was compressed.
-    settings.putIfAbsent("compression.type", "gzip");
+    settings.put("compression.type", codec);
+    settings.put(
+        "client.id", settings.get("client.id") + (producersByCodec.isEmpty() ? "" : "-" + codec));
     settings.putIfAbsent("max.request.size", LARGEST_RECORD_BYTES);
     settings.putIfAbsent("linger.ms", "50");
-    return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+    return settings;
   }
 
   private static IOException interrupted() {
@@ -260,9 +311,7 @@ final class KafkaLeaders implements Leaders {
 
   @Override
   public void close() {
-    if (producer != null) {
-      producer.close();
-    }
+    producersByCodec.values().forEach(Producer::close);
     consumers.values().forEach(KafkaConsumer::close);
     if (admin != null) {
       admin.close();

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -26,6 +28,7 @@ import org.apache.kafka.common.TopicPartition;
  *   <li>{@code resume}, which only completes an interrupted batch.
  *   <li>{@code new-values ROWS PARTITIONS}, where the lines of the second file are {@code TOPIC
  *       PARTITION OFFSET}.
+ *   <li>{@code gaps PARTITIONS}, which looks for offsets without a record from those offsets on.
  *   <li>{@code may-write TOPIC...}
  * </ul>
  *
@@ -49,6 +52,7 @@ public final class KeyWriter {
       client.load(in);
     }
     client.put("bootstrap.servers", arguments[0]);
+    Runtime.getRuntime().addShutdownHook(new Thread(BatchWriter::endBetweenBatches));
     int status;
     try (Leaders leaders =
         new KafkaLeaders(client, Duration.ofMillis(Long.parseLong(arguments[3])))) {
@@ -87,14 +91,25 @@ public final class KeyWriter {
         Closeable lock = session.journal().lock();
         try (lock) {
           resume(session);
-          return operands.isEmpty()
-              ? 0
-              : new RowWriter(session, operands.get(1), false).write(Path.of(operands.get(0)));
+          long inUse = 0;
+          if (!operands.isEmpty()) {
+            inUse = new RowWriter(session, operands.get(1), false).write(Path.of(operands.get(0)));
+            resume(session);
+          }
+          for (Batch batch : session.journal().allWaiting()) {
+            session.say(
+                "A record for %s was never acknowledged, and may still appear. Each run looks for it again.",
+                batch.partition());
+          }
+          return inUse;
         }
       }
       case "new-values" -> {
         return new NewValues(session)
             .find(Path.of(operands.get(0)), offsetsIn(Path.of(operands.get(1))));
+      }
+      case "gaps" -> {
+        return countGaps(session, offsetsIn(Path.of(operands.get(0))));
       }
       case "dry-run" ->
           new RowWriter(session, operands.get(1), true).write(Path.of(operands.get(0)));
@@ -109,10 +124,18 @@ public final class KeyWriter {
   }
 
   private static void resume(Session session) throws IOException {
-    Batch batch = session.journal().unfinished().orElse(null);
-    if (batch == null) {
-      return;
+    Optional<Batch> unfinished = session.journal().unfinished();
+    if (unfinished.isPresent()) {
+      resume(session, unfinished.get());
     }
+    for (Batch batch : session.journal().allWaiting()) {
+      if (unfinished.filter(each -> each.partition().equals(batch.partition())).isEmpty()) {
+        resume(session, batch);
+      }
+    }
+  }
+
+  private static void resume(Session session, Batch batch) throws IOException {
     Optional<TopicRules> topic =
         session
             .leaders()
@@ -124,8 +147,27 @@ public final class KeyWriter {
           batch.partition());
       new BatchWriter(session, batch, topic.get()).resume();
     } else {
-      session.journal().finish(batch);
+      session.journal().drop(batch);
     }
+  }
+
+  /** A consumer cannot tell a compacted record from a transaction marker. */
+  private static long countGaps(Session session, Map<TopicPartition, Long> fromOffsets)
+      throws IOException {
+    Leaders leaders = session.leaders();
+    AtomicLong gaps = new AtomicLong();
+    for (Map.Entry<TopicPartition, Long> each : fromOffsets.entrySet()) {
+      long from = Math.max(each.getValue(), leaders.logStartOffset(each.getKey()));
+      long to = leaders.endOffset(each.getKey(), IsolationLevel.READ_UNCOMMITTED);
+      gaps.addAndGet(from > to ? 1 : to - from);
+      leaders.read(
+          each.getKey(),
+          IsolationLevel.READ_UNCOMMITTED,
+          from,
+          to,
+          (offset, message) -> gaps.decrementAndGet());
+    }
+    return gaps.get();
   }
 
   private static Map<TopicPartition, Long> offsetsIn(Path file) throws IOException {

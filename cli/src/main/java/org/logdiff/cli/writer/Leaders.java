@@ -13,12 +13,15 @@ public interface Leaders extends Closeable {
   /** Stands for the offset of a record that no broker has acknowledged. */
   long UNACKNOWLEDGED = -1;
 
+  /** Stands for the offset of a record that is certainly not in the log. */
+  long REJECTED = -2;
+
   /** Receives the records that have a key, in the order of their offsets. */
   interface Records {
     void accept(long offset, Message message);
   }
 
-  /** The offset of each record, and why any of them is {@link #UNACKNOWLEDGED}. */
+  /** The offset of each record, and why any of them is not in the log. */
   record Sent(List<Long> offsets, Optional<String> failure) {}
 
   /** Empty if the cluster has no such topic. */

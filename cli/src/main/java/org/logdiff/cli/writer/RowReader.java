@@ -9,18 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Reads a file of rows, and looks one row ahead. */
-final class RowReader implements Closeable {
+public final class RowReader implements Closeable {
   private final BufferedReader lines;
   private long lineNumber;
   private long readBytes;
   private Row next;
 
-  RowReader(Path file) throws IOException {
+  public RowReader(Path file) throws IOException {
     lines = Files.newBufferedReader(file, ISO_8859_1);
   }
 
   /** Null at the end of the file. */
-  Row peek() throws IOException {
+  public Row peek() throws IOException {
     String line = next == null ? lines.readLine() : null;
     if (line != null) {
       lineNumber++;
@@ -36,7 +36,7 @@ final class RowReader implements Closeable {
     return readBytes;
   }
 
-  Row take() throws IOException {
+  public Row take() throws IOException {
     Row taken = peek();
     next = null;
     return taken;

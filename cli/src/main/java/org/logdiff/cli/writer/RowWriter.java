@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.writer.WatchedKeys.State;
 
@@ -25,6 +26,7 @@ final class RowWriter {
   private long doneRows;
   private long openRows;
   private long batches;
+  private boolean hasSkipped;
 
   /** The last stable offset of the present partition for which waiting was in vain. */
   private long stuckOffset;
@@ -37,7 +39,8 @@ final class RowWriter {
 
   /**
    * Beside the file it leaves {@code FILE.expired}, with a line for each partition and the offset
-   * up to which retention kept values from being written.
+   * up to which retention kept values from being written. {@code FILE.skipped} is empty unless a
+   * key was written since.
    *
    * @return how many keys wait for an open transaction
    */
@@ -60,6 +63,7 @@ final class RowWriter {
         expiredOffsets.entrySet().stream()
             .map(each -> each.getKey() + " " + each.getValue())
             .toList());
+    Files.writeString(Path.of(file + ".skipped"), hasSkipped ? "true" : "");
     return openRows;
   }
 
@@ -108,6 +112,8 @@ final class RowWriter {
       tally.add(row.message(), state, topic);
       if (state == State.DUE) {
         due.add(row.message());
+      } else if (state == State.WRITTEN_SINCE) {
+        hasSkipped = true;
       } else if (state == State.OPEN) {
         openRows++;
       } else if (state == State.EXPIRED) {
@@ -115,9 +121,16 @@ final class RowWriter {
       }
     }
     if (!isDryRun && !due.isEmpty()) {
+      // A record of the waiting batch can appear at any moment, and must not pass for a producer's.
+      Optional<Batch> waiting = session.journal().waiting(partition);
       Batch batch =
-          new Batch(job, partition, topic.id(), watched.checkedOffset(), new ArrayList<>());
-      new BatchWriter(session, batch, topic).write(due);
+          new Batch(
+              job,
+              partition,
+              topic.id(),
+              waiting.map(Batch::checkedOffset).orElse(watched.checkedOffset()),
+              waiting.map(Batch::attempts).orElseGet(ArrayList::new));
+      new BatchWriter(session, batch, topic).write(due, watched.checkedOffset());
     }
   }
 

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -44,9 +45,17 @@ public final class WriterJar {
               .toList()) {
         ZipEntry entry = new ZipEntry(name);
         entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
-        jar.putNextEntry(entry);
+
         try (InputStream in = WriterJar.class.getResourceAsStream("/" + name)) {
-          in.transferTo(jar);
+          // Each zlib compresses in its own way, and the release publishes this jar's checksum.
+          byte[] content = in.readAllBytes();
+          CRC32 crc = new CRC32();
+          crc.update(content);
+          entry.setMethod(ZipEntry.STORED);
+          entry.setSize(content.length);
+          entry.setCrc(crc.getValue());
+          jar.putNextEntry(entry);
+          jar.write(content);
         }
       }
     }

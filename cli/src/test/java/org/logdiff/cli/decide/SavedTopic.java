@@ -24,13 +24,19 @@ final class SavedTopic implements AutoCloseable {
   private final Path folder;
   private Path copies;
 
+  /** The replica that the plan has proven correct. */
+  void prove(int broker) throws IOException {
+    Path scope = folder.resolve("scope");
+    Files.writeString(scope, Files.readString(scope).replaceFirst(" - ", " " + broker + " "));
+  }
+
   SavedTopic(Path folder) throws IOException {
     this.folder = folder;
     saved = folder.resolve("saved.jsonl");
     log = brokers.createTopic("foo", 1).partitions().get(0);
   }
 
-  /** Only broker 2 has the disputed keys. */
+  /** Only broker 2 has the disputed keys, and its values count as current. */
   void save(List<String> undisputed, List<String> disputed) throws IOException {
     disputed.forEach(key -> log.append(key, "=1+1;=2", 2));
     disputed.forEach(key -> log.skipOffset());
@@ -44,6 +50,11 @@ final class SavedTopic implements AutoCloseable {
         "--also-decided",
         "--disputed-keys=" + saved,
         "--keys=" + folder.resolve("keys"));
+    editSaved("\"outdated\":true", "\"outdated\":false");
+  }
+
+  void editSaved(String text, String other) throws IOException {
+    Files.writeString(saved, Files.readString(saved).replace(text, other));
   }
 
   void fetch() throws IOException {
@@ -51,7 +62,8 @@ final class SavedTopic implements AutoCloseable {
     run(0, "collect", "--whole", "--bootstrap-server=" + brokers.address(), "--to=" + copies);
   }
 
-  String step(int status, String task, String... options) {
+  String step(int status, String task, String... options) throws IOException {
+    Files.deleteIfExists(folder.resolve("shown"));
     return run(
         status,
         Stream.concat(
@@ -60,10 +72,12 @@ final class SavedTopic implements AutoCloseable {
                     task,
                     "--saved=" + saved,
                     "--work=" + folder,
+                    "--writes=all",
                     "--store=" + folder.resolve("store"),
                     "--copies=" + copies,
                     "--keys=" + folder.resolve("keys")),
                 Stream.of(options))
+            .filter(word -> !word.equals("--copies=null"))
             .toArray(String[]::new));
   }
 
@@ -79,8 +93,22 @@ final class SavedTopic implements AutoCloseable {
     return answer(status, "foo.txt", content.getBytes(UTF_8));
   }
 
-  /** For each escaped key, "delete" or the value. */
+  /** Gives a further answer. */
+  String add(String content) throws IOException {
+    return step(0, "decide", "--answer=" + Files.writeString(folder.resolve("foo.txt"), content));
+  }
+
+  boolean needsApproval() throws IOException {
+    boolean needs = Files.size(folder.resolve("unapproved")) > 0;
+    assertTrue(!needs || Files.size(folder.resolve("decided")) == 0);
+    return needs;
+  }
+
+  /** Approves the change. For each escaped key, it has "delete" or the value. */
   Map<String, String> decided() throws IOException {
+    if (needsApproval()) {
+      step(0, "decide", "--approve=" + Files.readString(folder.resolve("unapproved")));
+    }
     return Files.readAllLines(folder.resolve("decided")).stream()
         .map(line -> line.split("\t", -1))
         .collect(
@@ -95,6 +123,12 @@ final class SavedTopic implements AutoCloseable {
   String blankTable() throws IOException {
     return Files.readString(
         Path.of(step(0, "decide").replaceFirst("(?s).*undecided keys is (.*)\n", "$1")));
+  }
+
+  String tableOfLogDirs() throws IOException {
+    Path table = folder.resolve("table.csv");
+    run(1, copies.toString(), "--quiet", "--decision-table=" + table);
+    return Files.readString(table);
   }
 
   static void assertSays(String said, String... texts) {

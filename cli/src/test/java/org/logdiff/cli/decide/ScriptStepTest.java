@@ -52,14 +52,14 @@ class ScriptStepTest {
   void theTableHasOnlyTextAndIsReadAsPeopleSaveIt() throws IOException {
     save();
     String blank = topic.blankTable();
-    assertSays(blank, id("007") + ",,delete,'foo,0,'007,'=1+1;'=2,keep 0,on broker 2");
-    assertSays(topic.answer(0, blank), "decides 0 keys", "2 keys are undecided");
+    assertSays(blank, id("007") + ",,delete,foo,0,\"=\"\"007\"\"\",'=1+1;'=2,keep 0,on broker 2");
+    assertSays(topic.answer(0, blank), "answers for 0 keys", "2 keys are undecided");
     String filled =
         blank
             .substring(1)
             .replace(id("007") + ",", id("007") + ", Keep")
             .replace(",,delete", ",accept,delete")
-            .replace("'007", "7");
+            .replace("\"=\"\"007\"\"\"", "7");
     for (byte[] form :
         List.of(
             filled.getBytes(UTF_8),
@@ -75,7 +75,7 @@ class ScriptStepTest {
     String start = "id,decision\n" + id("gone") + ",delete\n";
     assertSays(topic.answer(1, start + id("007") + ",yes"), "line 3", "delete, keep 0, accept");
     assertSays(topic.answer(1, start + id("007") + ",accept"), "line 3", "no proposal");
-    assertSays(topic.answer(1, start + id("other") + ",keep"), "line 3", "has the id");
+    assertSays(topic.answer(1, start + "k17,keep"), "line 3", "has the id");
     assertSays(topic.answer(1, start + id("gone") + ",keep"), "line 3", "line 2 has another");
     assertSays(topic.answer(1, start + id("007") + ",\"ke"), "line 3", "cut short");
     assertSays(topic.answer(1, id("007") + ",keep"), "needs its head");
@@ -94,21 +94,20 @@ class ScriptStepTest {
             " id\n----\n 007\n a\n m\n z\n(4 rows)\n",
             "0x61\n0x7A\n0x303037\n0x6d\n",
             "topic,key\nfoo,a\nfoo,z\nbaz,gone\nfoo,007\nfoo,m\n")) {
-      assertSays(topic.answer(0, list), "checked against 3 undisputed keys");
+      assertSays(topic.answer(0, list), "checked against 3 live");
       assertEquals(DECIDED, topic.decided(), list);
     }
     for (String list : List.of("", "id\n", "A\nZ\nM\n", "order-1\n")) {
       assertSays(
           topic.answer(1, list), "empty, of another topic or in another spelling", "as in: a");
     }
-    assertSays(topic.answer(1, "a\nz\n"), "lacks 1 of 3 keys", "One of them is: m");
-    assertEquals("m\n", Files.readString(folder.resolve("saved.missing-keys.txt")));
+    assertSays(topic.answer(1, "a\nz\n"), "lacks 1 of 3 keys", "such as m");
     assertSays(
         topic.answer(1, "export.txt", "a\nz\nm\n".getBytes(UTF_8)), "names no topic", "bar, foo");
 
     topic.log.append("m", null);
     topic.fetch();
-    assertSays(topic.answer(0, "a\nz\n"), "checked against 2 undisputed keys");
+    assertSays(topic.answer(0, "a\nz\n"), "checked against 2 live");
   }
 
   @Test
@@ -137,8 +136,8 @@ class ScriptStepTest {
                         : "{\"schema\":{\"type\":\"struct\"},\"payload\":{\"id\":" + each + "}}")
             .toList();
     topic.save(List.of(keys.get(0), keys.get(3)), keys.subList(1, 3));
-    assertSays(topic.blankTable(), isLong ? ",'2," : "\"\"id\"\":2");
-    assertSays(topic.answer(0, "id\n1\n2\n4\n"), "It keeps 1 key, and deletes 1");
+    assertSays(topic.blankTable(), isLong ? ",2," : "\"\"id\"\":2");
+    assertSays(topic.answer(0, "id\n1\n2\n4\n"), "It has 1 of the disputed keys, and lacks 1");
     assertEquals(VALUE, topic.decided().get(Escaped.of(keys.get(1).getBytes(UTF_8))));
     topic.answer(isLong ? 1 : 0, "{ \"id\": 1 }\n{ \"id\": 4 }\n");
   }
@@ -150,9 +149,8 @@ class ScriptStepTest {
     topic.log.skipOffset();
     save();
     topic.step(0, "check");
-    assertSays(topic.answer(0, "a\nz\nm\norder\n"), "1 key for which several values compete");
-    assertSays(
-        topic.blankTable(), "'new,keep 1,on broker 2 (in an open transaction)", "'old,keep 0");
+    assertSays(topic.answer(0, "a\nz\nm\norder\n"), "cannot choose between several values");
+    assertSays(topic.blankTable(), "new,keep 1,on broker 2 (in an open transaction)", "old,keep 0");
     String row = "id,decision\n" + id("order");
     assertSays(topic.answer(1, row + ",keep"), "keep 1, keep 0");
     assertSays(topic.step(1, "decide", "--put-back=order"), id("order") + "@1");
@@ -211,13 +209,13 @@ class ScriptStepTest {
         """;
     Files.writeString(folder.resolve("scope"), "foo 0 9 - 1\n__consumer_offsets 0 9 - 1\n");
     Files.writeString(topic.saved, old + old.replace("foo", "__consumer_offsets"));
-    assertSays(topic.step(0, "decide", "--put-back=0x00ff"), "has no headers");
+    assertSays(topic.step(0, "decide", "--no-copies", "--put-back=0x00ff"), "has no headers");
     Path rows = folder.resolve("decided");
     assertEquals("foo\t0\t3\t-\t\\x00\\xFF\t17\tMTAw\twrite\n", Files.readString(rows));
 
     String headers = "17,\"headers\":[{\"key\":{\"text\":\"h\"},\"value\":null}]";
     Files.writeString(topic.saved, Files.readString(topic.saved).replace("17", headers));
-    topic.step(0, "decide");
+    topic.step(0, "decide", "--no-copies");
     assertEquals("foo\t0\t3\taA==:-\t\\x00\\xFF\t17\tMTAw\twrite\n", Files.readString(rows));
   }
 }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.writer.ModelLeaders.Fate;
 import org.logdiff.format.message.InternalTopic;
 
@@ -126,6 +127,31 @@ class KeyWriterTest {
     leaders.losesAcknowledgements = true;
     leaders.beforeSend.add(() -> produce("gone", "new", Fate.COMMITTED));
     write(ROWS).ends(1, "Have the owner check that key", "timed out");
+    assertEquals("new", leaders.store("foo").get("gone"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRecordAboveTheHighWatermarkIsNotForgotten(boolean appearsDuringNextWrite)
+      throws IOException {
+    leaders.highWatermark = 1;
+    leaders.losesAcknowledgements = true;
+    produce("gone", "new", Fate.COMMITTED);
+    write(ROWS).ends(1, "timed out");
+    write(List.of()).ends(0, "may still appear");
+    leaders.losesAcknowledgements = false;
+    leaders.highWatermark = appearsDuringNextWrite ? 1 : Long.MAX_VALUE;
+    leaders.beforeSend.add(() -> leaders.highWatermark = Long.MAX_VALUE);
+    assertFalse(write(ROWS).said().contains("may still appear"));
+    assertEquals(Map.of("gone", "new", "live", "saved"), leaders.store("foo"));
+  }
+
+  @Test
+  void theCopyOfAProducersRecordStaysThatProducersAfterCompaction() throws IOException {
+    leaders.beforeSend.add(() -> produce("gone", "new", Fate.COMMITTED));
+    write(ROWS).ends(0, "is written again");
+    leaders.logStartOffset = 4;
+    write(List.of(ROWS.get(0))).ends(0, "a producer has written since: gone");
     assertEquals("new", leaders.store("foo").get("gone"));
   }
 

@@ -38,6 +38,10 @@ public final class ModelLeaders implements Leaders {
   Runnable whileWaiting = () -> {};
   boolean losesAcknowledgements;
   long logStartOffset;
+
+  /** While a follower is dead and still in the ISR, nothing from this offset on is acknowledged. */
+  long highWatermark = Long.MAX_VALUE;
+
   String topicId = "first";
   private final Map<String, List<Entry>> logs = new HashMap<>();
 
@@ -103,6 +107,7 @@ public final class ModelLeaders implements Leaders {
   @Override
   public long endOffset(TopicPartition partition, IsolationLevel isolation) {
     return log(partition.topic()).stream()
+        .limit(highWatermark)
         .takeWhile(each -> isolation == IsolationLevel.READ_UNCOMMITTED || each.fate() != Fate.OPEN)
         .count();
   }

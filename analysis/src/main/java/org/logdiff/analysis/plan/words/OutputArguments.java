@@ -20,7 +20,8 @@ public final class OutputArguments {
           "--junit",
           "--keys",
           "--plan-script",
-          "--disputed-keys");
+          "--disputed-keys",
+          "--decision-table");
 
   /** These only shape such a file, and some are refused without it. */
   private static final Set<String> WITH_VALUE = Set.of("--finding", "--run-name", "--max-keys");

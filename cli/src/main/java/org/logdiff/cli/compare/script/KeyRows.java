@@ -3,19 +3,22 @@ package org.logdiff.cli.compare.script;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.assess.ExtraValues;
+import org.logdiff.analysis.assess.KeyRepair;
 import org.logdiff.analysis.plan.Action;
+import org.logdiff.analysis.plan.ActionType;
 import org.logdiff.analysis.plan.AskedEntries;
 import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
-import org.logdiff.analysis.plan.Leaders;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.Target;
+import org.logdiff.analysis.repair.DisputedKey;
+import org.logdiff.analysis.repair.RepairScope;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.decode.ReadableKeys;
@@ -25,13 +28,64 @@ import org.logdiff.format.Bytes;
 
 /** What decisions.sh and questions.sh need to know of a plan. */
 record KeyRows(Plan plan, RecordDecoder decoder) {
-  /** The columns that follow a partition: up to where it was compared, and its correct brokers. */
-  private static String scope(Assessment partition) {
-    return partition.disputes().endOffset() + " " + PlanScript.ids(partition.correct());
+  private static final Set<ActionType> GATED =
+      Set.of(
+          ClusterAction.DECIDE_KEYS,
+          ClusterAction.ASK_ABOUT_APPLICATIONS,
+          ClusterAction.REBUILD_BY_REASSIGNMENT,
+          ClusterAction.REBUILD_ON_DISK,
+          ClusterAction.WRITE_KEYS);
+
+  /** As decide_keys takes it. */
+  String scopeRow(Assessment partition) {
+    return row(
+        partition,
+        Long.toString(partition.disputes().endOffset()),
+        PlanScript.ids(partition.correct()),
+        RepairScope.of(plan, partition).word(),
+        needsSavedValues(partition) && partition.mayBeWritten() ? "table" : ScriptText.UNKNOWN);
   }
 
-  static String scope(Target target) {
-    return scope(target.assessment());
+  /**
+   * Whether the action needs the gate's word on a partition. Damage can hide keys, so there the
+   * backup has to do.
+   */
+  static boolean isGated(Action action, Assessment partition) {
+    return GATED.contains(action.type())
+        && !partition.isInternal()
+        && !partition.disputes().keys().isEmpty()
+        && (needsSavedValues(partition)
+            || (!partition.correct().isEmpty() && KeyRepair.differsOnlyInKeys(partition)));
+  }
+
+  List<String> gatedRows() {
+    return gated().stream().map(this::scopeRow).toList();
+  }
+
+  private List<Assessment> gated() {
+    return plan.actions().stream()
+        .flatMap(
+            action ->
+                PlanScript.targetsOfTopics(action).stream()
+                    .map(Target::assessment)
+                    .filter(each -> isGated(action, each)))
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * As save_disputed_values takes them. A proven rebuild saves its keys too, in case the proof is
+   * wrong.
+   */
+  List<String> savedRows() {
+    return Stream.concat(partitionsOf(ClusterAction.SAVE_DISPUTED_VALUES), gated().stream())
+        .distinct()
+        .map(
+            each ->
+                row(
+                    each,
+                    Integer.toString(needsSavedValues(each) ? DifferingValues.count(each) : 0)))
+        .toList();
   }
 
   /** Whether a rebuild of the partition may lose values that are right. */
@@ -50,22 +104,22 @@ record KeyRows(Plan plan, RecordDecoder decoder) {
     script.line(
         "SAVES_DISPUTED_VALUES="
             + partitionsOf(ClusterAction.SAVE_DISPUTED_VALUES).anyMatch(KeyRows::needsSavedValues));
-    script.table(
-        "key_partitions",
-        partitionsOf(ClusterAction.WRITE_KEYS).map(each -> row(each, scope(each))).toList());
+    script.table("key_partitions", gatedRows());
     script.table(
         "sample_partitions",
-        sampled().stream().map(each -> row(each, PlanScript.ids(leadersAfterSome(each)))).toList());
+        sampled().stream()
+            .map(
+                each ->
+                    row(
+                        each,
+                        PlanScript.ids(leadersAfterSome(each)),
+                        sources(each),
+                        PlanScript.ids(extra(each).holders())))
+            .toList());
     script.table(
         "sample_keys",
         askedKeys()
-            .map(
-                key ->
-                    String.join(
-                        "\t",
-                        key.partition().partition(),
-                        KeyArgument.of(key.example().key().bytes()),
-                        readable(key)))
+            .map(key -> row(key.partition(), '"' + idOf(key) + '"', readable(key)))
             .toList());
   }
 
@@ -91,43 +145,18 @@ record KeyRows(Plan plan, RecordDecoder decoder) {
         .toList();
   }
 
-  /** As move_leadership takes them. */
-  List<String> movesAfterNone() {
-    return sampled().stream()
-        .filter(each -> !rebuiltAfterNone(each).isEmpty())
-        .map(each -> row(each, sources(each), PlanScript.ids(extra(each).holders()), "false"))
-        .toList();
-  }
-
-  /** By broker, as rebuild_by_reassignment takes them. */
-  Map<Integer, List<String>> rebuildsAfterNone() {
-    Map<Integer, List<String>> rows = new TreeMap<>();
-    for (Assessment each : sampled()) {
-      for (AssessedReplica holder : rebuiltAfterNone(each)) {
-        rows.computeIfAbsent(holder.broker().nodeId(), any -> new ArrayList<>())
-            .add(row(each, sources(each), PlanScript.list(new Leaders(each).assigned())));
-      }
-    }
-    return rows;
-  }
-
-  /** The plan's own rebuild of a holder is enough, unless it may have copied another holder. */
-  private static List<AssessedReplica> rebuiltAfterNone(Assessment partition) {
-    return extra(partition).sources().containsAll(partition.sources())
-        ? holdersNotRebuilt(partition)
-        : extra(partition).holders();
+  private static String idOf(AskedKeys.Key key) {
+    return DisputedKey.idOf(
+        key.partition().topic(),
+        key.partition().topicPartition().orElseThrow().partition(),
+        key.example().key().bytes());
   }
 
   /** None if the plan rebuilds a replica, because that needs a source as the leader. */
   private static List<AssessedReplica> leadersAfterSome(Assessment partition) {
-    return partition.keyRepair().orElseThrow().rebuilt().isEmpty()
+    return partition.keyRepair().orElseThrow().faulty().isEmpty()
         ? extra(partition).holders()
         : List.of();
-  }
-
-  private static List<AssessedReplica> holdersNotRebuilt(Assessment partition) {
-    List<AssessedReplica> rebuilt = partition.keyRepair().orElseThrow().rebuilt();
-    return extra(partition).holders().stream().filter(each -> !rebuilt.contains(each)).toList();
   }
 
   private static ExtraValues extra(Assessment partition) {

@@ -58,6 +58,7 @@ public final class MisdirectedScript {
       RemedyScript.withoutKeys(omissions, script);
       return counts;
     }
+    FixedPart.MISDIRECTED.describe(script);
     script.beginCode();
     script.stateFile(Optional.empty());
     List<String> topicIds = new ArrayList<>();
@@ -87,14 +88,7 @@ public final class MisdirectedScript {
     script.comment("The same keys as their misdirected tombstones have them. These are only read.");
     script.table("other_serializations", otherSerializations);
     script.omissions(omissions);
-    script.end(
-        "cluster.sh",
-        "rights.sh",
-        "logdiff.sh",
-        "writer.sh",
-        "tombstones.sh",
-        "misdirected.sh",
-        "remedy.sh");
+    script.end(FixedPart.MISDIRECTED);
     return counts;
   }
 

@@ -3,6 +3,7 @@ package org.logdiff.cli.compare.script;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,12 +14,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.CompactionPause;
-import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
@@ -42,7 +43,9 @@ import org.logdiff.cli.output.text.Wrapping;
  * of the resources beside this class, which says what rows it takes.
  */
 public final class PlanScript {
-  private static final String WRITE_KEYS = "write_keys";
+  private static final String SAVE_KEYS = "save_disputed_values";
+  private static final String DECIDE_KEYS = "decide_keys";
+  private static final String FINISH_KEYS = "finish_keys";
 
   private final ToolJson tool;
   private final RunJson run;
@@ -66,7 +69,10 @@ public final class PlanScript {
     }
   }
 
-  private record Step(String title, Call call) {}
+  /**
+   * @param number of the plan's step, which may take several calls
+   */
+  private record Step(int number, String title, Call call) {}
 
   public PlanScript(ToolJson tool, RunJson run) {
     this(tool, run, Optional.empty(), RecordDecoder.NONE, List.of());
@@ -107,16 +113,17 @@ public final class PlanScript {
             "    bash FILE --restore HOST:PORT [CLIENT.PROPERTIES]   gives up, and undoes the changes",
             "",
             "    --decisions [TOPIC=]FILE   the owners' table, or their list of the keys that exist",
+            "    --approve CODE             approves the change that an earlier run has shown",
             "    --write-keys SAVED_VALUES  only decides, writes and verifies the keys of that file",
+            "    --only NAME                limits --write-keys to a topic or a partition",
             "    --put-back KEY             only writes the saved value of one key again",
             ""));
     script.comment(
         "It needs Kafka's tools 3.2 or later on the PATH, and runs logdiff if that is there too. It checks its ACLs first and the cluster before each step, and stops with status 1 if something is not as the step needs it. It shows what it can neither do nor see, and asks you to confirm. After a stop or an interruption, run it again. All scripts for one cluster keep their progress and the cluster's earlier state in STATE_DIR.");
     script.comment(ScriptText.resource("plan-variables.txt").lines().toList());
     script.comment(
-        "The function \"steps\" below has the partitions, brokers and keys of each step. Read as far as the line \""
-            + ScriptText.COMMON_PART
-            + "\"");
+        "The function \"steps\" below has the partitions, brokers and keys of each step.");
+    FixedPart.PLAN.describe(script);
     script.beginCode();
     script.stateFile(stateFile);
     // Distinguishes this script's steps in the state directory from those of other scripts.
@@ -158,20 +165,7 @@ public final class PlanScript {
         .filter(partition -> partition.correct().isEmpty())
         .forEach(partition -> steps.omissions.add(unlisted(partition)));
     script.omissions(steps.omissions);
-    script.end(
-        "cluster.sh",
-        "rights.sh",
-        "logdiff.sh",
-        "writer.sh",
-        "tombstones.sh",
-        "state.sh",
-        "settings.sh",
-        "replicas.sh",
-        "postponed.sh",
-        "values.sh",
-        "decisions.sh",
-        "questions.sh",
-        "plan.sh");
+    script.end(FixedPart.PLAN);
     return steps.keys;
   }
 
@@ -186,11 +180,18 @@ public final class PlanScript {
     private final List<String> omissions = new ArrayList<>();
     private final ScriptedKeys keys = new ScriptedKeys();
     private final List<Step> all = new ArrayList<>();
+    private final Map<Action, Integer> numbers = new IdentityHashMap<>();
+    private int number;
 
     Steps(Plan plan, KeyRows keyRows, ScriptText script) {
       this.keyRows = keyRows;
       this.plan = plan;
       this.script = script;
+      for (int i = 0; i < plan.steps().size(); i++) {
+        for (Action action : plan.steps().get(i).actions()) {
+          numbers.put(action, i + 1);
+        }
+      }
     }
 
     void collect() {
@@ -208,6 +209,7 @@ public final class PlanScript {
       repaired.addAll(new Postponable(plan).waitingForAnswer());
       partitions.addAll(repaired);
       for (Action action : plan.actions()) {
+        number = numbers.get(action);
         if (isPauseDue && isDuringPause(action)) {
           isPauseDue = false;
           add(
@@ -216,6 +218,7 @@ public final class PlanScript {
                   : "Keep compaction paused",
               ofTopics("pause_compaction", paused, partition -> ""));
         }
+        addGateBefore(action);
         Optional<Action> ifRunning = reassignmentInsteadOf(action);
         Optional<Call> runnable = onCluster(ifRunning.orElse(action), keyRows, script);
         if (ifRunning.isPresent() && runnable.isPresent()) {
@@ -234,7 +237,45 @@ public final class PlanScript {
               runnable.orElseGet(() -> byHand(action, script)));
         }
       }
+      keyRows.sampled().stream()
+          .filter(Assessment::allowsRebuild)
+          .forEach(each -> rights.add(ClusterAction.REBUILD_BY_REASSIGNMENT, each));
       endWithRequestForReplicas();
+    }
+
+    /**
+     * A plan has no steps for the keys of a proven rebuild, or for what other answers than the
+     * expected ones need.
+     */
+    private void addGateBefore(Action action) {
+      if (action.type() != ClusterAction.DECIDE_KEYS
+          && targetsOfTopics(action).stream()
+              .anyMatch(each -> KeyRows.isGated(action, each.assessment()))) {
+        addOnce("Save the keys that differ", SAVE_KEYS, keyRows::savedRows);
+        addOnce("Show what changes for each key", DECIDE_KEYS, keyRows::gatedRows);
+      } else if (action.phase() == Phase.FINISH && has(DECIDE_KEYS)) {
+        addOnce("Rebuild or write what else the answers need", FINISH_KEYS, keyRows::gatedRows);
+      }
+    }
+
+    private void addOnce(String title, String function, Supplier<List<String>> rows) {
+      if (!has(function)) {
+        add(title, new Call(function, rows.get()));
+      }
+    }
+
+    private boolean has(String function) {
+      return all.stream().anyMatch(each -> each.call().function().equals(function));
+    }
+
+    /** The number that the plan shows, with a letter if that step has several calls. */
+    private String label(int index) {
+      int own = all.get(index).number();
+      if (all.stream().filter(each -> each.number() == own).count() == 1) {
+        return Integer.toString(own);
+      }
+      int earlier = (int) all.stream().limit(index).filter(each -> each.number() == own).count();
+      return own + "z".repeat(earlier / 26) + Character.toString('a' + earlier % 26);
     }
 
     /** The other partitions are repaired meanwhile, but the script must not end as if all were. */
@@ -242,6 +283,7 @@ public final class PlanScript {
       for (Action action : plan.actions()) {
         if (action.phase() == Phase.ASK_FOR_REPLICAS) {
           Advice advice = PlanWords.of(action);
+          number = numbers.get(action);
           if (all.get(all.size() - 1).title().equals(advice.title())) {
             all.remove(all.size() - 1);
           }
@@ -257,7 +299,7 @@ public final class PlanScript {
         lines.add("The plan has no steps. The script only undoes the changes of earlier scripts.");
       }
       for (int i = 0; i < all.size(); i++) {
-        String lead = "%3d. ".formatted(i + 1);
+        String lead = "%3s. ".formatted(label(i));
         for (String line : Wrapping.of(all.get(i).title(), ScriptText.WIDTH - lead.length())) {
           lines.add(lead + line);
           lead = " ".repeat(lead.length());
@@ -269,37 +311,14 @@ public final class PlanScript {
     void write() throws IOException {
       script.line("steps() {");
       for (int i = 0; i < all.size(); i++) {
-        if (all.get(i).call().function().equals(WRITE_KEYS)) {
-          writeStepsAfterNone(i);
-        }
-        write(i + 1, all.get(i).title(), all.get(i).call());
+        write(label(i), all.get(i).title(), all.get(i).call());
       }
       script.line("  return 0");
       script.line("}");
     }
 
-    /** They have numbers such as 5.1, so that the other steps keep the numbers of the plan. */
-    private void writeStepsAfterNone(int previous) throws IOException {
-      Map<Integer, List<String>> rebuilds = keyRows.rebuildsAfterNone();
-      if (rebuilds.isEmpty()) {
-        return;
-      }
-      keyRows.sampled().forEach(each -> rights.add(ClusterAction.REBUILD_BY_REASSIGNMENT, each));
-      String lead = "step_after_none " + previous + ".";
-      int number = 1;
-      script.rows(
-          lead + number + " 'Let a replica without the deleted keys lead' move_leadership",
-          keyRows.movesAfterNone());
-      for (Map.Entry<Integer, List<String>> rebuild : rebuilds.entrySet()) {
-        script.rows(
-            "%s%d 'Rebuild the replicas with the deleted keys on broker %d' rebuild_by_reassignment %3$d"
-                .formatted(lead, ++number, rebuild.getKey()),
-            rebuild.getValue());
-      }
-    }
-
     private void add(String title, Call call) {
-      all.add(new Step(title, call));
+      all.add(new Step(number, title, call));
     }
 
     /** A broker that was stopped in the evidence may have been started when the script runs. */
@@ -321,13 +340,13 @@ public final class PlanScript {
       }
     }
 
-    private void write(int number, String title, Call call) throws IOException {
+    private void write(String label, String title, Call call) throws IOException {
       if (call.tombstones() != null) {
         call.tombstones().comment(script);
         omissions.addAll(call.tombstones().omissions());
         keys.add(call.tombstones().counts());
       }
-      script.rows("step " + number + " " + script.word(title) + " " + call.function(), call.rows());
+      script.rows("step " + label + " " + script.word(title) + " " + call.function(), call.rows());
     }
 
     private static boolean isDuringPause(Action action) {
@@ -394,19 +413,14 @@ public final class PlanScript {
           case SAVE_COPIES -> call("save_copies", action).with(text);
           case SAVE_VALUES ->
               broker == null ? null : call("save_values " + broker, action).with(text);
-          case SAVE_DISPUTED_VALUES ->
-              call(
-                      "save_disputed_values",
-                      action,
-                      target ->
-                          Integer.toString(
-                              KeyRows.needsSavedValues(target.assessment())
-                                  ? DifferingValues.count(target.assessment())
-                                  : 0))
-                  .with(text);
-          case DECIDE_KEYS ->
-              call("decide_keys", action, KeyRows::scope).with(keyRows.sampleText());
-          case WRITE_KEYS, WRITE_FOR_CONSUMERS -> call(WRITE_KEYS, action, KeyRows::scope);
+          case SAVE_DISPUTED_VALUES -> new Call(SAVE_KEYS, keyRows.savedRows()).with(text);
+          case DECIDE_KEYS -> new Call(DECIDE_KEYS, keyRows.gatedRows()).with(keyRows.sampleText());
+          case WRITE_KEYS -> new Call(FINISH_KEYS, keyRows.gatedRows());
+          case WRITE_FOR_CONSUMERS ->
+              new Call("offer_keys", action.assessments().stream().map(keyRows::scopeRow).toList())
+                  .with(script.sentences(PlanWords.of(action)));
+          case ASK_ABOUT_APPLICATIONS ->
+              call("ask_about_application", action).with(KeyRows.entries(action)).with(text);
           case ASK_ABOUT_ENTRIES ->
               call("ask_about_entries", action).with(KeyRows.entries(action)).with(text);
           case COMPARE -> call("compare", action).with(text);

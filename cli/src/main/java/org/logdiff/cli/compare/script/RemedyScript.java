@@ -69,7 +69,10 @@ public final class RemedyScript {
             .formatted(tool.name(), tool.version(), run.finishedAt()));
     script.comment(List.of("", "    sh FILE HOST:PORT [CLIENT.PROPERTIES]", ""));
     script.comment(
-        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later, the cluster and the topics are those that were compared, all replicas are in the ISR, and no listed key was written since. Then it reads back, and writes a producer's record again if that came between. If logdiff is on the PATH, the script also backs up the replicas before, and compares them afterwards. It can be run again. Its status is 0 only if it has left out nothing.");
+        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later, the cluster and the topics are those that were compared, all replicas are in the ISR, and no listed key was written since. Then it reads back, and writes a producer's record again if that came between. With logdiff on the PATH, it first backs up the replicas and lists each deleted value in a change file, and compares the replicas afterwards. It can be run again. Its status is 0 only if it has left out nothing.");
+    if (!tombstones.rows().isEmpty()) {
+      FixedPart.REMEDY.describe(script);
+    }
     for (NotExamined note : report.notExamined()) {
       if (note.isRemark()) {
         script.comment(note.what() + ": " + note.why());
@@ -98,7 +101,7 @@ public final class RemedyScript {
     tombstones.comment(script);
     script.table("keys", tombstones.rows());
     script.omissions(omissions);
-    script.end("cluster.sh", "rights.sh", "logdiff.sh", "writer.sh", "tombstones.sh", "remedy.sh");
+    script.end(FixedPart.REMEDY);
     return counts;
   }
 

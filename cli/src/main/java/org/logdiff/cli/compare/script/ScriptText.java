@@ -5,11 +5,11 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
@@ -21,7 +21,6 @@ import org.logdiff.analysis.plan.words.Shell;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.decide.ScriptStep;
 import org.logdiff.cli.output.text.Wrapping;
-import org.logdiff.cli.writer.WriterJar;
 
 /**
  * The parts of a bash script. Whatever comes from the evidence stands in a comment, in single
@@ -34,11 +33,7 @@ final class ScriptText {
 
   static final int WIDTH = 98;
 
-  /** The line between what comes from the evidence and the resources. */
-  static final String COMMON_PART =
-      "The rest is the same in every script of this kind and release.";
-
-  private static final String END = "END-OF:ROWS";
+  static final String END = "END-OF:ROWS";
 
   /** Kafka's Topic.LEGAL_CHARS. A row with any other name could be read as other rows. */
   private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]+");
@@ -81,8 +76,17 @@ final class ScriptText {
 
   /** The instructions with their commands, and the risk; each line is indented. */
   List<String> lines(Advice advice) {
+    return lines(advice, instruction -> true);
+  }
+
+  /** The same without the instructions whose commands the script runs itself. */
+  List<String> sentences(Advice advice) {
+    return lines(advice, instruction -> instruction.commands().isEmpty());
+  }
+
+  private List<String> lines(Advice advice, Predicate<Advice.Instruction> isShown) {
     List<String> lines = new ArrayList<>();
-    for (Advice.Instruction instruction : advice.instructions()) {
+    for (Advice.Instruction instruction : advice.instructions().stream().filter(isShown).toList()) {
       Wrapping.of(instruction.text(), WIDTH - 2).forEach(line -> lines.add("  " + line));
       for (Command command : instruction.commands()) {
         command.lines(WIDTH - 6).forEach(line -> lines.add("      " + line));
@@ -181,21 +185,11 @@ final class ScriptText {
     }
   }
 
-  /** Nothing runs before the last line, so a script that was cut short does nothing. */
-  void end(String... resources) throws IOException {
+  void end(FixedPart part) throws IOException {
     List<String> runtime = ScriptStep.runtime();
     line("LOGDIFF_JAVA=" + Shell.quoted(runtime.get(0)));
     line("LOGDIFF_CLASS_PATH=" + Shell.quoted(runtime.get(1)));
     line("");
-    line("# ==== " + COMMON_PART);
-    for (String name : resources) {
-      String text = resource(name);
-      // The first line is for shellcheck, where it is given the resource alone.
-      out.append(text.substring(text.indexOf('\n')));
-    }
-    line("");
-    table("writer_jar", Base64.getMimeEncoder().encodeToString(WriterJar.bytes()).lines().toList());
-    line("");
-    line("main \"$@\"");
+    out.append(part.text());
   }
 }

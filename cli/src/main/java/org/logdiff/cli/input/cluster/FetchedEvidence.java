@@ -60,6 +60,7 @@ public final class FetchedEvidence implements AutoCloseable {
           "--markdown",
           "--keys",
           "--disputed-keys",
+          "--decision-table",
           "--plan-script",
           "--remedy-script");
 

@@ -25,17 +25,17 @@ leave_out() {
   left_out=1
 }
 
-# For what the script cannot check. Steps read their rows from standard input, so the script's own
-# is kept as descriptor 3.
-confirm() {
-  local answer=
-  if ! "$acts"; then
-    say "It would ask: $*"
-    return
-  fi
+# Sets "answer". Steps read their rows from standard input, so the script's own is kept as descriptor 3.
+ask() {
   say "$*"
-  say 'Type yes to go on:'
   read -r answer <&3 || true
+  answer=${answer%$'\r'}
+}
+
+# For what the script cannot check.
+confirm() {
+  local answer=yes
+  if "$acts"; then ask "$*"$'\nType yes to go on:'; else say "It would ask: $*"; fi
   [ "$answer" = yes ] || stop 'this was not confirmed.'
 }
 

@@ -1,36 +1,28 @@
 # shellcheck shell=bash disable=SC2154,SC2034
-# ---- Deciding the saved keys, writing them and verifying them. logdiff reads the files, and leaves
-# its results in $work:
+
+# ---- The gate. logdiff checks the answers about the partitions in $work/gated, shows the change,
+# and leaves these files in $work. The first two are empty while the change needs an approval.
+#   routes     TOPIC PARTITION SOURCES REBUILT_BROKERS proven|decided
 #   decided    the writer's rows
-#   hidden     those rows whose value the owners want, and the leader lacks
 #   undecided  TOPIC PARTITION, for each partition that has a key without a decision
+#   unapproved the code of the change, if it needs an approval
 
-# Names the saved file by its content, for the owners' answers and the writer's journal.
-saved_id() { say "${saved_sum// /-}"; }
-
-# set_scope FILE, with rows TOPIC PARTITION COMPARED_OFFSET CORRECT_BROKERS.
-set_scope() {
-  look "$1"
-  awk '{ print $1, $2, $9, $10, $3 }' "$work/present" >"$work/scope"
-}
-
-# key_step TASK OPTION...
+# key_step TASK OPTION...: the answers belong to the content of the saved file, whatever its name.
 key_step() {
-  script_step "$@" "--saved=$saved_file" "--work=$work" "--store=$state/decisions.$(saved_id)" \
+  script_step "$@" "--saved=$saved_file" "--work=$work" "--store=$state/decisions.${saved_sum// /-}" \
     ${put_back[@]+"${put_back[@]}"}
 }
 
 # with_fresh_copies all|any COMMAND...: fetches the replicas in $work/scope for one command.
 with_fresh_copies() {
-  local selection copies status=0
+  local selection copies status=1
   select_partitions "$work/scope"
-  copies=$(mktemp -d "${BACKUP_DIR:-$(dirname "$0")}/copies.XXXXXX") || return
+  copies=$(mktemp -d "$BACKUP_DIR/copies.XXXXXX") || return
   say "$copies" >"$work/copies"
   if run_logdiff collect --whole "${selection[@]}" --to "$copies" >"$work/out" || [ "$1" = any ]; then
-    "${@:2}" "--copies=$copies" || status=$?
+    "${@:2}" "--copies=$copies" && status=0
   else
     show_failure "$work/out"
-    status=1
   fi
   remove_fresh_copies
   return "$status"
@@ -38,125 +30,142 @@ with_fresh_copies() {
 
 remove_fresh_copies() { [ ! -s "$work/copies" ] || rm -rf "$(<"$work/copies")" "$work/copies"; }
 
-# take_answers ANSWER...: adds tables and lists to the earlier answers. A bad one changes nothing.
-take_answers() {
-  local answer options=() schemas status=0
-  for answer; do options+=("--answer=$answer"); done
-  key_step decide ${options[@]+"${options[@]}"} || status=$?
-  if ((status == 3)); then
-    has_logdiff ||
-      stop "a list must be checked against the topic's other keys, which the script fetches with logdiff. Set LOGDIFF, or use the table."
-    select_schemas
-    status=0
-    with_fresh_copies any key_step decide "${options[@]}" ${schemas[@]+"${schemas[@]}"} || status=$?
-  fi
-  ((status == 0)) || stop 'no key is decided by this answer, and nothing is written for it. Correct it, and run this again.'
+# The journal lies beside the change file, unless a script of release 0.6.0 has begun it.
+choose_journal() {
+  journal=${saved_file%.jsonl}.journal
+  ! grep -qs "^${saved_sum// /-} " "$state/writer/written" || journal=$state/writer
 }
 
-# A value cannot be missed as a tombstone can, so these wait neither for a rebuild nor for the ISR.
-write_hidden_keys() {
-  [ -s "$work/hidden" ] && ! is_done "shown $(cksum <"$work/hidden")" || return 0
-  partitions_in "$work/hidden" >"$work/hiding"
-  say "In $(names "$work/hiding"), the leader lacks $(count_lines "$work/hidden") of the values that the owners have chosen, so consumers miss live keys now. These values are written before any other step."
-  if "$acts"; then run_writer write "$work/hidden" "$(saved_id)"; fi
-  mark_done "shown $(cksum <"$work/hidden")"
-}
-
-explain_answers() {
-  cat <<'END-OF:TEXT'
-The owners look in the system that the data comes from, and not in the topic. They give one of these:
-  - The table, with keep, delete or accept in the column "decision". A proposal counts only with accept.
-  - For each topic, a list of all keys that exist today, with one key on each line and a last line END.
-END-OF:TEXT
-}
-
-# Takes the partitions out of the rows that were written, or rebuilt after the answer none.
-leave_out_settled() {
-  { noted sampled && noted written; } >"$work/settled"
-  except "$work/settled" "$work/rows" >"$work/unsettled"
-  [ -s "$work/unsettled" ]
-}
-
-# Decides what the files and the earlier answers decide.
-start_deciding() {
-  : >"$work/undecided"
-  : >"$work/decided"
-  leave_out_settled || return 0
-  set_scope "$work/unsettled"
-  if has_script_steps || (($#)); then
-    take_answers "$@"
-    write_hidden_keys
-  else
+# ask_gate OPTION...: a refused answer changes nothing. Without logdiff, only the answer none decides.
+ask_gate() {
+  local schemas=(--no-copies) status=3
+  if ! has_script_steps && (($# == 0)); then
     say 'The table and the lists need logdiff on this host. Set LOGDIFF to use them.'
-    partitions_in "$work/unsettled" >"$work/undecided"
-  fi
-}
-
-# Rows: as for set_scope.
-decide_keys() {
-  local answer offers_sample
-  if ! are_values_saved; then
-    check_values_unchanged
-    say 'It would write the table of these keys, and ask for the decisions.'
-    remark
+    awk '$6 == "table"' "$work/gated" | except_noted sampled >"$work/undecided"
     return
   fi
-  start_deciding ${answers[@]+"${answers[@]}"}
-  [ ! -s "$work/undecided" ] || explain_answers
-  "$acts" || return 0
-  offer_sample
+  look "$work/gated"
+  awk 'FILENAME == ARGV[1] { count[$1] = $3; next } { print $1, $2, $9, $10, $3, count[$1], $11 }' \
+    "$work/topics" "$work/present" >"$work/scope"
+  sed -n "s/^$PLAN_ID //p" "$state/done" >"$work/notes"
+  choose_journal
+  if has_logdiff; then select_schemas; fi
+  set -- decide "--writes=$writes" "--journal=$journal" "--approve=$approval" "$@" ${schemas[@]+"${schemas[@]}"}
+  [ ! -t 3 ] || set -- "$@" --attended
+  key_step "$@" && return || status=$?
+  if ((status != 3)) || ! with_fresh_copies any key_step "$@"; then
+    stop 'nothing is rebuilt or written for this answer.'
+  fi
+}
+
+approve() {
+  local answer
+  [ -s "$work/unapproved" ] || return 0
+  approval=$(<"$work/unapproved")
+  say "This change needs an approval. Review its file. To approve it in a later run, add: --approve $approval"
+  if "$acts"; then
+    ask 'Type yes to approve this change:'
+    [ "$answer" = yes ] || stop 'the change is not approved, so nothing is rebuilt or written for it.'
+  fi
+  ask_gate
+  [ ! -s "$work/unapproved" ] || stop 'the change is no longer the one that was approved. Run this again.'
+}
+
+# Rows: TOPIC PARTITION COMPARED_OFFSET CORRECT_BROKERS REPAIR_SCOPE table|-.
+decide_keys() {
+  local answer offers_sample=false prompt
+  cp "$work/rows" "$work/gated"
+  if ! are_values_saved; then
+    [ -z "${answers[*]:-}" ] || stop '--decisions cannot be read, because the keys are not saved.'
+    "$acts" || { say 'It would show the change, and ask for the decisions that the comparison leaves open.' && remark; }
+    check_values_unchanged
+    return
+  fi
+  ask_gate ${answers[@]+"${answers[@]}"}
+  if [ -s "$work/undecided" ]; then
+    "$acts" || return 0
+    offer_sample
+  fi
   while [ -s "$work/undecided" ]; do
-    if "$offers_sample"; then
-      say 'Type none if all named keys were deleted, some if one should exist, the path of the filled table, or TOPIC=FILE for a list:'
-    else
-      say 'Type the path of the filled table, or TOPIC=FILE for a list:'
-    fi
-    answer=
-    read -r answer <&3 || true
-    answer=${answer%$'\r'}
+    prompt='the path of the filled table, or TOPIC=FILE for a list:'
+    ! "$offers_sample" || prompt="none if all named keys were deleted, some if one should exist, $prompt"
+    ask "Type $prompt"
     case $offers_sample,$answer in
       true,none) take_none ;;
       true,some) take_some ;;
       *, | *,yes | *,none | *,some) break ;;
-      *)
-        check_values_unchanged
-        start_deciding "$answer"
-        ;;
+      *) check_values_unchanged; ask_gate "--answer=$answer" ;;
     esac
     offers_sample=false
   done
-  finish_deciding
-}
-
-# The ACL Write is checked only now, because the answer none does without it.
-finish_deciding() {
-  local topics
   if [ -s "$work/undecided" ]; then
     [ -n "$(noted sampled)" ] ||
       stop 'nothing is rebuilt without the answer of the owners for each key. Run this again with --decisions FILE when you have it.'
     hold "$work/undecided" 'a sample cannot decide its keys. Run this again with --decisions FILE.'
   fi
-  [ -s "$work/decided" ] || return 0
-  read -ra topics <<<"$(topic_names "$work/decided" | tr -d ,)"
-  run_writer may-write "${topics[@]}"
+  take_routes
 }
 
-# Writes the decided keys of the partitions in $work/scope.
-write_and_verify() {
-  [ ! -s "$work/undecided" ] ||
-    stop 'no key is written while others are undecided. Run this again with --decisions FILE.'
+# A partition keeps its first route. The ACL Write is checked only now, because a rebuild does without it.
+take_routes() {
+  local topics
+  approve
+  if [ -s "$work/decided" ]; then
+    read -ra topics <<<"$(topic_names "$work/decided" | tr -d ,)"
+    run_writer may-write "${topics[@]}"
+  fi
+  [ ! -e "$work/routes" ] || except_noted route <"$work/routes" | note route
+  noted route | awk '$5 == "decided" && $4 != "-"' | except "$work/postponed" - >"$work/leading"
+  [ ! -s "$work/leading" ] || is_done compared || lead_from "$work/leading"
+}
+
+# follow_routes BROKER [stopped]: leaves in $work/rows the rebuilds that the answers allow, with their sources.
+follow_routes() {
+  if [ -e "$work/routes" ] && "$acts" && [ -n "$(only "$work/gated" "$work/rows" | except "$work/routes" -)" ]; then
+    stop "the rebuild of $(names "$work/rows") has not passed the check of its keys."
+  fi
+  mv "$work/rows" "$work/planned"
+  noted route | awk -v broker=",$1," -v stopped="${2:-}" '
+    !is_row { if ($5 == "decided") { sources[$1, $2] = $3; rebuilt[$1, $2] = "," $4 "," }; next }
+    ($1, $2) in sources { if (!stopped && !index(rebuilt[$1, $2], broker)) next; $3 = sources[$1, $2] }
+    { print }' - is_row=1 "$work/planned" >"$work/rows"
+  [ -s "$work/rows" ] || say 'The answers have made this rebuild unnecessary.'
+}
+
+# Does what the routes need beyond the plan's rebuilds. These can take hours, so the gate looks again.
+finish_keys() {
+  local broker brokers
+  noted route | awk '$5 == "decided"' | only "$work/rows" - >"$work/routed"
+  brokers=$(awk '$4 != "-" { gsub(/,/, "\n", $4); print $4 }' "$work/routed" | sort -un)
+  for broker in $brokers; do
+    awk '{ print $1, $2, $3, "-" }' "$work/routed" >"$work/rows"
+    rebuild_by_reassignment "$broker"
+  done
+  if [ -s "$work/decided" ]; then
+    are_values_saved || stop "$saved_file is gone or has changed, so no key is written. Run this again."
+    ask_gate
+  elif ! "$acts" && [ ! -s "$work/routes" ]; then
+    say 'It would write keys only where no replica has all that was decided.'
+    return
+  fi
+  write_decided 'Are they stopped, and will they start again only with empty state directories?'
+}
+
+# write_decided [QUESTION_ABOUT_STREAMS_APPLICATIONS]
+write_decided() {
+  approve
   if [ ! -s "$work/decided" ]; then
     say 'There is no key to write.'
     return
   fi
-  partitions_in "$work/decided" >"$work/since"
-  only "$work/since" "$work/scope" >"$work/narrowed"
-  set_scope "$work/narrowed"
+  [ -z "${1:-}" ] || [ ! -s "$work/readers" ] || confirm "These Kafka Streams applications read the keys: $(<"$work/readers"). $1"
+  only "$work/decided" "$work/scope" >"$work/since"
+  cp "$work/since" "$work/scope"
   check_all_in_sync "$work/scope"
   check_pause_holds
-  [ -n "${put_back[*]:-}" ] || check_age_of_values
-  say 'Consumers see these records as new events.'
-  write_rows "$work/decided" "$(saved_id)"
+  has_logdiff || check_log_as_consumer
+  say "$journal" | remember journals 99
+  write_rows "$work/decided" "${saved_sum// /-}"
   "$acts" || return 0
   if has_logdiff; then
     say 'Fetching all replicas, to verify the keys.'
@@ -168,98 +177,68 @@ write_and_verify() {
   fi
 }
 
-# write_partitions FILE ANSWER..., with rows as for set_scope.
-write_partitions() {
-  are_values_saved || stop "$saved_file is gone or has changed, so no key is written. Run this again."
-  set_scope "$1"
-  take_answers "${@:2}"
-  write_and_verify
-  note written "$1"
+# Without fresh copies, the gate has seen neither compaction nor the records of an earlier run.
+check_log_as_consumer() {
+  run_writer gaps "$work/scope"
+  ! "$are_keys_in_use" || ! grep -q 'write$' "$work/decided" ||
+    confirm 'Some offsets since the comparison have no record, so a key that was deleted since could come back. Should all kept keys still exist today?'
+  [ -d "$journal" ] || run_writer dry-run "$work/decided" -
+  [ -d "$journal" ] || [ ! -s "$work/decided.skipped" ] ||
+    confirm "Without the journal $journal, an earlier run's records pass for a producer's. Is this the first run that writes these keys?"
 }
 
-# Rows: as for set_scope. Those with correct brokers are only an offer.
-write_keys() {
-  if ! leave_out_settled; then
-    say 'There is no key to write.'
-    return
-  fi
-  awk '$4 == "-"' "$work/unsettled" >"$work/wanted"
-  awk '$4 != "-"' "$work/unsettled" >"$work/offered"
-  if [ -s "$work/wanted" ]; then
-    if "$acts" || are_values_saved; then
-      write_partitions "$work/wanted"
-    else
-      say "It would write the decided keys of $(names "$work/wanted"), and verify them on every replica."
-    fi
-  fi
-  [ ! -s "$work/offered" ] || offer_keys
-}
-
+# Rows: as for decide_keys. A sample decides no key, so its partitions are not offered.
 offer_keys() {
-  local answer=
-  say "Consumers may have read a wrong replica of $(names "$work/offered"), and a rebuild does not correct what they have stored. The script can write each key that differed again, as the correct replicas have it. Consumers will see these records as new events."
+  local answer='' writes=all options
+  except_noted sampled <"$work/rows" >"$work/gated"
+  [ -s "$work/gated" ] || return 0
+  remark
   if ! "$acts"; then
     say 'It would ask whether to do that, and go on in either case.'
     return
-  elif has_logdiff && are_values_saved; then
-    say 'Answer yes to write these keys, or anything else to go on without:'
-    read -r answer <&3 || true
-  fi
-  if [ "$answer" = yes ]; then
-    write_partitions "$work/offered" ${answers[@]+"${answers[@]}"}
-  elif are_values_saved; then
-    say "These keys are not written. To write them later: $(own_command --write-keys "$saved_file")"
-  else
+  elif ! are_values_saved; then
     say "These keys are not written. To write them later, compare the backup with --disputed-keys FILE --also-decided, and run: $(own_command --write-keys FILE)"
+    return
+  fi
+  ! has_logdiff || ask 'Answer yes to write these keys, or anything else to go on without:'
+  if [ "$answer" = yes ]; then
+    ask_gate
+    write_decided 'Have they restored their stores since the repair?'
+  else
+    read -ra options <<<"--only $(topic_names "$work/gated" | sed 's/,/ --only/g')"
+    say "These keys are not written. To write them later: $(own_command --write-keys "$saved_file" "${options[@]}")"
   fi
 }
 
 # Prints this script's command for the same cluster, with other options.
-own_command() {
-  printf bash
-  printf ' %q' "$0" --execute "$@" "$BOOTSTRAP_SERVER" ${COMMAND_CONFIG:+"$COMMAND_CONFIG"}
-}
-
-# Once a tombstone is compacted away, nothing shows that its key was deleted after the file was saved.
-check_age_of_values() {
-  local topic settings retention_ms
-  LC_ALL=C awk -F '\t' '$NF == "write" && !seen[$1]++ { print $1 }' "$work/decided" >"$work/names"
-  while read -r topic; do
-    settings=$(configs_of "$topic") retention_ms=86400000
-    ! [[ $settings =~ ,delete\.retention\.ms=([0-9]{1,13}) ]] || retention_ms=${BASH_REMATCH[1]}
-    if ! [[ $settings =~ ,min\.compaction\.lag\.ms=[0-9]{14} ]] &&
-      [ -n "$(find "$saved_file" -mmin +$((retention_ms / 60000)))" ]; then
-      confirm "$saved_file is older than the delete.retention.ms of $topic, and compaction is not paused. A key that was deleted since could come back. Should the kept keys of $topic still exist today?"
-    fi
-  done <"$work/names"
-}
+own_command() { printf bash && printf ' %q' "$0" --execute "$@" "$BOOTSTRAP_SERVER" ${COMMAND_CONFIG:+"$COMMAND_CONFIG"}; }
 
 # For --write-keys and --put-back, which do no step of the plan. What the plan has proven holds only
 # for the file that its script has saved.
 only_write_keys() {
-  local own_sum
   are_values_saved || [ -n "$given_values" ] ||
     stop 'this script has no saved values here. Name their file with --write-keys FILE.'
-  own_sum=$saved_sum saved_file=${given_values:-$saved_file}
+  saved_file=${given_values:-$saved_file}
   [[ $saved_file == /* ]] || saved_file=$PWD/$saved_file
-  check_saved_file || stop 'no key is written.'
-  saved_sum=$(cksum <"$saved_file")
+  check_saved_file ${only_names[@]+"${only_names[@]}"} || stop 'no key is written.'
   [ -s "$work/saved-partitions" ] || stop "$saved_file has no key of an application's topic."
-  awk 'FILENAME == ARGV[1] { id[$1] = $2; next } { print $1, ($4 == "-" && $1 in id ? id[$1] : $4) }' \
-    "$work/expected" "$work/saved-partitions" | sort -u >"$work/saved-topics"
-  mv "$work/saved-topics" "$work/expected"
-  check_topics
-  : >"$work/planned"
-  [ "$saved_sum" != "$own_sum" ] || key_partitions >"$work/planned"
-  except "$work/planned" "$work/saved-partitions" | awk '{ print $1, $2, $3, "-" }' >"$work/rows"
-  only "$work/saved-partitions" "$work/planned" >>"$work/rows"
-  set_scope "$work/rows"
-  take_answers ${answers[@]+"${answers[@]}"}
-  if [ -s "$work/undecided" ]; then
-    explain_answers
-    say "Then run: $(own_command --write-keys "$saved_file" --decisions FILE)"
-    if "$acts"; then leave_out 'the undecided keys.'; fi
-    : >"$work/undecided"
+  key_partitions >"$work/planned"
+  if [ "$saved_sum" != "$(cksum <"$saved_file")" ]; then
+    saved_sum=$(cksum <"$saved_file") PLAN_ID=none
+    : >"$work/planned"
   fi
-  write_and_verify
+  awk 'FILENAME == ARGV[1] { id[$1] = $2; next } { print $1, ($4 == "-" && $1 in id ? id[$1] : $4) }' \
+    "$work/expected" "$work/saved-partitions" | sort -u -o "$work/expected"
+  check_topics
+  except "$work/planned" "$work/saved-partitions" | awk '{ print $1, $2, $3, "-", "-" }' >"$work/gated"
+  only "$work/saved-partitions" "$work/planned" >>"$work/gated"
+  ask_gate ${answers[@]+"${answers[@]}"}
+  if [ -s "$work/undecided" ]; then
+    say "Then run: $(own_command --write-keys "$saved_file" ${only_names[@]+"${only_names[@]}"} --decisions FILE)"
+    if "$acts"; then leave_out 'the undecided keys.'; fi
+  fi
+  write_decided
+  if [ -n "${put_back[*]:-}" ] && [[ ! -s $work/decided || -s $work/decided.skipped || -s $work/decided.expired ]]; then
+    stop 'the saved value is not put back, because the key has a newer record, or retention has passed it.'
+  fi
 }

@@ -3,6 +3,9 @@
 
 # The program. With LOGDIFF=none the script shows these steps, and asks whether they are done.
 LOGDIFF=${LOGDIFF:-logdiff}
+BACKUP_DIR=${BACKUP_DIR:-$(dirname "$0")}
+[[ $BACKUP_DIR == /* ]] || BACKUP_DIR=$PWD/${BACKUP_DIR#./}
+BACKUP_DIR=${BACKUP_DIR%/.}
 
 has_logdiff() { [ "$LOGDIFF" != none ] && command -v "$LOGDIFF" >/dev/null; }
 
@@ -28,7 +31,7 @@ select_partitions() {
 back_up() {
   local selection backup
   select_partitions "$1"
-  backup=$(mktemp -d "${BACKUP_DIR:-$(dirname "$0")}/backup.XXXXXX") || return
+  backup=$(mktemp -d "$BACKUP_DIR/backup.XXXXXX") || return
   say "Fetching all replicas into $backup."
   run_logdiff collect --whole "${selection[@]}" --to "$backup" || return
   say "$backup" >"$work/backup"

@@ -4,7 +4,7 @@
 # A tombstone also deletes the key in the stores and databases that consumers fill from all
 # partitions. So a new value stops the script in any partition, and in any known serialization.
 watches_topics=true
-again='Run logdiff key again'
+again='Run logdiff key again' decided_by="the owner's list of candidates"
 
 write_candidates() {
   say '# A tombstone for each of these values is in another partition, or has other key bytes. It may'
@@ -37,15 +37,6 @@ choose_rows() {
     stop "line $(tail -n 1 "$work/rows") of $list is not a candidate of this script. Change only the first word of a line, or remove the file to get a new list."
   [ -s "$work/rows" ] || stop "no line of $list begins with delete, so nothing was deleted."
   established RECORDS_ARE_NOT_NEEDED
-}
-
-back_up_before_tombstones() {
-  if has_logdiff; then
-    back_up "$work/repaired" || stop 'the backup is not complete, so no tombstone was written.'
-  else
-    confirm "Without logdiff, the script cannot make a backup. Have you saved $(topic_names "$work/repaired"), for example with logdiff collect --whole?"
-  fi
-  established BACKUP_IS_COMPLETE
 }
 
 select_keys() {

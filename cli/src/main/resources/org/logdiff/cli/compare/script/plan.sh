@@ -50,6 +50,8 @@ delete_keys() {
   confirm 'Kafka has no conditional write. Are the producers of these keys stopped?'
   if "$acts"; then describe; fi
   check_pause_holds
+  journal=$BACKUP_DIR/tombstones.$PLAN_ID.journal
+  say "$journal" | remember journals 99
   write_tombstones
 }
 
@@ -59,7 +61,7 @@ save_copies() {
   if [ ! -s "$work/rows" ] || ! has_logdiff; then
     remark
   elif ! "$acts"; then
-    say "It would fetch all replicas of $(names "$work/rows") into a new directory in ${BACKUP_DIR:-$(dirname "$0")} (BACKUP_DIR)."
+    say "It would fetch all replicas of $(names "$work/rows") into a new directory in $BACKUP_DIR (BACKUP_DIR)."
     : >"$work/saved"
   elif back_up "$work/rows"; then
     mark_done saved
@@ -217,7 +219,7 @@ step() {
   if is_done "$step"; then
     say 'Done in an earlier run.'
     return
-  elif is_repeated "$1" && is_done compared; then
+  elif is_repeated "$1" && is_done compared && ! [[ $1 == *_keys && -n ${answers[*]:-} ]]; then
     say 'No longer needed.'
     return
   elif ! leave_out_postponed "$1"; then
@@ -251,7 +253,7 @@ step() {
 }
 
 # The cluster or an operator can undo these steps, and the owners can answer anew, so each run does them again.
-is_repeated() { [[ $1 =~ ^(move_leadership|pause_compaction|pause_reconciliation|save_disputed_values|decide_keys)$ ]]; }
+is_repeated() { [[ $1 =~ ^(move_leadership|pause_compaction|pause_reconciliation|save_disputed_values|decide_keys|finish_keys)$ ]]; }
 
 finish() {
   remove_fresh_copies
@@ -259,7 +261,7 @@ finish() {
   [ -z "$postponement" ] || say "Left out: $postponement" >&2
   if "$is_locked"; then
     show_changes >&2
-    "$only_writes" || show_unchecked_keys
+    show_way_back
     rm -f "$state/lock"
   fi
   rm -rf "$work"
@@ -267,23 +269,27 @@ finish() {
 
 usage() {
   say 'usage: bash FILE [--execute | --restore] [--throttle BYTES_PER_SECOND] [--decisions [TOPIC=]FILE]...' >&2
-  say '                 [--write-keys SAVED_VALUES] [--put-back KEY] [HOST:PORT [CLIENT.PROPERTIES]]' >&2
-  say 'BOOTSTRAP_SERVER and COMMAND_CONFIG stand in for the last two. --execute, --restore, --write-keys and --put-back need a cluster.' >&2
+  say '                 [--approve CODE] [--write-keys SAVED_VALUES [--only NAME]...] [--put-back KEY] [HOST:PORT [CLIENT.PROPERTIES]]' >&2
+  say 'BOOTSTRAP_SERVER and COMMAND_CONFIG stand in for the last two. --execute, --restore, --decisions, --write-keys and --put-back need a cluster.' >&2
   say 'The throttle is a number, or a number with K, M or G, as in 50M.' >&2
   exit 2
 }
 
 read_arguments() {
   local given=()
-  acts=false restores=false only_writes=false throttle='' given_values='' answers=() put_back=()
+  acts=false restores=false only_writes=false throttle='' given_values='' writes=needed approval=''
+  answers=() put_back=() only_names=()
   while (($#)); do
     case $1 in
       --execute) acts=true ;;
       --restore) acts=true restores=true ;;
-      --decisions | --write-keys | --put-back)
+      --only=*) only_names+=("$1") ;;
+      --decisions | --approve | --only | --write-keys | --put-back)
         (($# > 1)) || usage
         case $1 in
-          --decisions) answers+=("$2") ;;
+          --decisions) answers+=("--answer=$2") ;;
+          --approve) approval=$2 ;;
+          --only) only_names+=("--only=$2") ;;
           --write-keys) only_writes=true given_values=$2 ;;
           *) only_writes=true put_back+=("--put-back=$2") ;;
         esac
@@ -311,7 +317,12 @@ read_arguments() {
   BOOTSTRAP_SERVER=${given[0]:-${BOOTSTRAP_SERVER:-}}
   COMMAND_CONFIG=${given[1]:-${COMMAND_CONFIG:-}}
   if "$only_writes"; then
+    writes=all
     if [ -z "$BOOTSTRAP_SERVER" ] || "$restores" || [ -n "${put_back[1]:-}" ]; then usage; fi
+  elif [ -n "${only_names[*]:-}" ] || { [ -n "${answers[*]:-}" ] && { [ -z "$BOOTSTRAP_SERVER" ] || "$restores"; }; }; then
+    usage
+  elif [ -n "${answers[*]:-}" ] && [ -z "$(key_partitions)" ]; then
+    stop 'this plan decides no key, so --decisions would not be read. To correct an earlier repair, add --write-keys with its saved file.'
   elif ! "$HAS_STEPS" && { [ -z "$BOOTSTRAP_SERVER" ] || [ ! -d "${STATE_DIR:-$(state_root)}" ]; }; then
     say 'There is nothing to do.'
     exit 0
@@ -342,7 +353,7 @@ main() {
     open_state
     check_topics
     forget_recreated_topics
-    resume_writer
+    for_each_journal resume_writer
   fi
   if "$only_writes"; then
     only_write_keys

@@ -23,9 +23,6 @@ main() {
     established SAME_TOPIC
     resume_writer
     check_rights
-    partitions_in "$work/rows" >"$work/repaired"
-    back_up_before_tombstones
-    if has_logdiff; then describe; fi
     write_tombstones
     if has_logdiff && ! "$watches_topics" && ((left_out == 0)) &&
       ! compare_replicas "$work/repaired"; then

@@ -287,10 +287,10 @@ check_unchanged() {
 # A partition has a replica fewer meanwhile, so a batch begins only when the one before is in the ISR.
 rebuild_by_reassignment() {
   local total first
+  follow_routes "$1"
   check_copies_saved
-  awk -v step="$PLAN_ID $step" -v broker="$1" \
-    'FILENAME == ARGV[1] { done[$0]; next } !((step " " $1 " " $2 " " broker) in done)' \
-    "$state/done" "$work/rows" >"$work/unbuilt"
+  noted '[0-9][0-9a-z]*' | awk -v broker="$1" '$3 == broker' >"$work/built"
+  except "$work/built" "$work/rows" >"$work/unbuilt"
   total=$(awk 'END { print NR }' "$work/unbuilt")
   for ((first = 1; first <= total; first += BATCH_PARTITIONS)); do
     ((total <= BATCH_PARTITIONS)) ||
@@ -327,6 +327,7 @@ rebuild_batch() {
   show_lists 'replicas for a moment' "$work/fewer"
   if ! "$acts"; then
     say "Once broker $broker has deleted its directories, it would be added again."
+    note "$step" <"$work/record"
     return
   fi
   remember_repair
@@ -363,6 +364,7 @@ check_cannot_lead() {
 # rebuild_on_disk BROKER. Rows: TOPIC PARTITION SOURCES.
 rebuild_on_disk() {
   local broker=$1 topic partition isr min_isr
+  follow_routes "$broker" stopped
   if ! is_done "$step moved"; then
     check_values_saved
     look "$work/rows"
@@ -385,6 +387,7 @@ rebuild_on_disk() {
     mark_done "$step checked"
   fi
   await_start "$broker"
+  awk -v broker="$broker" '{ print $1, $2, broker }' "$work/rows" | note "$step"
 }
 
 # rebuild BROKER, with the rows of rebuild_by_reassignment. The broker was stopped when the evidence

@@ -53,8 +53,9 @@ pause_compaction() {
     if is_paused "$topic"; then
       say "  $topic: compaction is paused already"
       grep -qxF "$topic" "$state/paused" || has_changes ||
-        say "  No script has noted that pause in $state. If an earlier round ran on another host, give a copy of its state directory as STATE_DIR, or the preferred leaders that it moved stay moved."
+        say "  No script has noted that pause in $state. If an earlier round ran on another host, give a copy of its state directory as STATE_DIR, or the preferred leaders that it moved stay moved." | tee "$work/paused-elsewhere"
     elif "$acts"; then
+      ! grep -qxF "$topic" "$state/paused" || say "  Something has lifted the pause of $topic. It is set again."
       pause_topic "$topic"
     else
       say "  $topic: min.compaction.lag.ms and max.compaction.lag.ms of more than 3,000 years"

@@ -10,11 +10,11 @@
 #   throttle   topics|brokers NAME SETTING EARLIER_VALUE, for each throttle that is set
 #   values     see the steps that save the disputed values
 #   decisions.*  the owners' answers about one file of saved values
-#   writer     the writer's journal
+#   journals   the path of each journal of the writer; release 0.6.0 had one, in the directory writer
 #   rebuild    TOPIC PARTITION TOPIC_ID BROKER SOURCES REPLICAS STEP, while a broker is taken out
 #   dropped    exists once that broker has deleted its directories
 
-STATE_FILES=('done' topics repairing order paused resources throttle values)
+STATE_FILES=('done' topics repairing order paused resources throttle values journals)
 
 is_done() { grep -qxF "$PLAN_ID $1" "$state/done"; }
 mark_done() { ! "$acts" || say "$PLAN_ID $1" >>"$state/done"; }
@@ -132,9 +132,14 @@ forget_recreated_topics() {
 # Whether some round has left a change in a topic that this client can see.
 has_changes() { [ -n "$(cat "$state"/{order,paused,resources} | among "$work/topics" -)" ]; }
 
+for_each_journal() {
+  local journal
+  while IFS= read -r journal; do "$1"; done <<<"$(say "$state/writer" | sort -u - "$state/journals")"
+}
+
 # However the script ends, it says what is still changed.
 show_changes() {
-  show_interrupted_write
+  for_each_journal show_interrupted_write
   if [ -s "$state/rebuild" ]; then
     say "A rebuild is not finished: $(names "$state/rebuild") can have a replica too few. Run this script again."
   fi

@@ -1,10 +1,10 @@
 # shellcheck shell=bash disable=SC2154,SC2034
 # ---- Writing the tombstones that are listed in this script: all of them, or none.
 
-# misdirected.sh changes these: whether a listed key counts in all partitions of its topic, and how
-# to get a new script.
+# misdirected.sh changes these: whether a listed key counts in all partitions of its topic, how to
+# get a new script, and who has chosen the keys.
 watches_topics=false
-again='Compare again'
+again='Compare again' decided_by='the comparison'
 
 # Notes that a check has shown a fact. misdirected.sh writes nothing without the facts that it needs.
 established() { say "$1" >>"$work/facts"; }
@@ -12,11 +12,24 @@ check_facts() { :; }
 
 choose_rows() { keys >"$work/rows"; }
 
-# The evidence proves that these keys were deleted, so their values need no backup.
+# The gate: logdiff finds each value in a whole backup, and writes the change file.
 back_up_before_tombstones() {
-  if has_logdiff && ! back_up "$work/repaired"; then
-    say 'The backup has failed. The tombstones do not need it, so the script goes on.' >&2
+  partitions_in "$work/rows" >"$work/repaired"
+  if has_logdiff; then
+    if ! back_up "$work/repaired" ||
+      ! script_step tombstones "--work=$work" "--copies=$(<"$work/backup")" "--decided-by=$decided_by"; then
+      stop 'the backup is not complete, so no tombstone was written.'
+    fi
+    "$watches_topics" ||
+      printf 'To put a value back: logdiff %q --also-decided --disputed-keys %q --plan-script undo.sh; bash undo.sh --execute --write-keys %q --put-back KEY %q %q\n' \
+        "$(<"$work/backup")" "${journal%.journal}.jsonl" "${journal%.journal}.jsonl" "$BOOTSTRAP_SERVER" "$COMMAND_CONFIG"
+    describe
+  elif [ "$LOGDIFF" = none ] && ! "$watches_topics"; then
+    say 'With LOGDIFF=none, the backup is left to you. Keep the copies that were compared, which have the deleted values.'
+  else
+    confirm "Without logdiff, the script cannot make a backup. Have you saved $(topic_names "$work/repaired"), for example with logdiff collect --whole?"
   fi
+  established BACKUP_IS_COMPLETE
 }
 
 # Writes the keys that must have no new value, and the further partitions in which to look for one.
@@ -31,6 +44,7 @@ partitions_in() { LC_ALL=C awk '!seen[$1 " " $2]++ { print $1, $2 }' "$@"; }
 # Rows: TOPIC PARTITION OFFSET HEADERS KEY delete, separated by tabs.
 write_tombstones() {
   [ -s "$work/rows" ] || return 0
+  if "$acts"; then back_up_before_tombstones; fi
   select_keys
   partitions_in "$work/rows" "$work/searched" >"$work/since"
   check_all_in_sync "$work/since"

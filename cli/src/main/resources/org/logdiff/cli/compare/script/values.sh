@@ -20,22 +20,17 @@ are_values_saved() {
   [ -f "$saved_file" ] && [ "$(cksum <"$saved_file")" = "$saved_sum" ]
 }
 
-# count_by_partition FILE: prints PARTITION COUNT for a file of --disputed-keys. A line does not
-# count if it was cut short.
-count_by_partition() {
+# Prints TOPIC PARTITION COUNT for the saved file. A line does not count if it was cut short.
+saved_counts() {
   LC_ALL=C awk -F '\t' '
-    /^\{"topic":.*\]\}$/ { split(substr($0, 1, 320), field, /[",:]+/); count[field[3] "-" field[5]]++ }
-    END { for (name in count) print name, count[name] }' "$1" | LC_ALL=C sort
+    /^\{"topic":.*\]\}$/ { split(substr($0, 1, 320), field, /[",:]+/); count[field[3] " " field[5]]++ }
+    END { for (name in count) print name, count[name] }' "$saved_file"
 }
 
-# check_counts FILE COUNTS ADVICE: COUNTS has the least number of keys of each partition.
-check_counts() {
-  local short
-  count_by_partition "$1" >"$work/saved-counts"
-  short=$(awk 'FILENAME == ARGV[1] { saved[$1] = $2; next }
-    saved[$1] + 0 < $2 + 0 { print saved[$1] + 0 " of the " $2 " keys of " $1; exit }' \
-    "$work/saved-counts" "$2")
-  [ -z "$short" ] || stop "$1 has only $short, so nothing is rebuilt. $3"
+# Names the first partition of $work/rows that had more keys in the evidence.
+shortfall() {
+  saved_counts | awk '!is_row { saved[$1, $2] = $3; next }
+    saved[$1, $2] + 0 < $3 + 0 { print saved[$1, $2] + 0 " of the " $3 " keys of " $1 "-" $2; exit }' - is_row=1 "$work/rows"
 }
 
 # check_saved_file OPTION...: reads each line of the saved file, and lists its partitions.
@@ -98,7 +93,7 @@ has_backup() {
 # Fails unless the file has each value in which the replicas of the backup differ.
 save_values_of_backup() {
   local backup
-  backup=$(cd "$(<"$work/backup")" && pwd) || return
+  backup=$(<"$work/backup")
   saved_file=$backup$VALUES_ENDING
   if ! write_values "$backup" "$saved_file" "$backup$KEYS_ENDING"; then
     show_failure "$work/err"
@@ -110,13 +105,12 @@ save_values_of_backup() {
 save_values_by_hand() {
   say 'The script cannot fetch every replica with logdiff. Save the values by hand:'
   remark
-  say 'Type the path of that file on this host:'
-  saved_file=
-  read -r saved_file <&3 || true
+  ask 'Type the path of that file on this host:'
+  saved_file=$answer
   [ -f "$saved_file" ] || stop 'nothing is rebuilt without the file of the disputed values. Run this again when it is here.'
   [[ $saved_file == /* ]] || saved_file=$PWD/$saved_file
-  awk '{ print $1 "-" $2, $3 }' "$work/rows" >"$work/counts"
-  check_counts "$saved_file" "$work/counts" 'Write it from the copies that the plan was made from, or compare again for a new script.'
+  [ -z "$(shortfall)" ] ||
+    stop "$saved_file has only $(shortfall), so nothing is rebuilt. Write it from the copies that the plan was made from, or compare again for a new script."
   has_script_steps || return 0
   check_saved_file || stop 'nothing is rebuilt without a whole file of the disputed values.'
   awk '$4 != "-" { print $1, $4 }' "$work/saved-partitions" | among "$work/rows" - >>"$work/expected"
@@ -124,13 +118,13 @@ save_values_by_hand() {
 }
 
 # Rows: TOPIC PARTITION KEYS_IN_THE_EVIDENCE, which is 0 if no rebuild waits for the keys. Without
-# SAVES_DISPUTED_VALUES, the file only serves the offer to write the keys again.
+# SAVES_DISPUTED_VALUES, a backup by hand is enough, because all rebuilds are proven.
 save_disputed_values() {
   look_at_pause
   if are_values_saved; then
     say "The values are saved in $saved_file."
     return
-  elif ! "$acts"; then
+  elif ! "$acts" && { [ -z "${answers[*]:-}" ] || ! has_logdiff; }; then
     say "It would write the keys on which the replicas of $(names "$work/rows") differ, with their values, into a file beside the backup."
     return
   elif [ -n "$saved_file" ]; then
@@ -142,30 +136,31 @@ save_disputed_values() {
     ! is_done rebuilding ||
       say 'The rebuild has begun, so the new file may lack values of the earlier one. The owners need the earlier file.'
   fi
-  if ! "$SAVES_DISPUTED_VALUES"; then
-    if ! has_logdiff || ! has_backup || ! save_values_of_backup; then
-      say 'The keys are not saved. The rebuild does not need them, so the script goes on.'
-      return
-    fi
-  elif has_logdiff && { has_backup || back_up "$work/rows"; }; then
+  if has_logdiff && { has_backup || { can_still_back_up && back_up "$work/rows"; }; }; then
     save_values_of_backup ||
       stop "logdiff could not write all disputed values to $saved_file, so nothing is rebuilt. Run this again. With LOGDIFF=none, you can save the values by hand."
-  else
+    if "$acts"; then mkdir -p "${saved_file%.jsonl}.journal"; else rm -rf "$(<"$work/backup")"; fi
+    [ ! -e "$work/paused-elsewhere" ] || [ -z "$(shortfall)" ] ||
+      confirm "Only $(shortfall) still differ, and another run may have paused compaction. If it was interrupted while it wrote keys, only its STATE_DIR and journal can finish that. Has no such run written keys?"
+  elif "$SAVES_DISPUTED_VALUES"; then
     save_values_by_hand
+  else
+    say 'The script cannot fetch every replica, so only your own copies have the values that a rebuild removes.'
+    return
   fi
   say "$PLAN_ID $(cksum <"$saved_file") $saved_file" >>"$state/values"
   say "Keys with their values in $saved_file: $(count_lines "$saved_file"). Keep this file."
 }
 
+can_still_back_up() { "$SAVES_DISPUTED_VALUES" || ! "$acts" || { [ ! -e "$work/saved" ] && ! is_done rebuilding; }; }
+
 # Days can pass before the answer, so each rebuild looks at the file again.
 check_values_saved() {
-  "$SAVES_DISPUTED_VALUES" || return 0
   check_values_unchanged
   mark_done rebuilding
 }
 
 check_values_unchanged() {
-  "$acts" || return 0
-  are_values_saved ||
+  are_values_saved || ! "$acts" || { [ -z "$saved_file" ] && ! "$SAVES_DISPUTED_VALUES"; } ||
     stop "$saved_file is gone or has changed, so the rebuild does not begin. Run this again, which saves the disputed values again."
 }

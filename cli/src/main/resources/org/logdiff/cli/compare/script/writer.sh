@@ -69,9 +69,11 @@ write_rows() {
 }
 
 # A record of the interrupted run may hide a producer's record, which compaction would then remove.
-resume_writer() { if "$acts" && [ -e "$journal/batch" ]; then run_writer resume; fi; }
+resume_writer() { if "$acts" && has_open_batch; then run_writer resume; fi; }
+
+has_open_batch() { set -- "$journal"/batch-* && [[ -e $1 || -e $journal/batch ]]; }
 
 show_interrupted_write() {
-  [ ! -e "$journal/batch" ] ||
+  ! has_open_batch ||
     say "A write is not finished, and may hide a producer's newer record. Run this script again soon, and keep $journal until then."
 }

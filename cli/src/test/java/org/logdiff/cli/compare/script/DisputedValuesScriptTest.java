@@ -179,7 +179,7 @@ class DisputedValuesScriptTest {
   @Test
   void theValuesAreSavedEvenIfTheBackupProvesTheCause() throws Exception {
     optionsOfSaving.addAll(List.of("--away", "2", "--no-unclean-election"));
-    execute("").ends(0, "The files prove that for 3 keys", "is carried out");
+    execute("").ends(0, "It rests on your statement", "is carried out");
     assertEquals(VALUES, saved());
   }
 
@@ -337,16 +337,16 @@ class DisputedValuesScriptTest {
     execute("").ends(1, "3 keys are undecided");
     Path table = files(".*\\.csv").get(0);
     String blank = Files.readString(table);
-    Files.writeString(table, blank.replaceFirst(",,(.*second)", ",keep,$1"));
-    execute(table + "\n").ends(1, "the leader lacks 1 of the values", "2 keys are undecided");
-    assertEquals(Map.of("second", "b"), cluster.leaders.store("foo"));
+    Files.writeString(table, blank.replaceFirst(",,(.*second)", ",keep 2,$1"));
+    execute(table + "\n").ends(1, "contradicts the likelier history", "2 keys are undecided");
 
     Files.writeString(table, Files.readString(table).replace(",,delete", ",accept,delete"));
     tools
         .run("script", "", "--decisions", table.toString(), SERVER)
-        .ends(0, "It would write 2 deletions");
-    assertEquals(1, cluster.leaders.sent.size());
-    execute(table + "\n")
+        .ends(0, "It would write 1 value and 2 deletions", "--approve");
+    execute(table + "\n").ends(1, "is not approved");
+    assertEquals(List.of(), cluster.leaders.sent);
+    execute("yes\n")
         .ends(0, "2 deletions written", "serves what was decided for 3 keys", "is carried out");
     assertFalse(cluster.changes.contains(REBUILD));
     assertEquals(before, cluster.state());
@@ -357,9 +357,14 @@ class DisputedValuesScriptTest {
   @Test
   void compactionStaysPausedIfAReplicaLacksTheWrittenKeys() throws Exception {
     cluster.leaders.afterAppend = (name, message) -> log.append("another", "key");
-    Files.writeString(tools.file("list"), "later\nthird\neverywhere\n");
-    execute("foo=" + tools.file("list") + "\n")
-        .ends(1, "It keeps 1 key, and deletes 2", "has failed for 3 of 3 keys", "still paused");
+    execute("").ends(1);
+    Path table = files(".*\\.csv").get(0);
+    Files.writeString(
+        table,
+        Files.readString(table)
+            .replaceFirst(",,(.*third)", ",keep 3,$1")
+            .replace(",,delete", ",accept,delete"));
+    execute(table + "\nyes\n").ends(1, "has failed for 3 of 3 keys", "still paused");
   }
 
   @Test
@@ -370,7 +375,7 @@ class DisputedValuesScriptTest {
     writeScript();
     cluster.denied.add("Write foo");
     String said = execute("none\n").ends(0, "nobody checked 3 of the 7 keys").said();
-    assertTrue(said.endsWith("bash script --execute --put-back KEY " + SERVER + "\n"), said);
+    assertTrue(said.endsWith(" --put-back KEY " + SERVER + "\n"), said);
     cluster.denied.clear();
     tools
         .run("script", "", "--execute", "--put-back", "more-1", SERVER)
@@ -419,7 +424,8 @@ class DisputedValuesScriptTest {
     execute("none\n").ends(1, "Left out: the repair of bar-0", "the logs grow: bar.");
     assertEquals(1, Collections.frequency(cluster.changes, REBUILD));
     Files.writeString(tools.file("list"), "first\nlast\nEND\n");
-    execute(tools.file("list") + "\n").ends(0, "2 deletions written to bar-0", "is carried out");
+    execute(tools.file("list") + "\nyes\n")
+        .ends(0, "2 deletions written to bar-0", "is carried out");
     assertEquals(1, Collections.frequency(cluster.changes, REBUILD));
     assertEquals(2, cluster.leaders.sent.size());
     assertEquals(before, cluster.state());
@@ -462,7 +468,7 @@ class DisputedValuesScriptTest {
     log.append("last", "kept");
     writeScript();
     execute("").ends(1, "    foo-0: \"eu\" (0x0000000001046575)");
-    assertTrue(Files.readString(files(".*\\.csv").get(0)).contains("'\"\"eu\"\""));
+    assertTrue(Files.readString(files(".*\\.csv").get(0)).contains("\"\"eu\"\""));
   }
 
   private void writeScript() throws IOException {

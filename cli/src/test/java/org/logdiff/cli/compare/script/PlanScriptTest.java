@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -462,9 +463,20 @@ class PlanScriptTest {
     String top = script.substring(0, script.indexOf("\n\n"));
     String steps = tools.run("script", "").said();
     assertEquals(
-        found("(?m)^Step (\\d+: .{10})", steps),
-        found("(?m)^# +(\\d+: .{10})", top.replace(". ", ": ")));
-    assertTrue(steps.contains("Step 6"), steps);
+        found("(?m)^Step (\\d+[a-z]?: .{10})", steps),
+        found("(?m)^# +(\\d+[a-z]?: .{10})", top.replace(". ", ": ")));
+    Plan plan = Comparison.resultOf(Reports.of(lostTombstone("foo"))).plan();
+    assertEquals(
+        IntStream.range(0, plan.steps().size())
+            .boxed()
+            .flatMap(
+                i -> plan.steps().get(i).actions().stream().map(any -> Integer.toString(i + 1)))
+            .toList(),
+        found("(?m)^Step (\\d+)", steps));
+    Files.write(tools.file("sums"), found("(?m)^# +(sed .*)", top.replace("FILE", "script")));
+    assertEquals(
+        found("(?m)^# +([0-9a-f]{64})$", top),
+        found("([0-9a-f]{64})", tools.run("sums", "").ends(0, " -").said()));
     for (String variable : found("(?m)^#     ([A-Z_]+) ", top)) {
       assertTrue(script.contains("${" + variable + ":-"), variable);
     }

@@ -1,13 +1,13 @@
-package org.logdiff.cli.decide;
+package org.logdiff.analysis.repair;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.logdiff.analysis.repair.DisputedKey;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;
 
@@ -20,8 +20,9 @@ import org.logdiff.format.batch.RecordHeader;
  * @param endOffset {@link Long#MAX_VALUE} if the file does not have it
  * @param versions at least one for each replica
  * @param proposedOffset of the proposed value, or {@link #NONE} for a deletion
+ * @param isStated whether the proof rests on what the operator has stated
  */
-record SavedKey(
+public record SavedKey(
     int number,
     String topic,
     int partition,
@@ -31,8 +32,9 @@ record SavedKey(
     long endOffset,
     List<Version> versions,
     OptionalLong proposedOffset,
-    boolean isProven) {
-  static final int NONE = -1;
+    boolean isProven,
+    boolean isStated) {
+  public static final int NONE = -1;
 
   /**
    * What one replica has of the key.
@@ -40,8 +42,10 @@ record SavedKey(
    * @param nodeId {@link #NONE} if the file does not have it
    * @param offset {@link #NONE} if the replica has no record of the key
    * @param headers empty in the files of releases that saved no headers
+   * @param isOutdated whether a later record had replaced the value; empty in the files of releases
+   *     that did not say so
    */
-  record Version(
+  public record Version(
       String replica,
       int nodeId,
       boolean isOpen,
@@ -49,22 +53,23 @@ record SavedKey(
       long timestampMs,
       Optional<Bytes> value,
       String readable,
-      Optional<List<RecordHeader>> headers) {
-    boolean hasSameContent(Version other) {
+      Optional<List<RecordHeader>> headers,
+      Optional<Boolean> isOutdated) {
+    public boolean hasSameContent(Version other) {
       return value.equals(other.value) && (value.isEmpty() || headers.equals(other.headers));
     }
   }
 
-  String id() {
+  public String id() {
     return DisputedKey.idOf(topic, partition, key);
   }
 
-  String partitionName() {
+  public String partitionName() {
     return topic + "-" + partition;
   }
 
   /** The values that the key can be given, each once, and the newest first. */
-  List<Version> values() {
+  public List<Version> values() {
     List<Version> values = new ArrayList<>();
     for (Version each :
         versions.stream().sorted(Comparator.comparingLong(Version::offset).reversed()).toList()) {
@@ -76,7 +81,7 @@ record SavedKey(
   }
 
   /** The decision that gives the key what a replica has. */
-  Decision decisionFor(Version version) {
+  public Decision decisionFor(Version version) {
     List<Version> values = values();
     return IntStream.range(0, values.size())
         .filter(i -> values.get(i).hasSameContent(version))
@@ -86,13 +91,18 @@ record SavedKey(
   }
 
   /** Empty unless there are such versions, and all have the same content. */
-  Optional<Decision> agreedBy(Predicate<Version> counts) {
+  public Optional<Decision> agreedBy(Predicate<Version> counts) {
     List<Decision> all =
         versions.stream().filter(counts).map(this::decisionFor).distinct().toList();
     return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
   }
 
-  Optional<Decision> proposal() {
+  /** Empty unless the consumers of these brokers all got the same. */
+  public Optional<Decision> servedBy(Set<Integer> brokers) {
+    return agreedBy(each -> brokers.contains(each.nodeId()) && !each.isOpen());
+  }
+
+  public Optional<Decision> proposal() {
     if (proposedOffset.isEmpty()) {
       return Optional.empty();
     }
@@ -106,11 +116,11 @@ record SavedKey(
    * From this offset on, a committed record of the key is newer than all that the file shows. That
    * includes a transaction that was open on all replicas when the file was written.
    */
-  long sinceOffset() {
+  public long sinceOffset() {
     return Math.min(endOffset, versions.stream().mapToLong(Version::offset).max().orElse(NONE) + 1);
   }
 
-  List<RecordHeader> newestHeaders() {
+  public List<RecordHeader> newestHeaders() {
     return values().stream().findFirst().flatMap(Version::headers).orElse(List.of());
   }
 }

@@ -1,38 +1,36 @@
-package org.logdiff.cli.decide;
+package org.logdiff.analysis.repair;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.logdiff.cli.writer.Message;
-import org.logdiff.cli.writer.Row;
 
 /**
  * What a key is to be.
  *
  * @param valueIndex in {@link SavedKey#values}; -1 if the key is to be deleted
  */
-record Decision(int valueIndex) {
-  static final Decision DELETE = new Decision(-1);
-  static final String KEEP_WORD = "keep";
-  static final String DELETE_WORD = "delete";
+public record Decision(int valueIndex) {
+  public static final Decision DELETE = new Decision(-1);
+  public static final String KEEP_WORD = "keep";
+  public static final String DELETE_WORD = "delete";
 
-  static List<Decision> allFor(SavedKey key) {
+  public static List<Decision> allFor(SavedKey key) {
     return IntStream.range(-1, key.values().size()).mapToObj(Decision::new).toList();
   }
 
   /** Empty unless the words name one decision. A key with one value needs no offset. */
-  static Optional<Decision> named(String words, SavedKey key) {
+  public static Optional<Decision> named(String words, SavedKey key) {
     return words.equals(KEEP_WORD) && key.values().size() == 1
         ? Optional.of(new Decision(0))
         : allFor(key).stream().filter(each -> each.words(key).equals(words)).findFirst();
   }
 
-  Optional<SavedKey.Version> kept(SavedKey key) {
+  public Optional<SavedKey.Version> kept(SavedKey key) {
     return valueIndex < 0 ? Optional.empty() : Optional.of(key.values().get(valueIndex));
   }
 
   /** As in {@code keep 17}. Diverged logs can have a second value at one offset, which is 17b. */
-  String words(SavedKey key) {
+  public String words(SavedKey key) {
     if (valueIndex < 0) {
       return DELETE_WORD;
     }
@@ -43,17 +41,16 @@ record Decision(int valueIndex) {
     return KEEP_WORD + " " + offset + (earlier == 0 ? "" : Character.toString('a' + (int) earlier));
   }
 
-  Row row(SavedKey key) {
-    Message message =
-        kept(key)
-            .map(
-                each ->
-                    Messages.value(
-                        key.key(),
-                        each.value().orElseThrow(),
-                        each.headers().orElse(List.of()),
-                        each.timestampMs()))
-            .orElseGet(() -> Messages.tombstone(key.key(), key.newestHeaders()));
-    return new Row(key.topic(), key.partition(), key.sinceOffset(), message);
+  /** Stands for the value, as {@link Copies#digest} does. */
+  long digest(SavedKey key) {
+    return Copies.digest(kept(key).flatMap(SavedKey.Version::value));
+  }
+
+  public boolean deletes() {
+    return valueIndex < 0;
+  }
+
+  boolean isOutdated(SavedKey key) {
+    return kept(key).flatMap(SavedKey.Version::isOutdated).orElse(false);
   }
 }

@@ -1,14 +1,14 @@
-package org.logdiff.cli.decide;
+package org.logdiff.analysis.repair;
 
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.Item;
-import org.logdiff.analysis.repair.ReplicaRecords;
 import org.logdiff.format.disk.EvidenceView;
 
 /** The transaction markers of one replica. A producer's next marker decides each of its records. */
@@ -16,17 +16,19 @@ final class Markers {
   /** Twice the marker's offset, plus one for a COMMIT. */
   private final Map<Long, long[]> byProducer = new HashMap<>();
 
-  Markers(EvidenceView view, Path replica, Collection<String> gaps) {
+  Markers(EvidenceView view, Path replica, LongConsumer offsets, Collection<String> gaps) {
     Map<Long, LongStream.Builder> found = new HashMap<>();
     ReplicaRecords.readMarkers(
         view,
         replica,
-        marker ->
-            found
-                .computeIfAbsent(marker.batch().producerId(), any -> LongStream.builder())
-                .add(
-                    2 * marker.record().offset()
-                        + (marker.control().orElseThrow().type().commitsTransaction() ? 1 : 0)),
+        marker -> {
+          offsets.accept(marker.record().offset());
+          found
+              .computeIfAbsent(marker.batch().producerId(), any -> LongStream.builder())
+              .add(
+                  2 * marker.record().offset()
+                      + (marker.control().orElseThrow().type().commitsTransaction() ? 1 : 0));
+        },
         gaps);
     found.forEach((producer, markers) -> byProducer.put(producer, markers.build().toArray()));
   }

@@ -1,4 +1,4 @@
-package org.logdiff.cli.decide;
+package org.logdiff.analysis.repair;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -11,10 +11,10 @@ import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.format.Bytes;
 
 /** Finds the number of a saved key by a name for that key. It is kept off the heap. */
-final class SavedIndex implements AutoCloseable {
+public final class SavedIndex implements AutoCloseable {
   private final KeyIndex index;
 
-  SavedIndex(SavedFile saved, Function<SavedKey, String> name) throws IOException {
+  public SavedIndex(SavedKeys saved, Function<SavedKey, String> name) throws IOException {
     index = new KeyIndex(PagePool.unlimited(), saved.size());
     saved.forEach(
         key -> {
@@ -26,25 +26,25 @@ final class SavedIndex implements AutoCloseable {
   }
 
   /** For {@link #numberOf(String, Bytes)}. */
-  static SavedIndex byBytes(SavedFile saved) throws IOException {
+  public static SavedIndex byBytes(SavedKeys saved) throws IOException {
     return new SavedIndex(saved, key -> name(key.partitionName(), key.key()));
   }
 
-  static String name(String partition, Bytes key) {
+  public static String name(String partition, Bytes key) {
     return partition + " " + new String(key.toArray(), ISO_8859_1);
   }
 
-  static KeyHash hash(String text) {
+  public static KeyHash hash(String text) {
     byte[] bytes = text.getBytes(UTF_8);
     return KeyHash.of(bytes, 0, bytes.length);
   }
 
   /** -1 for a key that is not saved. */
-  int numberOf(String name) {
+  public int numberOf(String name) {
     return index.numberOf(hash(name));
   }
 
-  int numberOf(String partition, Bytes key) {
+  public int numberOf(String partition, Bytes key) {
     return numberOf(name(partition, key));
   }
 

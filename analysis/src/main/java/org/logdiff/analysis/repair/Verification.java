@@ -1,4 +1,4 @@
-package org.logdiff.cli.decide;
+package org.logdiff.analysis.repair;
 
 import java.io.IOException;
 import java.util.BitSet;
@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.batch.Record;
 
 /** Checks in fresh copies that every replica serves what was decided, or a newer record. */
-final class Verification {
+public final class Verification {
   private static final int MOST_NAMED = 10;
 
   /** What a replica serves of a key. */
@@ -35,7 +35,7 @@ final class Verification {
   private final Map<Integer, String> examples = new HashMap<>();
   private long count;
 
-  Verification(Decisions decisions, Copies copies, Consumer<String> out) {
+  public Verification(Decisions decisions, Copies copies, Consumer<String> out) {
     this.decisions = decisions;
     this.copies = copies;
     this.out = out;
@@ -48,12 +48,15 @@ final class Verification {
   /**
    * @param expiredOffsets up to which the writer has skipped the values of each partition
    */
-  void check(Predicate<SavedKey> isWanted, Map<String, Long> expiredOffsets) throws IOException {
+  public void check(Predicate<SavedKey> isWanted, Map<String, Long> expiredOffsets)
+      throws IOException {
     decisions.forEach(
         key ->
             decisions
                 .of(key)
+                .decision()
                 .filter(any -> isWanted.test(key))
+                .filter(any -> decisions.of(key).ground() != Ruling.Ground.SAMPLE)
                 .filter(
                     each ->
                         each.equals(Decision.DELETE)
@@ -75,8 +78,7 @@ final class Verification {
     keysByPartition
         .computeIfAbsent(key.partitionName(), any -> IntStream.builder())
         .add(key.number());
-    wantedDigests[key.number()] =
-        Copies.digest(decision.kept(key).flatMap(SavedKey.Version::value));
+    wantedDigests[key.number()] = decision.digest(key);
     sinceOffsets[key.number()] = key.sinceOffset();
     openOffsets[key.number()] =
         key.versions().stream()
@@ -95,7 +97,8 @@ final class Verification {
     copies.read(
         partition,
         broker,
-        (record, isCommitted) -> {
+        (found, isCommitted) -> {
+          Record record = found.record();
           int key = index.numberOf(partition, record.key().orElseThrow());
           if (key < 0 || served[key] == Served.STUCK) {
             return;
@@ -126,6 +129,10 @@ final class Verification {
     }
   }
 
+  private static String keys(long count) {
+    return count + (count == 1 ? " key" : " keys");
+  }
+
   private void report() throws IOException {
     if (!wrong.isEmpty()) {
       decisions.forEach(
@@ -136,15 +143,12 @@ final class Verification {
             }
           });
       throw new BadInput(
-          "The verification has failed for %s of %s."
-              .formatted(wrong.cardinality(), Phrases.count(count, "key", "keys")));
+          "The verification has failed for %s of %s.".formatted(wrong.cardinality(), keys(count)));
     }
     out.accept(
         "Every replica serves what was decided for "
-            + Phrases.count(count - newer.cardinality(), "key", "keys")
-            + (newer.isEmpty()
-                ? ""
-                : ", and a newer record for " + Phrases.count(newer.cardinality(), "key", "keys"))
+            + keys(count - newer.cardinality())
+            + (newer.isEmpty() ? "" : ", and a newer record for " + keys(newer.cardinality()))
             + ".");
   }
 }

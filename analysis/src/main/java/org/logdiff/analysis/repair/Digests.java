@@ -1,19 +1,19 @@
-package org.logdiff.cli.decide;
+package org.logdiff.analysis.repair;
 
 import java.util.Arrays;
 import java.util.stream.LongStream;
 
 /** A set of texts that takes eight bytes for each. All are added before the first is looked up. */
-final class Digests {
+public final class Digests {
   private LongStream.Builder added = LongStream.builder();
   private long[] sorted;
 
-  void add(String text) {
+  public void add(String text) {
     added.add(SavedIndex.hash(text).low());
   }
 
   /** The same number for the same text; negative if the text was not added. */
-  int indexOf(String text) {
+  public int indexOf(String text) {
     if (sorted == null) {
       sorted = added.build().toArray();
       added = null;

@@ -1,0 +1,85 @@
+package org.logdiff.analysis.repair;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * What the runs on one saved file remember. Each column has a byte for each saved key. Release
+ * 0.6.0 stored only the first column.
+ */
+public final class AnswerStore {
+  /** A byte is 0 without a decision, and otherwise {@link Decision#valueIndex} plus this. */
+  private static final int BIAS = 2;
+
+  private static final int CHOSEN = 0;
+  private static final int RELEASED = 1;
+  private static final int MARKS = 2;
+  private static final int COLUMNS = 3;
+
+  /** The ordinals are stored as bits. */
+  enum Mark {
+    /** A table says that the key exists, and has chosen no value. */
+    EXISTS,
+    TABLE_IS_CHECKED,
+    LISTED,
+    UNLISTED,
+    LIST_IS_CHECKED,
+    PUT_BACK,
+    /** A change has passed the gate that takes the key's values off the replicas. */
+    REMOVED,
+    /** A change has passed the gate that writes the key. */
+    WRITTEN
+  }
+
+  private final int size;
+  private final byte[] bytes;
+
+  /**
+   * @param stored has no bytes before the first run
+   */
+  public AnswerStore(int size, byte[] stored) {
+    this.size = size;
+    bytes = Arrays.copyOf(stored, COLUMNS * size);
+  }
+
+  public static boolean fits(int size, byte[] stored) {
+    return stored.length == size || stored.length == COLUMNS * size;
+  }
+
+  public byte[] bytes() {
+    return bytes.clone();
+  }
+
+  /** By a table, or by --put-back. */
+  Optional<Decision> chosen(SavedKey key) {
+    return get(CHOSEN, key);
+  }
+
+  void choose(SavedKey key, Optional<Decision> decision) {
+    bytes[key.number()] = (byte) (int) decision.map(each -> each.valueIndex() + BIAS).orElse(0);
+  }
+
+  /** The last decision that has passed the gate. */
+  Optional<Decision> released(SavedKey key) {
+    return get(RELEASED, key);
+  }
+
+  void release(SavedKey key, Decision decision) {
+    bytes[RELEASED * size + key.number()] = (byte) (decision.valueIndex() + BIAS);
+  }
+
+  private Optional<Decision> get(int column, SavedKey key) {
+    byte stored = bytes[column * size + key.number()];
+    return stored == 0 ? Optional.empty() : Optional.of(new Decision(stored - BIAS));
+  }
+
+  boolean has(SavedKey key, Mark mark) {
+    return (bytes[MARKS * size + key.number()] & (1 << mark.ordinal())) != 0;
+  }
+
+  void set(SavedKey key, Mark mark, boolean holds) {
+    int at = MARKS * size + key.number();
+    int bit = 1 << mark.ordinal();
+    bytes[at] = (byte) (holds ? bytes[at] | bit : bytes[at] & ~bit);
+  }
+}

@@ -1,0 +1,167 @@
+package org.logdiff.analysis.repair;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import org.logdiff.analysis.repair.AnswerStore.Mark;
+import org.logdiff.analysis.repair.Ruling.Ground;
+
+/**
+ * Weighs the comparison, the tables and the lists. An inference only proposes, and a contradiction
+ * leaves the key undecided. Only a row of a table settles a contradiction, because it is about that
+ * one key.
+ */
+public final class Decisions {
+  private final SavedKeys saved;
+  private final Map<String, ScopedPartition> scope;
+  private final AnswerStore store;
+
+  public Decisions(SavedKeys saved, Map<String, ScopedPartition> scope, AnswerStore store) {
+    this.saved = saved;
+    this.scope = scope;
+    this.store = store;
+  }
+
+  public SavedKeys saved() {
+    return saved;
+  }
+
+  public Map<String, ScopedPartition> scope() {
+    return scope;
+  }
+
+  public AnswerStore store() {
+    return store;
+  }
+
+  public ScopedPartition partitionOf(SavedKey key) {
+    return scope.get(key.partitionName());
+  }
+
+  /** The keys of the partitions on which the script works. */
+  public void forEach(SavedKeys.Listener listener) throws IOException {
+    saved.forEach(
+        key -> {
+          if (partitionOf(key) != null) {
+            listener.accept(key);
+          }
+        });
+  }
+
+  public Ruling of(SavedKey key) {
+    Optional<Decision> chosen = store.chosen(key);
+    if (chosen.isPresent() || store.has(key, Mark.EXISTS)) {
+      if (contradictsList(key, chosen.filter(Decision::deletes).isPresent())) {
+        return Ruling.undecided(Ground.LIST_AGAINST_TABLE);
+      }
+      return chosen
+          .map(
+              each ->
+                  Ruling.of(each, store.has(key, Mark.PUT_BACK) ? Ground.PUT_BACK : Ground.TABLE))
+          .orElse(Ruling.undecided(Ground.OUTDATED));
+    }
+    Ruling compared = ofComparison(key);
+    if (compared.decision().filter(each -> contradictsList(key, each.deletes())).isPresent()) {
+      return Ruling.undecided(Ground.LIST_AGAINST_COMPARISON);
+    } else if (compared.ground() != Ground.NO_ANSWER) {
+      return compared;
+    } else if (store.has(key, Mark.UNLISTED)) {
+      return Ruling.of(Decision.DELETE, Ground.LIST);
+    } else if (store.has(key, Mark.LISTED)) {
+      return ofListed(key);
+    }
+    ScopedPartition partition = partitionOf(key);
+    return partition
+        .acceptance()
+        .flatMap(ground -> key.servedBy(partition.sources()).map(each -> Ruling.of(each, ground)))
+        .orElse(compared);
+  }
+
+  private boolean contradictsList(SavedKey key, boolean deletes) {
+    return store.has(key, deletes ? Mark.LISTED : Mark.UNLISTED);
+  }
+
+  /** A list shows that a key exists, and not its value. A cleaner only removes a replaced value. */
+  private static Ruling ofListed(SavedKey key) {
+    if (key.values().size() != 1) {
+      return Ruling.undecided(Ground.SEVERAL_VALUES);
+    }
+    boolean isGoneElsewhere =
+        key.versions().stream().anyMatch(each -> each.offset() == SavedKey.NONE);
+    return key.values().get(0).isOutdated().orElse(isGoneElsewhere)
+        ? Ruling.undecided(Ground.OUTDATED)
+        : Ruling.of(new Decision(0), Ground.LIST);
+  }
+
+  /** The plan and the saved file come from two comparisons, and each may have a proof. */
+  Ruling ofComparison(SavedKey key) {
+    ScopedPartition partition = partitionOf(key);
+    Optional<Decision> ofBackup = key.isProven() ? key.proposal() : Optional.empty();
+    Optional<Decision> proven =
+        partition.correct().isEmpty()
+            ? ofBackup
+            : key.agreedBy(each -> partition.correct().contains(each.nodeId()));
+    if (proven.isEmpty()) {
+      return Ruling.undecided(Ground.NO_ANSWER);
+    } else if (ofBackup.isPresent() && !ofBackup.equals(proven)) {
+      return Ruling.undecided(Ground.BACKUP_AGAINST_PLAN);
+    }
+    boolean isStated =
+        ofBackup.isPresent() ? key.isStated() : partition.basis() == RepairScope.Basis.STATED;
+    return new Ruling(proven, isStated ? Ground.STATEMENT : Ground.COMPARISON);
+  }
+
+  /** The plan's evidence usually shows more of the past than the backup, so the plan proposes. */
+  public Optional<Decision> proposal(SavedKey key) {
+    Ruling compared = ofComparison(key);
+    if (compared.ground() != Ground.NO_ANSWER) {
+      return compared.decision();
+    }
+    ScopedPartition partition = partitionOf(key);
+    Optional<Decision> likely =
+        switch (partition.basis()) {
+          case PROVEN, STATED, LIKELY -> key.servedBy(partition.plan().orElseThrow().sources());
+          case PER_KEY -> key.proposal();
+          case NONE -> Optional.empty();
+        };
+    return likely.filter(each -> !each.isOutdated(key));
+  }
+
+  /**
+   * Takes a row of a table, which replaces the earlier answers about the key.
+   *
+   * @param namesValue whether the row chooses a value by its offset
+   */
+  public void takeRow(SavedKey key, Decision decision, boolean namesValue, AnswerCheck check) {
+    boolean onlyExists =
+        !namesValue
+            && decision.isOutdated(key)
+            && !store.chosen(key).equals(Optional.of(decision))
+            && !ofComparison(key).decision().equals(Optional.of(decision));
+    choose(key, onlyExists ? Optional.empty() : Optional.of(decision), false);
+    store.set(key, Mark.TABLE_IS_CHECKED, check.isEnough());
+  }
+
+  public void putBack(SavedKey key, Decision decision) {
+    choose(key, Optional.of(decision), true);
+  }
+
+  private void choose(SavedKey key, Optional<Decision> decision, boolean isPutBack) {
+    store.choose(key, decision);
+    store.set(key, Mark.EXISTS, decision.isEmpty());
+    store.set(key, Mark.PUT_BACK, isPutBack);
+    store.set(key, Mark.LISTED, false);
+    store.set(key, Mark.UNLISTED, false);
+  }
+
+  /**
+   * Takes what a list says, which replaces only what earlier lists said.
+   *
+   * @param isListed empty if the list leaves that open
+   */
+  public void takeListed(SavedKey key, Optional<Boolean> isListed, AnswerCheck check) {
+    store.set(key, Mark.LISTED, isListed.orElse(false));
+    store.set(key, Mark.UNLISTED, !isListed.orElse(true));
+    store.set(key, Mark.LIST_IS_CHECKED, check.isEnough());
+  }
+}

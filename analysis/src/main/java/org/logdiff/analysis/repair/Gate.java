@@ -1,0 +1,286 @@
+package org.logdiff.analysis.repair;
+
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.logdiff.analysis.repair.AnswerStore.Mark;
+import org.logdiff.analysis.repair.KeyChange.Concern;
+import org.logdiff.analysis.repair.KeyChange.Means;
+import org.logdiff.analysis.repair.Ruling.Ground;
+
+/**
+ * Turns the decisions into one change, and says whether that change may be made. A script rebuilds
+ * and writes only what {@link #release} has handed on (docs/internals/semantics.md, 5.9).
+ */
+public final class Gate {
+  /** Takes the lines of the change, one at a time. */
+  public interface Listener {
+    void accept(KeyChange change) throws IOException;
+  }
+
+  /**
+   * @param writesAll whether somebody has asked for the writes; otherwise the least repair is made
+   * @param hasJournal whether the writer can tell its earlier records from those of producers
+   * @param isAttended whether a person is at the terminal, who then approves any new answer
+   * @param grownTopics those that seem to have got more partitions since their keys were written
+   */
+  public record Request(
+      boolean writesAll,
+      boolean hasJournal,
+      boolean isAttended,
+      Predicate<SavedKey> isWanted,
+      Set<String> grownTopics) {}
+
+  private final Decisions decisions;
+  private final AnswerStore store;
+  private final Optional<PresentLogs> logs;
+  private final Request request;
+  private final Routes routes;
+  private long digest;
+  private boolean needsApproval;
+  private boolean restsOnLogs;
+  private boolean hasNews;
+
+  /**
+   * @param logs empty if the replicas were not fetched
+   * @throws BadInput if the logs have changed so that the change is not safe
+   */
+  public Gate(Decisions decisions, Optional<PresentLogs> logs, Request request) throws IOException {
+    this.decisions = decisions;
+    this.logs = logs;
+    this.request = request;
+    store = decisions.store();
+    routes = new Routes(decisions, this::isSuperseded);
+    forEach(this::examine);
+  }
+
+  public Routes routes() {
+    return routes;
+  }
+
+  /** Whether the change should be made only with fresh copies. A proven rebuild needs none. */
+  public boolean restsOnLogs() {
+    return restsOnLogs;
+  }
+
+  /** Whether the change has a decision that has not passed the gate before. */
+  public boolean hasNews() {
+    return hasNews;
+  }
+
+  /**
+   * Names the decisions. It stays the same while producers write, so that an approval can take
+   * days.
+   */
+  public String code() {
+    return "%012x".formatted((digest ^ (request.writesAll() ? -1L : 0L)) >>> 16);
+  }
+
+  public boolean isOpenWith(String approvedCode) {
+    return !needsApproval || code().equals(approvedCode);
+  }
+
+  public void forEach(Listener listener) throws IOException {
+    decisions.forEach(
+        key -> {
+          if (request.isWanted().test(key)) {
+            listener.accept(changeOf(key));
+          }
+        });
+  }
+
+  /**
+   * Hands on the lines that are to be written, and remembers the change. Without a needed approval
+   * it does nothing.
+   */
+  public void release(String approvedCode, Listener writes) throws IOException {
+    if (!isOpenWith(approvedCode)) {
+      return;
+    }
+    forEach(
+        change -> {
+          if (change.means() == Means.WRITE) {
+            writes.accept(change);
+            store.set(change.key(), Mark.WRITTEN, true);
+          }
+          if (change.means() == Means.WRITE || change.means() == Means.REBUILD) {
+            change.ruling().decision().ifPresent(decision -> remember(change.key(), decision));
+          }
+        });
+  }
+
+  private void remember(SavedKey key, Decision decision) {
+    store.release(key, decision);
+    store.set(key, Mark.REMOVED, decision.deletes() || store.has(key, Mark.REMOVED));
+  }
+
+  private KeyChange changeOf(SavedKey key) {
+    Ruling given = decisions.of(key);
+    Ruling ruling =
+        request.writesAll() && given.ground() == Ground.SAMPLE
+            ? Ruling.undecided(Ground.NO_ANSWER)
+            : given;
+    Means means = meansOf(key, ruling);
+    Optional<Decision> today =
+        logs.isEmpty()
+            ? key.servedBy(Set.of(decisions.partitionOf(key).leader()))
+            : Decision.allFor(key).stream()
+                .filter(each -> logs.get().serves(key, each))
+                .findFirst();
+    return new KeyChange(
+        key,
+        ruling,
+        today,
+        means,
+        ruling
+            .decision()
+            .filter(any -> means != Means.SUPERSEDED)
+            .map(each -> concernOf(key, ruling, each, means)));
+  }
+
+  private Means meansOf(SavedKey key, Ruling ruling) {
+    if (isSuperseded(key)) {
+      return Means.SUPERSEDED;
+    } else if (request.writesAll()) {
+      return ruling.decision().isPresent() ? Means.WRITE : Means.UNDECIDED;
+    } else if (routes.needsAnswer(key, ruling)) {
+      return Means.UNDECIDED;
+    }
+    ScopedPartition partition = decisions.partitionOf(key);
+    Route route = routes.of(partition).filter(each -> !each.isBlocked()).orElse(null);
+    if (route == null) {
+      return Means.WAIT;
+    } else if (ruling.decision().isEmpty()
+        || ruling.ground() == Ground.SAMPLE
+        || partition.isOfFramework()) {
+      return Means.REBUILD;
+    }
+    boolean staysWrong =
+        !key.agreedBy(each -> !each.isOpen() && !route.rebuilt().contains(each.nodeId()))
+            .equals(ruling.decision());
+    return staysWrong || store.has(key, Mark.WRITTEN) ? Means.WRITE : Means.REBUILD;
+  }
+
+  /** Where the newer record may be a script's own, the writer decides by its journal. */
+  private boolean isSuperseded(SavedKey key) {
+    PresentLogs present = logs.filter(each -> each.hasNewerRecord(key)).orElse(null);
+    if (present == null
+        || (store.has(key, Mark.WRITTEN) && decisions.of(key).decision().isPresent())) {
+      return false;
+    }
+    boolean mayBeOwn =
+        present.mayBeOfWriter(key) && (request.writesAll() || store.has(key, Mark.WRITTEN));
+    boolean isSentAgain =
+        decisions.of(key).ground() == Ground.OUTDATED && !present.serves(key, Decision.DELETE);
+    return !mayBeOwn || isSentAgain;
+  }
+
+  /** Null if there is none. */
+  private Concern concernOf(SavedKey key, Ruling ruling, Decision decision, Means means) {
+    if (means == Means.WRITE
+        && !decision.deletes()
+        && logs.filter(each -> each.mayBeDeletedSince(key)).isPresent()) {
+      return Concern.MAY_BE_DELETED_SINCE;
+    }
+    Optional<Decision> proposal = decisions.proposal(key);
+    if (ruling.isOfOwners() && proposal.isPresent() && !proposal.get().equals(decision)) {
+      return decisions.ofComparison(key).decision().isPresent()
+          ? Concern.AGAINST_PROOF
+          : Concern.AGAINST_PROPOSAL;
+    } else if (ruling.isOfOwners() && !store.released(key).orElse(decision).equals(decision)) {
+      return Concern.AGAINST_EARLIER_CHANGE;
+    } else if (means == Means.WRITE && request.grownTopics().contains(key.topic())) {
+      return Concern.PARTITIONS_ADDED;
+    } else if (!ruling.isOfOwners() || decisions.ofComparison(key).decision().isPresent()) {
+      return null;
+    } else if (!store.has(
+        key, ruling.ground() == Ground.TABLE ? Mark.TABLE_IS_CHECKED : Mark.LIST_IS_CHECKED)) {
+      return Concern.UNCHECKED;
+    }
+    return proposal.isEmpty() ? Concern.NO_PROPOSAL : null;
+  }
+
+  private void examine(KeyChange change) throws BadInput {
+    SavedKey key = change.key();
+    Ruling ruling = change.ruling();
+    boolean isWritten = change.means() == Means.WRITE;
+    restsOnLogs |=
+        isWritten
+            || !EnumSet.of(
+                    Ground.COMPARISON,
+                    Ground.STATEMENT,
+                    Ground.APPLICATION,
+                    Ground.SAMPLE,
+                    Ground.NO_ANSWER)
+                .contains(ruling.ground());
+    Decision decision = ruling.decision().orElse(null);
+    if (decision == null) {
+      return;
+    }
+    Concern concern = change.concern().orElse(null);
+    boolean mayBeDeleted = concern == Concern.MAY_BE_DELETED_SINCE;
+    digest +=
+        SavedIndex.hash(
+                SavedIndex.name(key.partitionName(), key.key())
+                    + " "
+                    + decision.digest(key)
+                    + mayBeDeleted)
+            .low();
+    if (isWritten || change.means() == Means.REBUILD) {
+      boolean isNew =
+          !store.released(key).equals(ruling.decision())
+              || (concern == Concern.PARTITIONS_ADDED && !store.has(key, Mark.WRITTEN));
+      hasNews |= isNew;
+      needsApproval |=
+          mayBeDeleted
+              || (isNew && (concern != null || (request.isAttended() && ruling.isOfOwners())));
+    }
+    if (logs.isPresent()) {
+      checkCompaction(change, mayBeDeleted);
+      if (isWritten && !request.hasJournal()) {
+        checkNotWrittenBefore(key, decision);
+      }
+    }
+  }
+
+  /**
+   * Compaction resumes after a repair, and a mistake must still be undone then. So only a repair
+   * that has not begun is refused as a whole. Later, a tombstone is always safe, and a value that
+   * the repair itself removed needs an approval.
+   */
+  private void checkCompaction(KeyChange change, boolean mayBeDeleted) throws BadInput {
+    SavedKey key = change.key();
+    boolean isBeginning =
+        !request.writesAll()
+            && change.ruling().isOfOwners()
+            && decisions.partitionOf(key).begun().isEmpty();
+    boolean isUndoing = change.ruling().ground() == Ground.PUT_BACK || store.has(key, Mark.REMOVED);
+    if (logs.orElseThrow().isCompacted(key.partitionName())
+        && (isBeginning || (mayBeDeleted && !isUndoing))) {
+      throw new BadInput(
+          "%s was compacted after its keys were saved, so a key that was deleted meanwhile could come back. The keys have to be saved again: compare again with --plan-script, and give the new script the same answer. Keep %s."
+              .formatted(key.partitionName(), decisions.saved().path()));
+    }
+  }
+
+  private void checkNotWrittenBefore(SavedKey key, Decision decision) throws BadInput {
+    PresentLogs present = logs.orElseThrow();
+    if (present.mayBeOfWriter(key)
+        && (!present.serves(key, decision) || present.hidesNewerRecord(key))) {
+      throw new MissingJournal(
+          "The last record of key %s in %s looks like one that an earlier run of the script wrote, but the journal of that run is not here. Only the journal shows which records may be replaced, and which of them hide a producer's record."
+              .formatted(key.readable(), key.partitionName()));
+    }
+  }
+
+  /** The caller knows where the journal belongs. */
+  public static final class MissingJournal extends BadInput {
+    private static final long serialVersionUID = 1L;
+
+    private MissingJournal(String message) {
+      super(message);
+    }
+  }
+}

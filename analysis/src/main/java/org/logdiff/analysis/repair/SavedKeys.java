@@ -1,0 +1,23 @@
+package org.logdiff.analysis.repair;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * The keys of one file of {@code --disputed-keys}. They may not fit on the heap, so each pass reads
+ * them again.
+ */
+public interface SavedKeys {
+  /** Takes the keys, one at a time. */
+  interface Listener {
+    void accept(SavedKey key) throws IOException;
+  }
+
+  Path path();
+
+  int size();
+
+  void forEach(Listener listener) throws IOException;
+
+  void forEachOf(String topic, Listener listener) throws IOException;
+}

@@ -1,0 +1,236 @@
+package org.logdiff.cli.decide;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.logdiff.analysis.repair.Decision;
+import org.logdiff.analysis.repair.KeyChange;
+import org.logdiff.analysis.repair.KeyChange.Concern;
+import org.logdiff.analysis.repair.KeyChange.Means;
+import org.logdiff.analysis.repair.Route;
+import org.logdiff.analysis.repair.Routes;
+import org.logdiff.analysis.repair.Ruling.Ground;
+import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.repair.ScopedPartition;
+import org.logdiff.cli.output.text.Phrases;
+
+/**
+ * A change on the screen: first what contradicts the evidence, then the totals. Values stay in the
+ * file.
+ */
+final class ChangeText {
+  private static final int MOST_EXAMPLES = 3;
+
+  private static final class Group {
+    final List<String> examples = new ArrayList<>();
+    long count;
+
+    void add(KeyChange change) {
+      if (count++ < MOST_EXAMPLES) {
+        SavedKey key = change.key();
+        examples.add(
+            "    "
+                + key.partitionName()
+                + " "
+                + key.readable()
+                + change.ruling().decision().map(each -> ": " + effect(change, each)).orElse(""));
+      }
+    }
+
+    void show(String reason, Consumer<String> out) {
+      out.accept(
+          "For " + keys(count) + ", " + reason + (count > MOST_EXAMPLES ? ". For example:" : ":"));
+      examples.forEach(out);
+    }
+  }
+
+  private final Map<Concern, Group> concerns = new EnumMap<>(Concern.class);
+  private final Map<Ground, Group> contradictions = new EnumMap<>(Ground.class);
+  private final Map<Ground, Long> deciders = new EnumMap<>(Ground.class);
+  private final Group others = new Group();
+  private long kept;
+  private long deleted;
+  private long superseded;
+  private long tombstones;
+  private long values;
+  private boolean lacksHeaders;
+
+  void add(KeyChange change) {
+    Ground ground = change.ruling().ground();
+    Decision decision = change.ruling().decision().orElse(null);
+    if (change.means() == Means.SUPERSEDED) {
+      superseded++;
+    } else if (decision != null) {
+      change
+          .concern()
+          .map(each -> concerns.computeIfAbsent(each, any -> new Group()))
+          .orElse(others)
+          .add(change);
+      deciders.merge(ground, 1L, Long::sum);
+      int written = change.means() == Means.WRITE ? 1 : 0;
+      if (decision.deletes()) {
+        deleted++;
+        tombstones += written;
+      } else {
+        kept++;
+        values += written;
+        lacksHeaders |= decision.kept(change.key()).orElseThrow().headers().isEmpty();
+      }
+    } else if (ground != Ground.NO_ANSWER) {
+      contradictions.computeIfAbsent(ground, any -> new Group()).add(change);
+    }
+  }
+
+  boolean contradictsEvidence() {
+    return concerns.containsKey(Concern.AGAINST_PROOF)
+        || concerns.containsKey(Concern.AGAINST_PROPOSAL)
+        || contradictions.containsKey(Ground.OUTDATED);
+  }
+
+  boolean hasDecisions() {
+    return kept + deleted > 0;
+  }
+
+  void show(Consumer<String> out) {
+    concerns.forEach((concern, group) -> group.show(words(concern), out));
+    contradictions.forEach(
+        (ground, group) -> group.show("nothing is decided, because " + words(ground), out));
+    if (hasDecisions()) {
+      out.accept(
+          "The decision is to keep %s and to delete %s. It rests on %s."
+              .formatted(
+                  keys(kept),
+                  deleted,
+                  Phrases.joined(
+                      deciders.entrySet().stream()
+                          .map(
+                              each ->
+                                  words(each.getKey())
+                                      + (deciders.size() > 1
+                                          ? " (" + keys(each.getValue()) + ")"
+                                          : ""))
+                          .toList())));
+      others.examples.forEach(out);
+    }
+    if (tombstones + values > 0) {
+      out.accept(
+          "That takes %s and %s, which consumers see as new events."
+              .formatted(
+                  Phrases.count(tombstones, "tombstone", "tombstones"),
+                  Phrases.count(values, "value", "values")));
+    }
+    if (superseded > 0) {
+      out.accept(
+          "Producers have written %s since the keys were saved. Those records stay."
+              .formatted(keys(superseded)));
+    }
+    if (lacksHeaders) {
+      out.accept(
+          "The saved file is of an earlier release, and has no headers. Its values are written without any. If consumers need headers, save the values again from the backup.");
+    }
+  }
+
+  /** One sentence for all partitions that go the same way. */
+  static void showRoutes(
+      Routes routes,
+      Collection<ScopedPartition> partitions,
+      boolean writesAll,
+      Consumer<String> out) {
+    Map<String, List<String>> byWay = new LinkedHashMap<>();
+    for (ScopedPartition each : partitions) {
+      if (routes.isDecided(each) && !routes.isAsProven(each)) {
+        String way =
+            writesAll ? serving(routes.serving(each)) : words(routes.of(each).orElseThrow());
+        byWay.computeIfAbsent(way, any -> new ArrayList<>()).add(each.name());
+      }
+    }
+    byWay.forEach((way, names) -> out.accept("In " + Phrases.partitions(names) + ", " + way + "."));
+  }
+
+  private static String serving(Set<Integer> ids) {
+    return (ids.isEmpty() ? "no broker" : brokers(ids))
+        + " had every key as it is decided when the keys were saved";
+  }
+
+  private static String words(Route route) {
+    if (route.isBlocked()) {
+      return "only a write would help, and a framework's topic is written only with --write-keys";
+    }
+    return (route.rebuilt().isEmpty()
+            ? "no replica is rebuilt"
+            : brokers(route.rebuilt())
+                + (route.rebuilt().size() == 1 ? " is" : " are")
+                + " rebuilt from "
+                + brokers(route.sources()))
+        + (route.writes()
+            ? ", and the keys that still differ are written"
+            : ", and no key has to be written");
+  }
+
+  static String words(Concern concern) {
+    return switch (concern) {
+      case MAY_BE_DELETED_SINCE ->
+          "the log cannot show whether the key was deleted meanwhile, so the owners must have looked today";
+      case AGAINST_PROOF -> "the answer contradicts what the comparison has proven";
+      case AGAINST_PROPOSAL -> "the answer contradicts the likelier history";
+      case AGAINST_EARLIER_CHANGE -> "the answer reverses an earlier change";
+      case PARTITIONS_ADDED ->
+          "a newer record may be in another partition, because partitions seem to have been added";
+      case NO_PROPOSAL -> "the evidence neither supports nor contradicts the answer";
+      case UNCHECKED -> "the answer could not be checked";
+    };
+  }
+
+  static String words(Ground ground) {
+    return switch (ground) {
+      case COMPARISON -> "the comparison";
+      case STATEMENT -> "your statement about the past";
+      case TABLE -> "the owners' table";
+      case LIST -> "the owners' list";
+      case PUT_BACK -> "your --put-back";
+      case APPLICATION -> "your answer about the application";
+      case SAMPLE -> "the answer none about a sample";
+      case NO_ANSWER -> "nobody has answered";
+      case SEVERAL_VALUES -> "a list cannot choose between several values";
+      case OUTDATED -> "the key exists, but its saved value is outdated";
+      case LIST_AGAINST_TABLE -> "the list contradicts the table";
+      case LIST_AGAINST_COMPARISON -> "the list contradicts what the comparison has proven";
+      case BACKUP_AGAINST_PLAN -> "the backup contradicts the plan";
+    };
+  }
+
+  static String keys(long count) {
+    return Phrases.count(count, "key", "keys");
+  }
+
+  static String brokers(Collection<Integer> ids) {
+    return (ids.size() == 1 ? "broker " : "brokers ")
+        + Phrases.joined(ids.stream().sorted().map(Object::toString).toList());
+  }
+
+  private static String effect(KeyChange change, Decision decision) {
+    SavedKey key = change.key();
+    return change.today().equals(Optional.of(decision))
+        ? (decision.deletes()
+                ? "its value is removed from every replica"
+                : "every replica gets " + value(key, decision))
+            + ", as on the leader today"
+        : "consumers get %s today, and will get %s"
+            .formatted(
+                change.today().map(today -> value(key, today)).orElse("another value"),
+                value(key, decision));
+  }
+
+  private static String value(SavedKey key, Decision decision) {
+    return decision
+        .kept(key)
+        .map(each -> "the value of offset " + each.offset())
+        .orElse("no value");
+  }
+}

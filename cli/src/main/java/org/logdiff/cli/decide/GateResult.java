@@ -1,0 +1,178 @@
+package org.logdiff.cli.decide;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.logdiff.analysis.repair.Copies;
+import org.logdiff.analysis.repair.Decisions;
+import org.logdiff.analysis.repair.Gate;
+import org.logdiff.analysis.repair.KeyChange;
+import org.logdiff.analysis.repair.Ruling;
+import org.logdiff.analysis.repair.ScopedPartition;
+import org.logdiff.cli.console.Printable;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.output.decode.RecordDecoder;
+import org.logdiff.cli.output.text.Phrases;
+
+/**
+ * Writes what the gate has found: the files for people beside the saved file, and those that
+ * decisions.sh reads.
+ */
+final class GateResult {
+  private final Gate gate;
+  private final Decisions decisions;
+  private final String stem;
+  private final boolean writesAll;
+  private final BlankTable table;
+  private final ChangeText text = new ChangeText();
+  private final Set<String> undecided = new LinkedHashSet<>();
+  private boolean hasOutdated;
+
+  /**
+   * @param stem with which the paths of the files for people begin
+   */
+  GateResult(Gate gate, Decisions decisions, String stem, boolean writesAll) throws IOException {
+    this.gate = gate;
+    this.decisions = decisions;
+    this.stem = stem;
+    this.writesAll = writesAll;
+    table = new BlankTable(decisions);
+    gate.forEach(this::add);
+  }
+
+  private void add(KeyChange change) {
+    text.add(change);
+    ScopedPartition partition = decisions.partitionOf(change.key());
+    // A framework's keys have one question for the whole application.
+    if (change.means() == KeyChange.Means.UNDECIDED && (writesAll || !partition.isOfFramework())) {
+      table.add(change.key());
+      undecided.add(ScopeFile.row(partition));
+      hasOutdated |= isOutdated(change);
+    }
+  }
+
+  private static boolean isOutdated(KeyChange change) {
+    return change.means() == KeyChange.Means.UNDECIDED
+        && change.ruling().ground() == Ruling.Ground.OUTDATED;
+  }
+
+  /** The script's own saved file has the name of its backup, which has the control keys too. */
+  void writeTable(FreshCopies fresh, RecordDecoder decoder) throws IOException {
+    if (table.size() == 0 || Files.exists(table.path(stem))) {
+      return;
+    }
+    Optional<Copies> copies =
+        fresh.directory() == null && Files.isDirectory(Path.of(stem))
+            ? Optional.of(FreshCopies.in(fresh.view(), Path.of(stem)))
+            : Optional.empty();
+    if (copies
+        .filter(each -> each.directories().keySet().containsAll(decisions.scope().keySet()))
+        .isEmpty()) {
+      copies = fresh.ifPossible();
+    }
+    if (copies.isPresent()) {
+      table.addControls(copies.get(), decoder);
+    }
+    OutputFile.at(table.path(stem).toString()).write(table::write, true);
+  }
+
+  void show(boolean showsRoutes, Consumer<String> out) throws IOException {
+    text.show(out);
+    if (text.hasDecisions()) {
+      if (showsRoutes) {
+        ChangeText.showRoutes(gate.routes(), decisions.scope().values(), writesAll, out);
+      }
+      String file = stem + ".change-" + gate.code() + ".csv";
+      // Once a change has passed, its file is the record of what consumers got before.
+      if (gate.hasNews() || !Files.exists(Path.of(file))) {
+        OutputFile.at(file).write(csv -> ChangeFile.write(gate, csv), true);
+      }
+      out.accept("Each key of this change is in " + file);
+    }
+    if (hasOutdated) {
+      String file = stem + ".resend.txt";
+      OutputFile.at(file).write(this::writeOutdated, true);
+      out.accept(
+          "If a key with an outdated value does exist, its latest record is lost. Have the application send the keys in %s again, and then run this again. To take an old value instead, copy the cell \"decision for value 1\" into the table's column \"decision\"."
+              .formatted(file));
+    }
+    if (table.size() > 0) {
+      out.accept(
+          "%s undecided: %s."
+              .formatted(Phrases.count(table.size(), "key is", "keys are"), table.countsByTopic()));
+      out.accept(
+          "The owners look in the system that the data comes from, and not in the topic. They give one of these:");
+      out.accept(
+          "  - The table, with keep or delete in the column \"decision\" of every row, or accept for a proposal. Some rows test the answer, and are never written.");
+      out.accept(
+          "  - For each topic, a list of all keys that exist today, with one key on each line and a last line END.");
+      out.accept("The table of the undecided keys is " + table.path(stem));
+    }
+  }
+
+  private void writeOutdated(Appendable out) throws IOException {
+    Printable printable = new Printable(true);
+    gate.forEach(
+        change -> {
+          if (isOutdated(change)) {
+            out.append(change.key().partitionName())
+                .append('\t')
+                .append(printable.text(change.key().readable()))
+                .append('\n');
+          }
+        });
+  }
+
+  /**
+   * @param isOldScript a script of release 0.6.0 knows no approval, and stops only for undecided
+   *     keys
+   */
+  void handOn(Path work, String approvedCode, boolean isOldScript) throws IOException {
+    boolean isOpen = gate.isOpenWith(approvedCode);
+    Set<String> readers = new TreeSet<>();
+    try (Writer rows = Files.newBufferedWriter(work.resolve("decided"))) {
+      gate.release(
+          approvedCode,
+          change -> {
+            rows.write(
+                Messages.row(change.key(), change.ruling().decision().orElseThrow()).line() + "\n");
+            decisions
+                .partitionOf(change.key())
+                .plan()
+                .ifPresent(plan -> readers.addAll(plan.streamsReaders()));
+          });
+    }
+    List<String> routes = new ArrayList<>();
+    for (ScopedPartition each : decisions.scope().values()) {
+      if (isOldScript && !isOpen) {
+        undecided.add(ScopeFile.row(each));
+      }
+      gate.routes()
+          .of(each)
+          .filter(route -> isOpen && !writesAll && !route.isBlocked())
+          .ifPresent(
+              route ->
+                  routes.add(
+                      String.join(
+                          " ",
+                          ScopeFile.row(each),
+                          ScopeFile.list(route.sources()),
+                          ScopeFile.list(route.rebuilt()),
+                          gate.routes().isAsProven(each) ? "proven" : "decided")));
+    }
+    Files.write(work.resolve("routes"), routes);
+    Files.write(work.resolve("undecided"), undecided);
+    Files.writeString(work.resolve("unapproved"), isOpen ? "" : gate.code());
+    Files.writeString(
+        work.resolve("readers"), new Printable(true).text(String.join(", ", readers)));
+    Files.writeString(work.resolve("second-cause"), text.contradictsEvidence() ? "true" : "");
+  }
+}

@@ -1,0 +1,90 @@
+package org.logdiff.cli.decide;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.repair.RepairScope;
+import org.logdiff.analysis.repair.Route;
+import org.logdiff.analysis.repair.Ruling;
+import org.logdiff.analysis.repair.SavedKey;
+import org.logdiff.analysis.repair.ScopedPartition;
+import org.logdiff.format.message.InternalTopic;
+
+/**
+ * Reads what the script says about its partitions. The file {@code scope} has the rows {@code TOPIC
+ * PARTITION COMPARED_OFFSET CORRECT LEADER PARTITION_COUNT REPAIR_SCOPE}, and {@code notes} has
+ * {@code WORD TOPIC PARTITION ...} for what earlier steps have noted. The scripts of release 0.6.0
+ * write only five columns, and no notes.
+ */
+final class ScopeFile {
+  private static final String NONE = "-";
+
+  private ScopeFile() {}
+
+  /** By their names, and without those of internal topics. */
+  static Map<String, ScopedPartition> read(Path work) throws IOException {
+    Map<String, String[]> notes = new HashMap<>();
+    for (String[] note : rows(work.resolve("notes"))) {
+      if (note.length >= 3) {
+        notes.putIfAbsent(note[0] + " " + note[1] + "-" + note[2], note);
+      }
+    }
+    Map<String, ScopedPartition> partitions = new LinkedHashMap<>();
+    for (String[] row : rows(work.resolve("scope"))) {
+      String name = row[0] + "-" + row[1];
+      if (InternalTopic.of(row[0]).isEmpty()) {
+        partitions.put(
+            name,
+            new ScopedPartition(
+                row[0],
+                Integer.parseInt(row[1]),
+                Long.parseLong(row[2]),
+                ids(row[3]),
+                ids(row[4]).stream().findAny().orElse(SavedKey.NONE),
+                row.length > 5 ? Integer.parseInt(row[5]) : 0,
+                row.length > 6 && !row[6].equals(NONE)
+                    ? Optional.of(RepairScope.parse(row[6]))
+                    : Optional.empty(),
+                Optional.ofNullable(notes.get("route " + name))
+                    .map(note -> new Route(ids(note[3]), ids(note[4]), false, false)),
+                notes.containsKey("sampled " + name)
+                    ? Optional.of(Ruling.Ground.SAMPLE)
+                    : Optional.of(Ruling.Ground.APPLICATION)
+                        .filter(any -> notes.containsKey("accepted " + name))));
+      }
+    }
+    return partitions;
+  }
+
+  /** None if there is no such file. */
+  static List<String[]> rows(Path file) throws IOException {
+    return Files.exists(file)
+        ? Files.readAllLines(file).stream().map(line -> line.split(" ", -1)).toList()
+        : List.of();
+  }
+
+  static String row(ScopedPartition partition) {
+    return partition.topic() + " " + partition.partition();
+  }
+
+  static String list(Set<Integer> ids) {
+    return ids.isEmpty()
+        ? NONE
+        : ids.stream().sorted().map(Object::toString).collect(Collectors.joining(","));
+  }
+
+  private static Set<Integer> ids(String list) {
+    return Stream.of(list.split(",", -1))
+        .filter(id -> id.matches("\\d+"))
+        .map(Integer::valueOf)
+        .collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,248 @@
+package org.logdiff.cli.decide;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.logdiff.cli.decide.SavedTopic.assertSays;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.repair.DisputedKey;
+import org.logdiff.cli.Golden;
+import org.logdiff.format.Bytes;
+
+/**
+ * An inference only proposes, an answer is tested, and a contradiction leaves the key undecided.
+ */
+class GateTest {
+  private static final String VALUE = "=1+1;=2";
+  private static final List<String> LIVE = List.of("a", "b", "c", "d", "e", "f");
+  private static final String LIST = "a\nb\nc\nd\ne\nf\n%s\nEND\n";
+
+  @TempDir Path folder;
+  private SavedTopic topic;
+
+  @BeforeEach
+  void start() throws IOException {
+    topic = new SavedTopic(folder);
+    topic.log.append("deleted", null);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    topic.close();
+  }
+
+  private void save() throws IOException {
+    topic.save(LIVE, List.of("one", "two"));
+  }
+
+  private static String row(String key, String decision) {
+    return "id,decision\n" + DisputedKey.idOf("foo", 0, Bytes.ofUtf8(key)) + "," + decision + "\n";
+  }
+
+  private static String filled(String blank, Predicate<String> exists) {
+    return Pattern.compile("(?m)^(k\\w+),(,[^,]*,foo,0,(\\w+))")
+        .matcher(blank)
+        .replaceAll(row -> "$1," + (exists.test(row.group(3)) ? "keep" : "delete") + "$2");
+  }
+
+  @Test
+  void onlyATableThatIsCheckedAndAgreesNeedsNoApproval() throws IOException {
+    save();
+    String blank = topic.blankTable();
+    assertSays(
+        topic.answer(1, filled(blank, key -> false)),
+        "says delete for 5 keys that every replica has");
+    assertSays(topic.answer(1, filled(blank, key -> true)), "says keep for 1 key", "soft-deleted");
+    assertSays(
+        topic.answer(0, blank.replaceAll("(?m)^(k\\w+),", "$1,accept")), "could not be checked");
+    assertTrue(topic.needsApproval());
+    assertSays(
+        topic.answer(0, filled(blank, key -> LIVE.contains(key) || key.equals("one"))),
+        "contradicts the likelier history");
+    topic.step(0, "decide", "--approve=0123456789ab");
+    assertTrue(topic.needsApproval());
+    topic.answer(0, filled(blank, LIVE::contains));
+    assertFalse(topic.needsApproval());
+    assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());
+  }
+
+  @Test
+  void aControlThatWasDeletedMeanwhileDoesNotVoidTheTable() throws IOException {
+    save();
+    String blank = topic.blankTable();
+    LIVE.forEach(key -> topic.log.append(key, null));
+    topic.fetch();
+    assertSays(topic.answer(0, filled(blank, key -> false)), "could not be checked");
+  }
+
+  @Test
+  void anIdMustFitItsKeyAndAStaleRowIsOnlyCounted() throws IOException {
+    save();
+    String table = filled(topic.blankTable(), LIVE::contains);
+    assertSays(topic.answer(1, table.replace(",one,", ",two,")), "the row shows another key");
+    assertSays(
+        topic.answer(0, table.replace(",one,", ",uno,") + row("earlier", "keep")),
+        "1 row is not used",
+        "1 key of the table is no longer disputed");
+    assertEquals(Map.of("two", "delete"), topic.decided());
+    assertSays(topic.answer(1, row("earlier", "keep")), "--write-keys");
+  }
+
+  @Test
+  void aListRefutesAProofAndOnlyATableOverrulesIt() throws IOException {
+    save();
+    topic.prove(1);
+    assertSays(topic.answer(0, LIST.formatted("one")), "the list contradicts what the comparison");
+    assertEquals(Map.of("two", "delete"), topic.decided());
+    topic.add(row("one", "keep"));
+    assertTrue(topic.needsApproval());
+    assertEquals(Map.of("one", VALUE, "two", "delete"), topic.decided());
+  }
+
+  @Test
+  void aBackupThatContradictsThePlanDecidesNothing() throws IOException {
+    save();
+    topic.prove(2);
+    topic.editSaved("\"proven\":false", "\"proven\":true");
+    assertSays(topic.step(0, "decide"), "the backup contradicts the plan");
+    assertEquals(Map.of(), topic.decided());
+  }
+
+  @Test
+  void aListDoesNotOverruleATableAndALaterListWithdrawsADeletion() throws IOException {
+    save();
+    topic.answer(0, row("one", "keep"));
+    assertSays(topic.add(LIST.formatted("")), "the list contradicts the table");
+    assertEquals(Map.of("two", "delete"), topic.decided());
+    topic.add(LIST.formatted("one\nTWO"));
+    assertEquals(Map.of("one", VALUE), topic.decided());
+  }
+
+  @Test
+  void aListIsTestedInBothDirectionsAlsoOnAHotTopic() throws IOException {
+    save();
+    LIVE.forEach(key -> topic.log.append(key, "newer"));
+    topic.fetch();
+    assertSays(topic.answer(1, "a\nb\nEND\n"), "lacks 4 of 6 keys");
+    assertSays(topic.answer(1, LIST.formatted("deleted")), "soft-deleted");
+    assertSays(topic.answer(0, LIST.formatted("")), "If it was read from the topic");
+    assertFalse(topic.needsApproval());
+    assertSays(
+        topic.answer(0, LIST.formatted(String.join("\n", "ghijklmnopqrstuvw".split("")))),
+        "another table");
+    assertTrue(topic.needsApproval());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"one,other", "other,one", "Desk, oak,one", "\"Desk,x\nx,one\n5\" nail,y"})
+  void columnsThatDisagreeAndBrokenRowsDeleteNothing(String row) throws IOException {
+    save();
+    topic.answer(0, "a,a\nb,b\nc,c\nd,d\ne,e\nf,f\n" + row + "\nEND\n");
+    assertEquals(Map.of("two", "delete"), topic.decided());
+  }
+
+  @Test
+  void aListSaysNothingAboutAKeyOfAnotherShape() throws IOException {
+    topic.save(LIVE, List.of("{\"id\":7}", "two"));
+    topic.answer(0, LIST.formatted(""));
+    assertEquals(Map.of("two", "delete"), topic.decided());
+  }
+
+  @Test
+  void anOutdatedValueIsWrittenOnlyIfItIsChosen() throws IOException {
+    save();
+    topic.editSaved("\"outdated\":false", "\"outdated\":true");
+    topic.answer(0, LIST.formatted("one\ntwo"));
+    topic.add(row("one", "keep"));
+    assertEquals(Map.of(), topic.decided());
+    assertEquals("foo-0\tone\nfoo-0\ttwo\n", Files.readString(folder.resolve("saved.resend.txt")));
+    topic.log.append("two", "sent again");
+    topic.fetch();
+    assertFalse(topic.add(row("one", "keep 1")).contains("undecided"));
+    assertEquals(Map.of("one", VALUE), topic.decided());
+  }
+
+  @Test
+  void aValueThatCompactionMayHaveDeletedIsRefusedButATombstoneIsNot() throws IOException {
+    save();
+    topic.log.remove(2, 1);
+    topic.log.skipOffset();
+    topic.log.append("a", "newer");
+    topic.fetch();
+    assertSays(topic.answer(1, row("one", "keep")), "was compacted after");
+    topic.answer(0, row("one", "delete"));
+    assertEquals(Map.of("one", "delete"), topic.decided());
+    assertSays(
+        topic.step(0, "decide", "--put-back=one"), "cannot show whether the key was deleted");
+    assertTrue(topic.needsApproval());
+  }
+
+  @Test
+  void aTopicThatHasGrownIsFlaggedOrRefused() throws IOException {
+    save();
+    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 50\n");
+    assertSays(topic.step(0, "decide"), "partitions seem to have been added");
+    assertTrue(topic.needsApproval());
+    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 60\n");
+    assertSays(topic.step(1, "decide"), "has changed from 50 to 60");
+  }
+
+  @Test
+  void withoutTheJournalARecordThatMayBeOursStopsTheRun() throws IOException {
+    save();
+    topic.prove(1);
+    String journal = "--journal=" + folder.resolve("journal");
+    topic.log.append("one", null);
+    topic.fetch();
+    topic.step(0, "decide", journal);
+    assertSays(topic.step(1, "decide", journal, "--put-back=one"), "the journal of that run");
+    topic.log.append("two", "a producer's");
+    topic.log.append("two", null);
+    topic.fetch();
+    assertSays(topic.step(1, "decide", journal), "key two");
+  }
+
+  @Test
+  void aWorkbookOfLibreOfficeIsReadWithTheResultsOfItsLookups() throws IOException {
+    topic.save(List.of("1", "2", "3", "4", "5", "6"), List.of("17", "18", "007", "größe", "=1+1"));
+
+    assertSays(
+        topic.step(0, "decide", "--answer=" + Golden.RESOURCES.resolve("remedy/looked-up.xlsx")),
+        "right about 5 live",
+        "could not be checked for 3 keys");
+    assertEquals(
+        Map.of(
+            "17",
+            VALUE,
+            "18",
+            "delete",
+            "007",
+            VALUE,
+            "gr\\xC3\\xB6\\xC3\\x9Fe",
+            VALUE,
+            "=1+1",
+            "delete"),
+        topic.decided());
+  }
+
+  @Test
+  void theTableOfLogDirsAloneIsThatOfTheScript() throws IOException {
+    save();
+    assertEquals(
+        topic.blankTable(),
+        topic.tableOfLogDirs().replace(" (a later record replaced or deleted it)", ""));
+  }
+}
