@@ -27,13 +27,19 @@ import org.logdiff.analysis.report.Reading;
  */
 class CauseExamplesTest {
   private static final Path CAUSES =
-      Path.of("src/main/java/org/logdiff/analysis/compare/diagnosis/cause");
+      Path.of("src/main/java/org/logdiff/analysis/compare/diagnosis");
 
   static Stream<String> causes() throws IOException {
-    try (Stream<Path> files = Files.list(CAUSES)) {
+    try (Stream<Path> files = Files.walk(CAUSES)) {
       return files
-          .map(file -> file.getFileName().toString().replace(".java", ""))
-          .filter(name -> source(name).contains(" implements Cause"))
+          .filter(Files::isRegularFile)
+          .map(CAUSES::relativize)
+          .filter(file -> file.getNameCount() == 2)
+          .map(file -> file.toString().replace(".java", ""))
+          .filter(
+              name ->
+                  source(name).contains(" implements Cause")
+                      || source(name).contains(" implements OutcomeRule"))
           .sorted()
           .toList()
           .stream();
@@ -44,7 +50,9 @@ class CauseExamplesTest {
   @MethodSource("causes")
   void theExampleIsTrue(String cause) {
     String source = source(cause);
-    assertTrue(source("KnownCauses").contains("new " + cause + "("), "the cause is not listed");
+    String listed = source("cause/KnownCauses") + source("outcome/OutcomeRules");
+    assertTrue(
+        listed.contains("new " + Path.of(cause).getFileName() + "("), "the cause is not listed");
     for (String part : List.of("<b>In the files:</b>", "<b>Ruled out</b>", "<pre>")) {
       assertTrue(source.contains(part), "the Javadoc lacks " + part);
     }

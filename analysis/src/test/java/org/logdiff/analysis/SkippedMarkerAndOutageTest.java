@@ -1,6 +1,7 @@
 package org.logdiff.analysis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -10,11 +11,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.compare.evidence.LeaderlessTimes;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -161,6 +164,35 @@ class SkippedMarkerAndOutageTest {
       CheckRequest.Builder request = CheckRequest.builder();
       life.logDirs(directory.path()).forEach(request::broker);
       return Checkup.run(request.build(), Progress.NONE);
+    }
+  }
+
+  /** Broker 2 is away from before the end of a transaction until after a time without a leader. */
+  @ParameterizedTest
+  @CsvSource({
+    "p1: begin k=1 | kill 2 | p1: commit, power 2 | back 3, true, true",
+    "k=1 | kill 2 | p1: begin j=1 abort, power 3 | back 3, true, true",
+    "p1: begin k=1 | kill 2 | p1: commit, leader 3, false, false"
+  })
+  void aFindingNamesWhatRulesOutAMarkerThatAllReplicasLost(
+      String writes, String election, boolean assumesClocks, boolean assumesShortTail) {
+    PartitionReport report =
+        new WrittenCase(
+                "given: metadata log\nhistory: brokers 4 | %s | wait 120000 | %s | k=- | p1: begin a=1 commit | f=1 | clean | back 2"
+                    .formatted(writes, election))
+            .compare()
+            .partitions()
+            .get(0);
+    List<Finding> blaming =
+        report.findings().stream().filter(each -> "kafka2".equals(each.replica())).toList();
+    assertFalse(blaming.isEmpty(), () -> ComparedHistory.findings(report).toString());
+    for (Finding each : blaming) {
+      assertEquals(
+          assumesClocks, each.assumptions().contains(LeaderlessTimes.CLOCKS_AGREE), each::summary);
+      assertEquals(
+          assumesShortTail,
+          each.assumptions().contains(LeaderlessTimes.CRASH_LOSES_LITTLE),
+          each::summary);
     }
   }
 }

@@ -153,6 +153,10 @@ public record Detail(
     /** Another cause is left out only because the files of other replicas show no outage. */
     ASSUMES_NO_OUTAGE_OF_OTHERS,
 
+    /** A marker that all replicas lost is ruled out only by the clocks of different hosts. */
+    ASSUMES_CLOCKS_AGREE,
+    /** It also takes that a crash has lost only the latest writes. */
+    ASSUMES_CRASH_LOSES_LITTLE,
     /** The batches are intact, and out of order only because two segments overlap. */
     SEGMENTS_OVERLAP,
 

@@ -14,6 +14,7 @@ import org.logdiff.analysis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.diagnosis.RepeatedKeys;
 import org.logdiff.analysis.compare.diagnosis.cause.KnownCauses;
+import org.logdiff.analysis.compare.diagnosis.outcome.OutcomeRules;
 import org.logdiff.analysis.compare.evidence.EvidenceScan;
 import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -271,6 +272,7 @@ public final class PartitionComparison implements AutoCloseable {
             evidence,
             repeated,
             new KeyProgress(scanned, "finding the causes", evidence.suspects().size()),
+            OutcomeRules::all,
             KnownCauses::all);
     settled = diagnosis.map(found -> found.outcomes().all()).orElse(List.of());
     int ofScan = scanNotes.size();

@@ -35,7 +35,7 @@ public final class AbortTraces {
 
   private final TransactionUse use;
 
-  AbortTraces(PartitionEvidence evidence, AssumedOutcomes assumed) {
+  public AbortTraces(PartitionEvidence evidence, AssumedOutcomes assumed) {
     transactions = evidence.transactions();
     unseen = evidence.details().orElseThrow().unseen();
     this.assumed = assumed;

@@ -29,6 +29,7 @@ public record Diagnosis(
       PartitionEvidence evidence,
       RepeatedKeys repeated,
       KeyProgress progress,
+      Function<OutcomeEvidence, OutcomeRule.Table> rules,
       Function<CauseEvidence, List<Cause>> causes)
       throws IOException {
     if (evidence.details().isEmpty()) {
@@ -39,7 +40,7 @@ public record Diagnosis(
         new ElectionTraces(evidence.context(), details.gaps(), details.outages(), repeated);
 
     OutcomeDecisions outcomes =
-        new OutcomeDecisions(evidence, elections.explained(details.keys()), progress);
+        new OutcomeDecisions(evidence, elections.explained(details.keys()), rules, progress);
     LostEnds lostEnds =
         new LostEnds(evidence.context(), evidence.transactions(), outcomes, details.keys());
     // An offset held a marker or a tombstone, never both: each narrows the other's places.

@@ -13,17 +13,8 @@ import org.logdiff.analysis.replica.key.KeyCase;
 import org.logdiff.analysis.replica.key.KeyJudgement;
 import org.logdiff.analysis.transaction.MissedEnd;
 
-/** What the judgements of a key weigh against an outcome (docs/internals/semantics.md, 5.1 f). */
+/** The faults that explain a key under some outcomes (docs/internals/semantics.md, 5.1 f). */
 final class KeyFaults {
-  /** A replica that never left the ISR has lost nothing; nothing outweighs that. */
-  private static final int IMPOSSIBLE = 1000;
-
-  /** What no cleaner does weighs more than one thing lost. */
-  private static final int UNEXPLAINED = 2;
-
-  /** {@link #IMPOSSIBLE}, or more where the faults of all keys can add up to that. */
-  final long impossible;
-
   private final Outages outages;
   private final PartitionTransactions transactions;
   private final UnseenRecords unseen;
@@ -37,53 +28,61 @@ final class KeyFaults {
     transactions = evidence.transactions();
     unseen = evidence.details().orElseThrow().unseen();
     this.cutOff = cutOff;
-    impossible =
-        Math.max(
-            IMPOSSIBLE,
-            (UNEXPLAINED + 1L) * evidence.context().replicas().size() * evidence.suspects().size());
   }
 
-  long faults(List<KeyEvaluation> keys, AssumedOutcomes tried) {
-    return keys.stream().mapToLong(key -> faults(key, tried, key.judge(tried))).sum();
+  Faults of(List<KeyEvaluation> keys, AssumedOutcomes tried) {
+    return keys.stream()
+        .map(key -> of(key, tried, key.judge(tried)))
+        .reduce(Faults.NONE, Faults::plus);
   }
 
   /**
    * The fewest faults that explain a key and those that it stands for: where several replicas would
    * have lost something, it may be that one missed an ABORT, which misled its cleaner.
    */
-  long faults(KeyEvaluation key, AssumedOutcomes tried, List<KeyJudgement> judgements) {
-    long faults = faults(judgements);
-    if (faults < 2) {
-      return key.weight * faults;
+  Faults of(KeyEvaluation key, AssumedOutcomes tried, List<KeyJudgement> judgements) {
+    Faults plain = soFar(judgements);
+    if (!Faults.MISSED_MARKER.areFewerThan(plain)) {
+      return plain.times(key.weight);
     }
     Set<List<MissedEnd>> missed = new HashSet<>();
-    long others = faults(key.judgeIfMisled(tried, 1, missed));
-    return key.weight
-        * Math.min(faults, others + missed.stream().mapToInt(m -> m.get(0).faults()).sum());
+    Faults misled = soFar(key.judgeIfMisled(tried, 1, missed));
+    for (List<MissedEnd> candidates : missed) {
+      misled =
+          misled
+              .plus(Faults.MISSED_MARKER)
+              .plus(candidates.get(0).isRecordGone() ? Faults.VANISHED_RECORD : Faults.NONE);
+    }
+    return (misled.areFewerThan(plain) ? misled : plain).times(key.weight);
   }
 
-  /** What there is to be said, whether it has gone wrong already or not. */
-  int weight(List<KeyJudgement> judgements) {
-    return judgements.stream().mapToInt(each -> isUnexplained(each) ? UNEXPLAINED : 1).sum();
+  /** A fault for each difference, also for one that a replica may still make up by fetching. */
+  Faults atWorst(KeyEvaluation key, List<KeyJudgement> judgements) {
+    return judgements.stream()
+        .map(each -> isUnexplained(each) ? Faults.LOST_VALUE : Faults.MISSED_TOMBSTONE)
+        .reduce(Faults.NONE, Faults::plus)
+        .times(key.weight);
   }
 
-  private long faults(List<KeyJudgement> judgements) {
-    long faults = 0;
+  private Faults soFar(List<KeyJudgement> judgements) {
+    Faults faults = Faults.NONE;
     for (KeyJudgement judgement : judgements) {
-      if (judgement.row() == KeyCase.KEY_GONE_ELSEWHERE && cutOff.contains(judgement.offset())) {
-        continue;
-      }
-      if (hasGoneWrong(judgement)) {
-        faults +=
-            judgement.row() == KeyCase.TOMBSTONE_ELSEWHERE
-                    && outages.isInSync(judgement.replica(), judgement.offset())
-                ? impossible
-                : 1;
-      } else if (isUnexplained(judgement)) {
-        faults += UNEXPLAINED;
-      }
+      faults = faults.plus(soFar(judgement));
     }
     return faults;
+  }
+
+  private Faults soFar(KeyJudgement judgement) {
+    if (judgement.row() == KeyCase.KEY_GONE_ELSEWHERE && cutOff.contains(judgement.offset())) {
+      return Faults.NONE;
+    }
+    if (!hasGoneWrong(judgement)) {
+      return isUnexplained(judgement) ? Faults.LOST_VALUE : Faults.NONE;
+    }
+    return judgement.row() == KeyCase.TOMBSTONE_ELSEWHERE
+            && outages.isInSync(judgement.replica(), judgement.offset())
+        ? Faults.RULED_OUT
+        : Faults.MISSED_TOMBSTONE;
   }
 
   /**

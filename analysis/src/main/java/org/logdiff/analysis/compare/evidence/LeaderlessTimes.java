@@ -3,12 +3,16 @@ package org.logdiff.analysis.compare.evidence;
 import static org.logdiff.analysis.transaction.leaderless.LeaderHistory.TOLERANCE_MS;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -37,9 +41,21 @@ public final class LeaderlessTimes {
   /** Linux writes a dirty page after 30 seconds by default (vm.dirty_expire_centisecs). */
   private static final long UNFLUSHED_MS = 60_000;
 
+  public static final String CRASH_LOSES_LITTLE = "a crash loses at most 60 seconds of writes";
+
+  public static final String CLOCKS_AGREE =
+      "the clocks of the brokers and the controller differ by less than a second";
+
   private final PartitionTransactions transactions;
   private final int replicaCount;
   private final List<Long> afterLostAborts;
+
+  /** The offsets of the periods in which only their times show that no ABORT was lost. */
+  private final NavigableSet<Long> withAbortsAtOtherTimes = new TreeSet<>();
+
+  /** The offsets of the periods that begin {@link #UNFLUSHED_MS} before a crash. */
+  private final Set<Long> afterCrashes = new HashSet<>();
+
   private final ByProducer<LostOnAll> lostOnAll;
 
   /** By the offset at which the log went on. */
@@ -81,8 +97,20 @@ public final class LeaderlessTimes {
 
     for (PartitionEvent election : leadership.truncatingElectionsAfter(-1)) {
       add(context, election, leadership.winnerInSyncUntilMs(election) - UNFLUSHED_MS, false);
+      afterCrashes.add(context.startOfEpoch(election.leaderEpoch()));
     }
     afterLostAborts = findLostAborts(batches, coordinator);
+    if (!periods.isEmpty()
+        && batches.stream()
+            .map(ProducerEvent::producerId)
+            .distinct()
+            .flatMap(coordinator::abortTimes)
+            .findAny()
+            .isPresent()) {
+      periods.headMap(Long.MAX_VALUE).keySet().stream()
+          .filter(offset -> periods.get(offset).fromMs() > 0 && !afterLostAborts.contains(offset))
+          .forEach(withAbortsAtOtherTimes::add);
+    }
   }
 
   /** The times of text logs can be in any zone, so they rule nothing out. */
@@ -150,7 +178,8 @@ public final class LeaderlessTimes {
             abort ->
                 lastMarkersMs.keySet().stream()
                     .filter(offset -> abort.decidedMs() > lastMarkersMs.get(offset))
-                    .filter(offset -> periods.get(offset).includes(abort.completedMs(), 0)))
+                    .filter(
+                        offset -> periods.get(offset).includes(abort.completedMs(), TOLERANCE_MS)))
         .distinct()
         .toList();
   }
@@ -207,6 +236,41 @@ public final class LeaderlessTimes {
       TransactionPart part, boolean isCommit, Outages outages) {
     return causesOfLoss(part, isCommit, offset -> mayAnyHaveMissed(offset, outages))
         .anyMatch(Period::isLikely);
+  }
+
+  /** What it takes to rule out that all replicas lost an ABORT above a value. */
+  public Stream<String> assumptionsAbove(long valueOffset, Outages outages) {
+    return assumptionsAt(withAbortsAtOtherTimes.tailSet(valueOffset, false).stream(), outages);
+  }
+
+  /** What it takes to rule out that all replicas lost a transaction's own marker. */
+  public Stream<String> assumptionsFor(TransactionPart part, Outages outages) {
+    if (periods.higherKey(part.firstOffset()) == null
+        || part.decision().filter(each -> each.completedMs().isPresent()).isEmpty()
+        || mayHaveLost(part)) {
+      return Stream.empty();
+    }
+    ProducerTransaction whole = transactions.ledger().transactionOf(part);
+    return hasOwnMarker(whole)
+        ? Stream.empty()
+        : assumptionsAt(
+            between(
+                    part.firstOffset(),
+                    whole.end().map(TransactionEnd::offset).orElse(whole.nextOffset()))
+                .keySet()
+                .stream()
+                .filter(offset -> hasRoomForNextMarker(part, offset)),
+            outages);
+  }
+
+  private Stream<String> assumptionsAt(Stream<Long> offsets, Outages outages) {
+    return offsets
+        .filter(offset -> mayAnyHaveMissed(offset, outages))
+        .flatMap(
+            offset ->
+                afterCrashes.contains(offset)
+                    ? Stream.of(CLOCKS_AGREE, CRASH_LOSES_LITTLE)
+                    : Stream.of(CLOCKS_AGREE));
   }
 
   private boolean mayAnyHaveMissed(long fromOffset, Outages outages) {

@@ -22,7 +22,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * Under the older protocol, compaction leaves a gap in almost every transaction, and each gap can
  * hide an ABORT. An outage then touches as many transactions of unproven outcome as keys. One
  * outage costs only the markers of the transactions that were open when it began, so the COMMIT of
- * all the others stands ({@code UnlikelyAborts}). This class finds those transactions, so that
+ * all the others stands ({@code TombstonesInstead}). This class finds those transactions, so that
  * their outcomes need not be weighed one by one.
  */
 public final class UncontestedCommits {

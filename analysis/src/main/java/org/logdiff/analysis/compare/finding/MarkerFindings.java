@@ -174,7 +174,7 @@ public final class MarkerFindings {
     suspicions.forEach(suspicion -> steps.add(suspicion.step(replica.name())));
     List<String> assumptions = new ArrayList<>(ASSUMPTIONS);
     assumptions.addAll(place.assumptions());
-    kinds.speaking(part).ifPresent(d -> assumptions.addAll(d.assumptions()));
+    assumptions.addAll(kinds.assumptions(part, kind.kind()));
     Exhibits exhibits = exhibits(loss.replica(), part, loss.witness());
     loss.transaction().end().ifPresent(end -> addEnd(exhibits, end));
     if (place.showsOpen() != null) {
@@ -297,7 +297,7 @@ public final class MarkerFindings {
                 : FindingKind.MARKER_GONE_BEFORE_CATCH_UP;
     List<String> assumptions = new ArrayList<>(ASSUMPTIONS);
     assumptions.addAll(place.assumptions());
-    kinds.speaking(part).ifPresent(d -> assumptions.addAll(d.assumptions()));
+    assumptions.addAll(kinds.assumptions(part, kind));
     Exhibits exhibits = exhibits(r, part, -1);
     if (place.showsOpen() != null) {
       exhibits.snapshot(replica, place.showsOpen(), "shows the transaction open");

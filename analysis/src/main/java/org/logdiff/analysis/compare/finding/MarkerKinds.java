@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.compare.diagnosis.OlderRecord;
 import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.compare.diagnosis.cause.MissedMarkerWords;
 import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
@@ -128,7 +129,7 @@ final class MarkerKinds {
                           + " its keys, which a COMMIT would have superseded: it was aborted",
                       "5.1 f, section 6"))));
     }
-    if (decision.get().olderRecord() == OutcomeDecisions.OlderRecord.SUGGESTS_ABORT) {
+    if (decision.get().olderRecord() == OlderRecord.SUGGESTS_ABORT) {
       return Optional.of(
           new Kind(
               lost(false),
@@ -150,9 +151,9 @@ final class MarkerKinds {
                 new Step(
                     Confidence.INFERRED,
                     "to explain the keys, a COMMIT takes "
-                        + faults(decision.get().faultsIfCommitted())
-                        + " and an ABORT takes "
-                        + faults(decision.get().faultsIfAborted()),
+                        + decision.get().faultsIfCommitted().inWords()
+                        + ", and an ABORT takes "
+                        + decision.get().faultsIfAborted().inWords(),
                     "5.1 f"))));
   }
 
@@ -173,8 +174,18 @@ final class MarkerKinds {
     return isCommit ? FindingKind.LOST_COMMIT_MARKER : FindingKind.LOST_ABORT_MARKER;
   }
 
-  private static String faults(long count) {
-    return count == 0 ? "no further fault" : count == 1 ? "1 fault" : count + " faults";
+  /** Those on which the outcome that was taken rests. */
+  List<String> assumptions(TransactionPart part, FindingKind kind) {
+    boolean isByCount =
+        KindTable.of(kind).lack().isKnownMarker()
+            && decisions.of(part).filter(each -> each.isSettled() && each.isInDoubt()).isPresent();
+    return speaking(part)
+        .map(CoordinatorWord.Decision::assumptions)
+        .orElse(
+            isByCount
+                ? List.of(
+                    "the transaction had the outcome that explains its keys with fewer faults")
+                : List.of());
   }
 
   /** The coordinator's decision, if it is what settles the outcome. */
@@ -203,7 +214,7 @@ final class MarkerKinds {
       boolean abortFirst =
           decisions
               .of(loss.part())
-              .map(d -> d.faultsIfAborted() <= d.faultsIfCommitted())
+              .map(d -> !d.faultsIfCommitted().areFewerThan(d.faultsIfAborted()))
               .orElse(true);
       Set<Reading> readings = new LinkedHashSet<>();
       readings.add(new Reading(FindingKind.LOST_END_MARKER, List.of()));

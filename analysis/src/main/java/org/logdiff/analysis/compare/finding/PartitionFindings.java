@@ -118,8 +118,8 @@ public final class PartitionFindings {
             compared(),
             new TransactionSummaries(context, evidence.transactions())
                 .summaries(
-                    isKept && request.listsTransactions(),
-                    LazyList.concat(List.of(findings, lostOnAll))));
+                    request.listsTransactions(),
+                    isKept ? LazyList.concat(List.of(findings, lostOnAll)) : List.of()));
     draft.setFindings(findings);
     draft.addFindings(lostOnAll);
     notes.addAll(onAll.doubtsAboutLostMarkers());
@@ -200,10 +200,11 @@ public final class PartitionFindings {
     RetentionAssumptions retention =
         new RetentionAssumptions(context, evidence.outages().lowestRetention());
     TraceAssumptions traces = new TraceAssumptions(evidence);
+    SkippedMarkerAssumptions times = new SkippedMarkerAssumptions(evidence);
     Spool<Finding> findings = request.listing().spool();
     for (Finding loss : losses) {
       Finding withOutage = lines.addedTo(absences.addedTo(retention.addedTo(loss)));
-      findings.accept(withChoice(withObservations(traces.addedTo(withOutage))));
+      findings.accept(withChoice(withObservations(times.addedTo(traces.addedTo(withOutage)))));
     }
     return findings.toList();
   }

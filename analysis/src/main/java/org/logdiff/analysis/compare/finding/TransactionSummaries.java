@@ -57,10 +57,13 @@ public final class TransactionSummaries {
   /** Those whose end is lost come first; of the others, the latest. */
   TouchedTransactions summaries(boolean areListed, List<Finding> findings) {
     List<ProducerTransaction> all = transactions.ledger().transactions();
-    if (!areListed) {
-      return new TouchedTransactions(List.of(), all.size());
-    }
     addAffected(findings);
+    long count =
+        all.size()
+            + affected.keySet().stream().mapToLong(each -> summaries(each).size() - 1L).sum();
+    if (!areListed) {
+      return new TouchedTransactions(List.of(), count);
+    }
     List<ProducerTransaction> chosen =
         Stream.concat(withLoss.stream(), latest(all).filter(t -> !withLoss.contains(t)))
             .sorted(
@@ -71,12 +74,12 @@ public final class TransactionSummaries {
                 Comparator.comparingLong(ProducerTransaction::firstOffset)
                     .thenComparingLong(ProducerTransaction::producerId))
             .toList();
-    return new TouchedTransactions(
+    List<TouchedTransaction> listed =
         chosen.stream()
             .flatMap(each -> summaries(each).stream())
             .sorted(Comparator.comparingLong(each -> each.data().first()))
-            .toList(),
-        (long) all.size() - chosen.size());
+            .toList();
+    return new TouchedTransactions(listed, count - listed.size());
   }
 
   private void addAffected(List<Finding> findings) {

@@ -17,6 +17,7 @@ import org.logdiff.analysis.assess.CommonAssumptions;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.MissedKinds;
+import org.logdiff.analysis.compare.evidence.LeaderlessTimes;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -346,6 +347,8 @@ public final class Causes {
     return Stream.of(
             assumption(
                 Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, "a broker had no outage if its files show none"),
+            assumption(Fact.ASSUMES_CLOCKS_AGREE, LeaderlessTimes.CLOCKS_AGREE),
+            assumption(Fact.ASSUMES_CRASH_LOSES_LITTLE, LeaderlessTimes.CRASH_LOSES_LITTLE),
             assumption(
                 Fact.RETENTION_WAS_STATED,
                 "delete.retention.ms was never lower than --config says"))

@@ -29,9 +29,9 @@ import org.logdiff.analysis.transaction.TransactionPart;
  * the coordinator's log shows an aborted transaction above the value. That transaction was open
  * while the partition had no leader, or may have had none ({@link LeaderlessTimes}).
  *
- * <p><b>Ruled out</b> if the coordinator completed the transaction at another time, or if no
- * replica can have missed the next marker. It is not ruled out if only the losers have stayed in
- * the ISR.
+ * <p><b>Ruled out</b> if the coordinator completed the transaction at another time, which rests on
+ * two assumptions that the finding names, or if no replica can have missed the next marker. It is
+ * not ruled out if only the losers have stayed in the ISR.
  *
  * <pre>
  * given: metadata log

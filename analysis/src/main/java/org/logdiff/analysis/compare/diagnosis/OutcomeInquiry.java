@@ -1,0 +1,66 @@
+package org.logdiff.analysis.compare.diagnosis;
+
+import java.util.List;
+import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Basis;
+import org.logdiff.analysis.compare.diagnosis.OutcomeDecisions.Decision;
+import org.logdiff.analysis.compare.evidence.AssumedOutcomes;
+import org.logdiff.analysis.compare.evidence.KeyEvaluation;
+import org.logdiff.analysis.replica.key.KeyJudgement;
+import org.logdiff.analysis.transaction.TransactionPart;
+
+/** Both outcomes of one transaction, tried on its keys. */
+public record OutcomeInquiry(
+    TransactionPart part, Trial ifCommitted, Trial ifAborted, OlderRecord olderRecord) {
+  /**
+   * @param faults of the whole partition, as far as they have happened already
+   * @param atWorst of the transaction's keys, if no replica makes up for anything by fetching
+   */
+  public record Trial(Faults faults, Faults atWorst) {
+    private Trial plus(
+        KeyFaults counter,
+        KeyEvaluation key,
+        AssumedOutcomes tried,
+        List<KeyJudgement> judgements) {
+      return new Trial(
+          faults.plus(counter.of(key, tried, judgements)),
+          atWorst.plus(counter.atWorst(key, judgements)));
+    }
+  }
+
+  static OutcomeInquiry of(
+      TransactionPart part,
+      OutcomeEvidence evidence,
+      KeyFaults counter,
+      List<KeyEvaluation> keys,
+      Faults ofOtherKeys) {
+    AssumedOutcomes committed = evidence.assumed().with(part, true);
+    AssumedOutcomes aborted = evidence.assumed().with(part, false);
+    Trial ifCommitted = new Trial(ofOtherKeys.plus(evidence.lostMarkers(part, true)), Faults.NONE);
+    Trial ifAborted = new Trial(ofOtherKeys.plus(evidence.lostMarkers(part, false)), Faults.NONE);
+    OlderRecord older = OlderRecord.NONE;
+    for (KeyEvaluation key : keys) {
+      List<KeyJudgement> underCommit = key.judge(committed);
+      List<KeyJudgement> underAbort = key.judge(aborted);
+      ifCommitted = ifCommitted.plus(counter, key, committed, underCommit);
+      ifAborted = ifAborted.plus(counter, key, aborted, underAbort);
+      if (underAbort.isEmpty() && key.unprovenParts().contains(part)) {
+        older = older.orStronger(OlderRecord.of(evidence, key, part, underCommit));
+      }
+    }
+    return new OutcomeInquiry(part, ifCommitted, ifAborted, older);
+  }
+
+  public Trial trialOf(boolean isCommit) {
+    return isCommit ? ifCommitted : ifAborted;
+  }
+
+  public Decision decided(boolean isCommit, Basis basis) {
+    return new Decision(
+        part,
+        isCommit,
+        basis,
+        isCommit ? OlderRecord.NONE : olderRecord,
+        ifCommitted.faults,
+        ifAborted.faults);
+  }
+}
