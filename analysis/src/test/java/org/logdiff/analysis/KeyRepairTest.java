@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,11 +26,13 @@ import org.logdiff.analysis.config.InvalidConfigException;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
+import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.AskedEntries;
 import org.logdiff.analysis.plan.AskedKeys;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
+import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.repair.DisputedKey;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
@@ -89,6 +92,39 @@ class KeyRepairTest {
         Optional.of(Bytes.ofUtf8("1")),
         saved.get(0).replicas().get(1).open().flatMap(Record::value));
     assertTrue(types(partition).contains(ClusterAction.REBUILD_BY_REASSIGNMENT));
+  }
+
+  @Test
+  void aValueThatOnlyAnAbortedRecordReplacedIsNotOutdated() {
+    RealLife life =
+        life(
+            "brokers 4 | k=1 | p1: begin k=- | kill 2 | p1: abort | f=2 | clean | back 2 | p1: begin f=3 commit | f=4 | roll 2 | fullpass 2");
+    DisputedKey key = life.savedKeys(assess(life)).get(0);
+    assertFalse(key.replicas().get(0).isOutdated());
+    assertEquals(0, key.proposal().orElseThrow().valueOffset());
+  }
+
+  /** Of the keys that are written again, m was never deleted, and a had only an aborted value. */
+  @ParameterizedTest
+  @CsvSource({
+    "k=5 m=2 a=2, k",
+    "p2: begin k=5 abort, ''",
+    "k=5 k=-, ''",
+    "m=2 | f=7 | clean 1 3 | f=8, ''"
+  })
+  void keysAreNamedThatWereWrittenOnTopOfADeletedValue(String later, String named) {
+    Assessment partition =
+        assess(
+            life(
+                "brokers 4 | k=1 j=1 m=1 | p1: begin a=1 abort | away 2 | k=- j=- | f=1 | clean 1 3 | back 2 | leader 2 | "
+                    + later));
+    assertEquals(
+        named,
+        partition.disputes().downstream().rewrittenKeys().stream()
+            .map(key -> key.bytes().toString())
+            .collect(Collectors.joining(" ")));
+    assertEquals(
+        !named.isEmpty(), types(partition).contains(ApplicationAction.CHECK_REWRITTEN_KEYS));
   }
 
   @Test
@@ -246,6 +282,14 @@ class KeyRepairTest {
             .toList());
     assertTrue(types(result.assessment()).contains(ClusterAction.REBUILD_BY_REASSIGNMENT));
     assertFalse(types(result.assessment()).contains(ClusterAction.WRITE_KEYS));
+    assertEquals(
+        question == null,
+        result.plan().steps().stream()
+            .map(PlanWords::title)
+            .anyMatch(
+                title ->
+                    title.matches(
+                        ".*assuming (offsets.retention.minutes|transactional.id.expiration.ms)=.*")));
   }
 
   /** The odd partition comes last, after more partitions than the sample has keys. */

@@ -38,6 +38,7 @@ public final class StatedPartition {
   private Premises premises = Premises.NONE;
   private boolean hasUnlistedFindings;
   private boolean mayHaveLed = true;
+  private Downstream downstream = Downstream.UNKNOWN;
 
   public StatedPartition(FindingBuilder... found) {
     findings = Stream.of(found).map(FindingBuilder::build).toList();
@@ -76,6 +77,11 @@ public final class StatedPartition {
 
   StatedPartition withSetting(String key, String value) {
     settings.add(new ReplicaEvidence.Setting(key, value, "", true));
+    return this;
+  }
+
+  StatedPartition with(Downstream readers) {
+    downstream = readers;
     return this;
   }
 
@@ -131,7 +137,10 @@ public final class StatedPartition {
   public Assessment assess() {
     DifferingKeys differing =
         new DifferingKeys(
-            List.of(), 0, false, Disputes.of(keys, 20, Set.of()).withLeadership(mayHaveLed));
+            List.of(),
+            0,
+            false,
+            Disputes.of(keys, 20, Set.of()).withLeadership(mayHaveLed).with(downstream));
     return Assessment.of(
         new PartitionFacts(
             name,

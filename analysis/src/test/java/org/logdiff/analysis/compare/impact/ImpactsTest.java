@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.assess.Downstream;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.PartitionReport;
@@ -211,6 +213,32 @@ class ImpactsTest {
       String text = text(only(topic));
       assertTrue(text.contains(words), text);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "my-app-KTABLE-AGGREGATE-STATE-STORE-0000000003-changelog; a; b; the Streams application my-app []",
+        "etl-configs; task-my-src-0; commit-x; the Connect cluster of etl-* [connector my-src]",
+        "etl-status; status-topic-t:connector-src; status-connector-x; the Connect cluster of etl-* [connector src]",
+        "etl-offsets; [\"src\",{\"file\":\"a\"}]; [\"x\",null]; the Connect cluster of etl-* [connector src]",
+        "mm2-offset-syncs.west.internal; a; b; MirrorMaker 2 []",
+        "west.checkpoints.internal; a; b; MirrorMaker 2 []",
+        "_schemas; {\"subject\":\"a-value\"}; b; the Schema Registry of _schemas [subject a-value]",
+        "orders; a; b;"
+      })
+  void theApplicationOfAFrameworksTopicIsNamed(
+      String topic, String deleted, String other, String words) throws IOException {
+    plain(On.LATE, deleted.getBytes(UTF_8), "{}".getBytes(UTF_8));
+    offset++;
+    plain(On.BOTH, other.getBytes(UTF_8), "{}".getBytes(UTF_8));
+    Downstream known = report(topic).background().differingKeys().disputes().downstream();
+    List<String> entries =
+        known.entries().stream().map(each -> each.text(NamedText.Name::value)).toList();
+    assertEquals(
+        Optional.ofNullable(words),
+        known.application().map(each -> each.inWords() + " " + entries));
   }
 
   @Test

@@ -114,7 +114,8 @@ public final class OrderStreams {
         .selectKey((region, sum) -> id + "/totals/" + region)
         .to(Orders.RESULTS);
     KGroupedStream<String, String> clicks =
-        builder.<String, String>stream(Orders.CLICKS).groupByKey(Grouped.with(Serdes.String(), Serdes.String()));
+        builder.<String, String>stream(Orders.CLICKS)
+            .groupByKey(Grouped.with(Serdes.String(), Serdes.String()));
     clicks
         .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofHours(2)))
         .count(Materialized.as("visits"));

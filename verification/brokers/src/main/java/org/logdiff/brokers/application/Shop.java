@@ -1,10 +1,12 @@
 package org.logdiff.brokers.application;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
@@ -31,6 +33,7 @@ public final class Shop implements AutoCloseable {
   private final Map<String, EntityProducer> producers = new HashMap<>();
   private final Map<String, String> transactionalIds = new HashMap<>();
   private final Random random = new Random(1);
+  private final Set<String> valuesSent = new HashSet<>();
   private int recordsSent;
 
   public Shop(String bootstrapServers, List<Topic> topics, List<Entities> model) {
@@ -50,6 +53,11 @@ public final class Shop implements AutoCloseable {
 
   public synchronized int recordsSent() {
     return recordsSent;
+  }
+
+  /** Whether this process has sent a value. */
+  public synchronized boolean hasSent(String value) {
+    return valuesSent.contains(value);
   }
 
   /** One round of ordinary traffic in all topics, in which one transaction in eight aborts. */
@@ -84,6 +92,7 @@ public final class Shop implements AutoCloseable {
             .filter(each -> each.topic().equals(name))
             .flatMap(each -> changes.apply(each).stream())
             .toList();
+    all.forEach(change -> valuesSent.add(change.value()));
     producer.begin(all);
     recordsSent += all.size();
     if (topic.mode() == Mode.TRANSACTIONS_WITH_OFFSETS) {

@@ -8,11 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.logdiff.brokers.cluster.Control;
 import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.server.Server;
 
@@ -20,6 +22,8 @@ import org.logdiff.brokers.server.Server;
 public final class Store implements AutoCloseable {
   private final KafkaConsumer<byte[], byte[]> consumer;
   private final Map<TopicPartition, Map<String, String>> values = new HashMap<>();
+
+  private Predicate<String> mayChangeTo = any -> true;
 
   public Store(String bootstrapServers, Collection<TopicPartition> partitions) {
     consumer =
@@ -35,6 +39,18 @@ public final class Store implements AutoCloseable {
             new ByteArrayDeserializer());
     consumer.assign(partitions);
     partitions.forEach(this::restore);
+  }
+
+  /**
+   * Makes this a consumer that has read all so far without a fault. It then fails at any event that
+   * changes a key to another value than the application has sent.
+   */
+  public void beginRight(Shop shop, Control control) throws Exception {
+    values.putAll(shop.truth());
+    for (TopicPartition partition : values.keySet()) {
+      consumer.seek(partition, control.latestOffset(partition, "read_uncommitted"));
+    }
+    mayChangeTo = shop::hasSent;
   }
 
   /** Forgets a partition, and reads it from the start. */
@@ -61,9 +77,14 @@ public final class Store implements AutoCloseable {
     if (record.value() != null && (copy == null || !Arrays.equals(copy.value(), record.value()))) {
       throw new IllegalStateException("a value has lost its header: " + record);
     }
-    values
-        .get(new TopicPartition(record.topic(), record.partition()))
-        .compute(text(record.key()), (key, earlier) -> text(record.value()));
+    Map<String, String> stored = values.get(new TopicPartition(record.topic(), record.partition()));
+    String value = text(record.value());
+    if (value != null
+        && !value.equals(stored.get(text(record.key())))
+        && !mayChangeTo.test(value)) {
+      throw new IllegalStateException("the repair has made a right key wrong: " + record);
+    }
+    stored.compute(text(record.key()), (key, earlier) -> value);
   }
 
   private static String text(byte[] bytes) {

@@ -11,12 +11,15 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.application.Entities;
 import org.logdiff.brokers.application.Shop;
 import org.logdiff.brokers.cluster.Running;
 
@@ -29,7 +32,8 @@ final class Owner {
   private final Path directory;
   private final boolean givesLists;
   private final StringBuilder heard = new StringBuilder();
-  private boolean hasDecided;
+  private Path answer;
+  private boolean hasSentAgain;
 
   Owner(Shop shop, Path directory, boolean givesLists) {
     this.shop = shop;
@@ -47,19 +51,24 @@ final class Owner {
     if (step.contains("still in use")) {
       return Stream.of("service-", "sink-", "-app").anyMatch(step::contains) ? "some" : "none";
     }
-    if (said.contains(Running.OFFER)) {
+    if (said.contains(Running.OFFER) || said.contains("Type yes to approve")) {
       return "yes";
     }
-    if (hasDecided || !said.contains("the filled table")) {
+    if (answer != null && !hasSentAgain && said.contains(".resend.txt")) {
+      hasSentAgain = true;
+      sendAgain(named("\\.resend\\.txt"));
+      return answer.toString();
+    }
+    if (answer != null || !said.contains("the filled table")) {
       throw new IllegalStateException("the owner does not expect this question");
     }
-    hasDecided = true;
+
     Map<String, JsonNode> saved = new LinkedHashMap<>();
     for (String line : Files.readAllLines(named("\\.jsonl"))) {
       JsonNode key = new ObjectMapper().readTree(line);
       saved.put(key.path("id").asText(), key);
     }
-    Path answer = givesLists ? exportKeys() : fill(named("\\.csv"), saved);
+    answer = givesLists ? exportKeys() : fill(named("\\.table-\\w+\\.csv"), saved);
     writeSomeAgain(saved.values());
     return answer.toString();
   }
@@ -97,7 +106,11 @@ final class Owner {
         directory.resolve("decisions.csv"),
         UNDECIDED_ROW
             .matcher(Files.readString(table))
-            .replaceAll(row -> "$1," + decision(saved.get(row.group(1)), truth) + ","));
+            .replaceAll(
+                row ->
+                    saved.containsKey(row.group(1))
+                        ? "$1," + decision(saved.get(row.group(1)), truth) + ","
+                        : "$0"));
   }
 
   private static String decision(JsonNode key, Map<TopicPartition, Map<String, String>> truth) {
@@ -123,6 +136,34 @@ final class Owner {
             IntStream.rangeClosed(1, entities.values().lastKey())
                 .filter(entity -> entities.key(entity).equals(lastOfTopic.get(entities.topic())))
                 .mapToObj(entities::put)
+                .toList());
+  }
+
+  /** Sends the current value of each listed key, in which a byte may be written in hex. */
+  private void sendAgain(Path list) throws Exception {
+    List<String> lines =
+        Files.readAllLines(list).stream()
+            .map(
+                line ->
+                    Pattern.compile("\\\\x(\\p{XDigit}{2})")
+                        .matcher(line)
+                        .replaceAll(
+                            hex ->
+                                Matcher.quoteReplacement(
+                                    Character.toString(Integer.parseInt(hex.group(1), 16)))))
+            .toList();
+    System.out.println("The application sends " + lines.size() + " keys again.");
+    shop.write(
+        entities ->
+            entities.values().entrySet().stream()
+                .filter(
+                    each ->
+                        lines.stream()
+                            .anyMatch(
+                                line ->
+                                    line.startsWith(entities.topic())
+                                        && line.endsWith(entities.key(each.getKey()))))
+                .map(each -> new Entities.Change(entities, each.getKey(), each.getValue()))
                 .toList());
   }
 

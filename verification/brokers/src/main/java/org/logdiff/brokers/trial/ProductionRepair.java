@@ -46,13 +46,19 @@ final class ProductionRepair {
   void run() throws Exception {
     Map<String, Object> settings = settings();
     Running host = tools.hostInOneJvm();
-    try (Store store = newStore()) {
+    try (Store store = newStore();
+        Store right = newStore()) {
       TrimmedMetadata.await(cluster);
       production.live(1);
       check("Before, the replicas have", WrongData.inReplicas(production), false);
       check("Before, the store has", WrongData.inStore(store, shop), false);
-      repairBesideTraffic(store);
+      right.beginRight(shop, production.control);
+      repairBesideTraffic(List.of(store, right));
       System.out.println("After the script, the store has " + WrongData.inStore(store, shop));
+      WrongData harm = WrongData.inStore(right, shop);
+      System.out.println("After the script, the store that was right has " + harm);
+      // At a stuck LSO, it can miss the application's own tombstones before the leadership moves.
+      expect(false, harm.lacksCurrentValue(), "the repair has made a right key wrong");
       refillAsPlanned(store);
       check("After the plan, the store has", WrongData.inStore(store, shop), true);
     } finally {
@@ -65,14 +71,16 @@ final class ProductionRepair {
   }
 
   /** A send that fails ends the trial. */
-  private void repairBesideTraffic(Store store) throws Exception {
+  private void repairBesideTraffic(List<Store> stores) throws Exception {
     AtomicBoolean isOver = new AtomicBoolean();
     FutureTask<Void> traffic =
         new FutureTask<>(
             () -> {
               while (!isOver.get()) {
                 production.live(1);
-                store.catchUp();
+                for (Store store : stores) {
+                  store.catchUp();
+                }
               }
               return null;
             });

@@ -195,6 +195,12 @@ public final class RepairTrial {
       }
     } else if (command.startsWith("kafka-log-dirs.sh")) {
       Waiting.until("it prints nothing", 300_000, () -> tools.run(command + " || :").isEmpty());
+    } else if (command.contains("--disputed-keys")) {
+      logdiff(command.substring("logdiff ".length()), 1);
+    } else if (command.contains("--write-keys")) {
+      tools
+          .start("LOGDIFF='%s' %s".formatted(System.getProperty("logdiff.launcher"), command))
+          .ends(0, "");
     } else if (command.startsWith("logdiff ")) {
       for (int partition = 0; partition < 2; partition++) {
         stage.awaitIsr(new TopicPartition("pasted", partition), 1, 2, 3);

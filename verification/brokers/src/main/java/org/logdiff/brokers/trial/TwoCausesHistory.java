@@ -11,7 +11,7 @@ import org.logdiff.brokers.cluster.ReplicaLog;
  * Binary keys have a value only on broker 2, for opposite reasons. Broker 2 has missed the
  * tombstones of some. The other brokers compacted the values of others away after an update, and
  * truncated that update when broker 2 was elected uncleanly. No log has such an update any more, so
- * the model keeps the earlier value.
+ * only the application knows the current value.
  */
 final class TwoCausesHistory implements ProductionHistory {
   private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
@@ -55,7 +55,7 @@ final class TwoCausesHistory implements ProductionHistory {
       production
           .shop
           .begin(topic, each -> UPDATED.get(topic).stream().map(each::put).toList())
-          .end(false);
+          .end(true);
     }
     compact(production, UPDATED, 1);
     electUncleanly(production);

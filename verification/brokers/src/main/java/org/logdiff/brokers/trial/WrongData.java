@@ -94,6 +94,10 @@ final class WrongData {
     }
   }
 
+  boolean lacksCurrentValue() {
+    return !missing.isEmpty() || !otherValue.isEmpty();
+  }
+
   boolean isEmpty() {
     return partitions.isEmpty();
   }
