@@ -92,9 +92,7 @@ final class PlanFollower {
         run(step, instructions.get(i), operations, command);
       }
     }
-    if (step.type().equals("decide-keys")) {
-      decideKeys(step);
-    }
+
     decideLast(step);
   }
 
@@ -262,6 +260,12 @@ final class PlanFollower {
           () -> scene.terminal.run(command, Map.of()).printed().isBlank());
     } else if (step.type().equals("export-instead") && command.contains(" --topic ")) {
       exportWholeTopic(command);
+    } else if (command.contains(" --decisions ")) {
+      if (step.type().equals("decide-keys")) {
+        decideKeys(step);
+      }
+      // The table has no control rows, so the change needs an approval.
+      runOnce("echo yes | " + command, Map.of());
     } else if (command.contains("${PARTITIONS")) {
       // "Give it as many partitions as it had."
       String topic = command.replaceFirst(".* --topic (\\S+) .*", "$1");
