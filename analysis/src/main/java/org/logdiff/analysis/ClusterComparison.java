@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,7 @@ import org.logdiff.analysis.bulk.LossOptions;
 import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.coverage.MissingReplicas;
 import org.logdiff.analysis.compare.coverage.NamedBrokers;
+import org.logdiff.analysis.compare.coverage.OfflinePartitions;
 import org.logdiff.analysis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.compare.finding.RunAnswers;
@@ -272,7 +274,26 @@ public final class ClusterComparison {
                             .toList()));
               }
             });
+    offline()
+        .forEach((partition, note) -> uncompared.add(new Uncompared(partition, 0, List.of(note))));
     return uncompared;
+  }
+
+  /** A fetch names the replicas that it could not read. */
+  private Map<TopicPartition, NotExamined> offline() {
+    if (!resolver.given().fetched().manifests().isEmpty()) {
+      return Map.of();
+    }
+    return new OfflinePartitions(
+            witnesses.metadata(),
+            request.config(),
+            resolver.given().nodeIds(),
+            sources.values().stream().flatMap(List::stream).map(ReplicaSource::logDir))
+        .among(
+            resolver
+                .scope()
+                .includes()
+                .and(new PartitionSelection(request.partitions(), request.topicGlobs())::takes));
   }
 
   private Uncompared lone(TopicPartition partition, ReplicaSource source) {

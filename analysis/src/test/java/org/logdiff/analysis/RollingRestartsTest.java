@@ -92,6 +92,17 @@ class RollingRestartsTest {
     assertEquals(Map.of(), tally.counts());
   }
 
+  @Test
+  void restartsInATrimmedMetadataLogDoNotWeakenTheAnswer() {
+    String history =
+        "replicas 2 | brokers 4 | properties | k=1 | kill 2 | k=- a=1 | clean | back 2 | p1: begin b=1 commit | wait 60000 | away 1 | a=3 | back 1 | away 2 | a=4 | back 2 | p1: begin b=2 commit | a=5 | clean";
+    Witnessed life = History.history(history).witness();
+    RealLife trimmed = RealLife.trimmedAt(life.history(), life.aftermath().nowMs() - 30_000);
+
+    assertProbablyBroker2(compare(history, NO_LOG));
+    assertProbablyBroker2(trimmed.compare(Knowledge.NO_METADATA).partitions().get(0));
+  }
+
   private static void assertProbablyBroker2(PartitionReport report) {
     assertEquals(List.of(FindingKind.LOST_TOMBSTONE), kinds(report));
     assertEquals("kafka2", report.findings().get(0).replica());

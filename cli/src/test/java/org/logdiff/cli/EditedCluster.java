@@ -101,6 +101,13 @@ final class EditedCluster {
 
   /** The replica ends at offset 36, and none of its own files shows that it had more. */
   EditedCluster shortened(int node, int partition) throws IOException {
+    cut(node, partition);
+    lower(broker(node).resolve("replication-offset-checkpoint"), partition);
+    return this;
+  }
+
+  /** The replica ends at offset 36, below its own checkpointed high watermark. */
+  EditedCluster cut(int node, int partition) throws IOException {
     Path directory = broker(node).resolve("foo-" + partition);
     String active = "%020d".formatted(partition == 0 ? 36 : 30);
     Path log = directory.resolve(active + ".log");
@@ -108,7 +115,6 @@ final class EditedCluster {
     Files.write(directory.resolve(active + ".timeindex"), new byte[0]);
     Files.delete(directory.resolve("00000000000000000040.snapshot"));
     lower(broker(node).resolve("recovery-point-offset-checkpoint"), partition);
-    lower(broker(node).resolve("replication-offset-checkpoint"), partition);
     return this;
   }
 
@@ -152,6 +158,32 @@ final class EditedCluster {
   /** The broker registers again, without a controlled shutdown before. */
   EditedCluster crashed(int node) throws IOException {
     return append(new RegisterBrokerRecord().setBrokerId(node));
+  }
+
+  /** The broker registers twice, each time with another directory id. */
+  EditedCluster withNewDisk(int node) throws IOException {
+    return append(new RegisterBrokerRecord().setBrokerId(node).setLogDirs(List.of(new Uuid(7, 1))))
+        .append(new RegisterBrokerRecord().setBrokerId(node).setLogDirs(List.of(new Uuid(7, 2))));
+  }
+
+  /** All replicas of foo-0 are empty, and leader epoch 2 begins at offset 0. */
+  EditedCluster emptied() throws IOException {
+    for (Path broker : sample.brokers()) {
+      try (Stream<Path> files = Files.list(broker.resolve("foo-0"))) {
+        for (Path file :
+            files.filter(each -> each.getFileName().toString().startsWith("0")).toList()) {
+          Files.delete(file);
+        }
+      }
+      Files.createFile(broker.resolve("foo-0/00000000000000000000.log"));
+      Files.writeString(broker.resolve("foo-0/leader-epoch-checkpoint"), "0\n1\n2 0\n");
+      for (String kind : List.of("recovery-point", "replication", "log-start")) {
+        Path checkpoint = broker.resolve(kind + "-offset-checkpoint");
+        Files.writeString(
+            checkpoint, Files.readString(checkpoint).replaceAll("foo 0 \\d+", "foo 0 0"));
+      }
+    }
+    return this;
   }
 
   EditedCluster withIsr(Integer... nodes) throws IOException {

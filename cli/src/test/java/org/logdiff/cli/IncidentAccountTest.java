@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -25,7 +26,9 @@ class IncidentAccountTest {
   private static final String ONLY_LEADERS_ARE_READ = "--config=replica.selector.class=";
   private static final String STUCK = "stuck-lso-tv2-killed";
   private static final String PROVEN_TOMBSTONE = "lost-tombstone-tv2-killed-cleaned";
-  private static final Pattern ROW = Pattern.compile("(?m)^  \\S.*?  +(\\d+)  +(\\d+)  \\S");
+  private static final Pattern KEYS =
+      Pattern.compile(
+          "(\\d+)\\s+(?:extra\\s+key|missing\\s+key|different\\s+value|keys?\\s+in\\s)");
 
   @TempDir Path folder;
 
@@ -50,24 +53,27 @@ class IncidentAccountTest {
 
     assertTrue(screen.lines().count() <= mostLines, screen);
     assertTrue(screen.lines().allMatch(line -> line.length() <= 80), screen);
-    assertEquals(List.of(partitions, keys), List.of(sum(screen, 1), sum(screen, 2)), screen);
+    assertEquals(
+        keys,
+        KEYS.matcher(screen).results().mapToInt(each -> Integer.parseInt(each.group(1))).sum(),
+        screen);
     assertSays(screen, "INCONSISTENT in " + partitions + " of ", "save the " + keys + " keys");
-    assertEquals(1, Pattern.compile("Most likely").matcher(screen).results().count(), screen);
+    assertEquals(
+        1,
+        Pattern.compile("likely|If so|probably\\s+miss").matcher(screen).results().count(),
+        screen);
     assertFalse(screen.contains("--away") || screen.contains("--broker-logs"), screen);
     return screen;
-  }
-
-  private static int sum(String screen, int column) {
-    return ROW.matcher(screen).results().mapToInt(row -> Integer.parseInt(row.group(column))).sum();
   }
 
   @Test
   void oneOutageFitsATerminal() throws IOException {
     assertSays(
         screenThatAddsUp(oneOutage(), 7, 24, ONLY_LEADERS_ARE_READ),
-        "Consumers are stuck now in 1 and probably affected in 2 more.",
+        "Consumers are stuck now in carts-0, and probably affected in 2 more.",
         "Broker 2 differs from brokers 1 and 3, which agree with each other.",
-        "a stuck last stable offset 2 ");
+        "It lacks 3 transaction markers, such as one of producer 1001 in carts-0",
+        "1 different value");
   }
 
   @Test
@@ -79,14 +85,14 @@ class IncidentAccountTest {
             .with("lost-abort-marker-tv2-killed", "refunds", 1, 3);
     assertSays(
         screenThatAddsUp(cluster, 10, 30, "-k"),
-        "stuck now in 2, probably affected in 2 more and perhaps affected in 6 more (on followers");
+        "stuck now in a-topic-whose-name-is-too-long-for-a-column-0 and carts-0, and perhaps affected in 8 more");
   }
 
   @Test
   void aSymptomIsCountedOnlyWhereItOccurs() throws IOException {
     assertSays(
         new OldCluster(folder).with(STUCK, "carts", 2).with(PROVEN_TOMBSTONE, "users", 2).screen(),
-        "Happening now in 1 partition: read_committed consumers are stuck.");
+        "Consumers are stuck now in carts-0, and affected in 1 more.");
   }
 
   @Test
@@ -99,7 +105,7 @@ class IncidentAccountTest {
   }
 
   @Test
-  void notesAndThePastAreUnderPlanAndEveryFormatHasTheTable() throws IOException {
+  void notesAndThePastAreUnderPlanAndEveryFormatHasTheAccount() throws IOException {
     OldCluster cluster = oneOutage();
     Files.createDirectory(cluster.logDirs().resolve("kafka1/old-backup"));
     Path markdown = folder.resolve("summary.md");
@@ -108,15 +114,15 @@ class IncidentAccountTest {
     assertFalse(
         cluster.screen("--markdown=" + markdown, "--report=" + page).contains("old-backup"));
     assertSays(cluster.screen("--plan"), "old-backup", "The files do not show when broker 2");
-    assertSays(Files.readString(markdown), "| a stuck last stable offset | 2 |");
-    assertSays(Files.readString(page), "<td>a stuck last stable offset</td>");
+    assertSays(Files.readString(markdown), "- It lacks 3 transaction markers");
+    assertSays(Files.readString(page), "<li>It lacks 3 transaction markers");
   }
 
   @Test
   void keysWithoutRoomForTheirTombstonesAreNotCalledDeleted() throws IOException {
     String screen = withValuesOnlyOnSecond(30, 4, "--color=never");
     assertSays(screen, "Missed tombstones cannot explain at least 26 of 30 keys");
-    assertFalse(screen.contains("Most likely"), screen);
+    assertFalse(screen.contains("robably miss"), screen);
   }
 
   @Test
@@ -124,6 +130,58 @@ class IncidentAccountTest {
     String text = withValuesOnlyOnSecond(2, 10, "--plan");
     assertSays(text.substring(0, text.indexOf("What to do")), "id=0", "id=1");
     assertSays(text.replaceAll("\\s", ""), longKey(0), longKey(1));
+  }
+
+  @Test
+  void aStepHasTheSameNumberInEveryForm() throws IOException {
+    OldCluster cluster = oneOutage().with(STUCK, "refunds", 1, 3);
+    Path markdown = folder.resolve("summary.md");
+    String screen = cluster.screen("--markdown=" + markdown);
+    String plan = cluster.screen("--plan");
+    List<MatchResult> steps =
+        Pattern.compile("(?m)^  (\\d+)(?:-(\\d+))?(\\. \\w+)").matcher(screen).results().toList();
+    int next = 1;
+    for (MatchResult step : steps) {
+      assertEquals(next, Integer.parseInt(step.group(1)), screen);
+      for (int last = Integer.parseInt(step.group(step.group(2) == null ? 1 : 2));
+          next <= last;
+          next++) {
+        assertSays(plan, " " + next + step.group(3));
+        assertSays(Files.readString(markdown), " " + next + step.group(3));
+      }
+    }
+    assertTrue(next > steps.size() + 1, screen);
+  }
+
+  @Test
+  void aTopicIsNamedHoweverLongItsNameIs() throws IOException {
+    String name = "a-very-long-name".repeat(4);
+    assertSays(
+        new OldCluster(folder)
+            .with(OldCluster.PROBABLE_TOMBSTONE, name + "1", 1)
+            .with(OldCluster.PROBABLE_TOMBSTONE, name + "2", 1)
+            .screen(),
+        "2 extra keys, in " + name + "1 and 1 more topic");
+  }
+
+  @Test
+  void theDeletedKeysAreListedWithoutThoseBehindAStuckOffset() throws IOException {
+    Path all = folder.resolve("all");
+    Path deleted = folder.resolve("deleted");
+    new OldCluster(folder)
+        .with(STUCK, "carts", 2)
+        .with(OldCluster.PROBABLE_TOMBSTONE, "prices", 2)
+        .with(PROVEN_TOMBSTONE, "users", 2)
+        .screen("--keys=" + all, "--deleted-keys=" + deleted);
+    List<String> lines = Files.readAllLines(deleted);
+    List<String> affected = Files.readAllLines(all);
+    assertEquals(
+        List.of("prices-0 probably-deleted", "users-0 deleted"),
+        lines.stream().map(line -> line.replaceFirst("\t.*\t", " ")).toList());
+    assertTrue(
+        affected.containsAll(
+            lines.stream().map(line -> line.substring(0, line.lastIndexOf('\t'))).toList()));
+    assertTrue(affected.stream().anyMatch(line -> line.startsWith("carts-0\t")));
   }
 
   private static String longKey(int id) {

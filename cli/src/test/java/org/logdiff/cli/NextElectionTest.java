@@ -130,6 +130,8 @@ class NextElectionTest {
     assertEquals("safe", start(3).path("answer").asText());
     cluster.set("unclean.leader.election.enable", "true");
     assertSays("Start broker 1 first, wait for the election in foo-0", start(3));
+    assertEquals("undetermined", compare().path("verdict").asText());
+    assertEquals("safe", start(1).path("answer").asText());
   }
 
   @Test

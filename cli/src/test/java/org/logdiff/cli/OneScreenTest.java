@@ -52,7 +52,7 @@ class OneScreenTest {
         lines
             <= (findings == 0
                 ? 5
-                : findings == 1 ? (text.contains("  Missing on ") ? 24 : 30) : 60),
+                : findings == 1 ? (text.contains("  Missing on ") ? 24 : 30) : 40),
         text);
   }
 

@@ -88,7 +88,8 @@ class QuestionInPlanTest {
     String screen = run("compare", "-k");
 
     assertTrue(
-        screen.matches("(?s).*1 key has a value only on .*whether the key should exist.*"), screen);
+        screen.matches("(?s).*Brokers 1 and 3 have 1 extra key. .*whether the key should exist.*"),
+        screen);
     String plan = run("compare", "-k", "--plan");
     assertTrue(plan.matches("(?s).*should exist today:\\s+\"[a-z]+\" in topic foo.*"), plan);
     assertFalse(

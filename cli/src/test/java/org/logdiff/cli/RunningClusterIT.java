@@ -160,6 +160,28 @@ class RunningClusterIT {
 
   @Test
   @Timeout(600)
+  void theOnlyEligibleReplicaMustNotStartWithAnEmptyDisk() throws Exception {
+    start();
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", address))) {
+      while (admin.describeCluster().nodes().get().size() < 2) {
+        Thread.sleep(100);
+      }
+      admin.createTopics(List.of(new NewTopic("foo", Map.of(0, List.of(2))))).all().get();
+      while (!Files.exists(folder.resolve("kafka2/foo-0"))) {
+        Thread.sleep(100);
+      }
+    }
+    servers.remove(1).shutdown();
+    Path empty = Files.createDirectory(folder.resolve("new-disk"));
+    Files.copy(folder.resolve("kafka2/meta.properties"), empty.resolve("meta.properties"));
+
+    Answer start = fetch("start", empty.toString());
+    assertEquals(1, start.status, start.text);
+    assertTrue(start.text.contains("DO NOT START") && start.text.contains("foo-0"), start.text);
+  }
+
+  @Test
+  @Timeout(600)
   void theSchemasAreFetchedWhenAKeyNeedsThem() throws Exception {
     start();
     Map<String, Object> client = Map.of("bootstrap.servers", address, "enable.idempotence", false);

@@ -61,7 +61,7 @@ class SameCertaintyTest {
   void aProbableLossIsNotStatedAsAFact(String file) throws IOException {
     String text = Files.readString(folder.resolve(file));
     assertSays(screen, "is probably wrong", "probably missed");
-    assertSays(text, file.endsWith(".md") ? "is probably wrong" : "probably missed");
+    assertSays(text, "probably missed");
     if (file.contains(".json")) {
       assertSays(
           text.replaceAll("\\s", ""),

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,8 +102,12 @@ class TailCopiesTest {
     Files.writeString(checkpoint, Files.readString(checkpoint).replace("foo 1 36", "foo 1 40"));
     assertEquals("not-safe", start(1).path("answer").asText());
 
-    assertEquals(List.of(0, 0), copyTails(start(1)));
-    assertArrayEquals(log(1, "foo-1"), log(3, "foo-1"));
+    assertEquals(Set.of(0), Set.copyOf(copyTails(start(1))));
+    for (int node = 1; node <= 3; node++) {
+      assertArrayEquals(log(1, "foo-0"), log(node, "foo-0"));
+      assertArrayEquals(log(3, "foo-1"), log(node, "foo-1"));
+      assertEquals(List.of(), start(node).path("brokers").findValuesAsText("id"));
+    }
     assertEquals("safe", start(1).path("answer").asText());
   }
 

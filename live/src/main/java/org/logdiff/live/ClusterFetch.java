@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.cleaner.obstacle.Figures;
+import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
@@ -139,6 +140,16 @@ public final class ClusterFetch implements AutoCloseable {
     }
     listing.selected().forEach(each -> selected.put(each.name(), each));
     return new ScratchPlan(listing, plan.replicas(), schedule.choose(listing), scratch.roomBytes());
+  }
+
+  /** Who leads and who can be elected, in all partitions that this client may describe. */
+  public Map<TopicPartition, DescribedPartition> roles() throws IOException {
+    return new PartitionLister(brokers, plan, omissions).roles();
+  }
+
+  /** Whether the plan asks for any of some partitions, provided that their topics are compacted. */
+  public boolean wantsAnyOf(Set<TopicPartition> partitions) {
+    return partitions.stream().anyMatch(plan.isWanted());
   }
 
   /** What {@link #run} would cost. */

@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.request.NearestNames;
 import org.logdiff.analysis.replica.select.PartitionSelection;
@@ -108,6 +109,26 @@ final class PartitionLister {
             ? Optional.empty()
             : Optional.of(
                 whyNoSizes == null ? "the brokers have not reported all sizes" : whyNoSizes));
+  }
+
+  /** The leaders and ISRs of all partitions, and the ELRs of those without a leader. */
+  Map<TopicPartition, DescribedPartition> roles() throws IOException {
+    try {
+      cluster = brokers.describeAll();
+      requireCluster();
+      long atMs = System.currentTimeMillis();
+      Map<TopicPartition, DescribedPartition> roles = new TreeMap<>();
+      for (Brokers.Partition each : cluster.partitions()) {
+        List<Integer> elr =
+            each.leader() < 0 ? brokers.eligibleLeaders(each).orElse(List.of()) : List.of();
+        roles.put(
+            each.name(),
+            new DescribedPartition(each.leader(), each.replicas(), each.isr(), elr, atMs));
+      }
+      return roles;
+    } catch (Refusal e) {
+      throw ClusterFetch.undescribed(e);
+    }
   }
 
   private void requireCluster() throws IOException {

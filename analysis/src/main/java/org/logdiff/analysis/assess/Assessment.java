@@ -201,7 +201,8 @@ public final class Assessment {
    * acted.
    */
   public boolean doCorrectReplicasDecideKeys() {
-    return allFindings.stream().noneMatch(each -> each.kind() == FindingKind.UNCLEAN_ELECTION);
+    return allFindings.stream()
+        .noneMatch(each -> KindTable.of(each).divergence() == Divergence.ALREADY_TRUNCATED);
   }
 
   /** Whether the files prove of every key that it was deleted, and nothing else is wrong. */
@@ -345,7 +346,8 @@ public final class Assessment {
 
   /** Whether something was not examined that could change the verdict. */
   public boolean hasGaps() {
-    return facts.comparison().notExamined().stream().anyMatch(NotExamined::leavesVerdictOpen);
+    return facts.comparison().notExamined().stream()
+        .anyMatch(note -> note.leavesVerdictOpen() && !note.has(NotExamined.Cause.START_ORDER));
   }
 
   /** Whether there are more findings than are listed. */

@@ -23,6 +23,9 @@ public enum Consequence {
   KEYS_ARE_DISPUTED,
   CONSUMERS_ARE_BLOCKED,
   LOST_ON_ALL_REPLICAS,
+  MAY_BE_LOST_ON_ALL_REPLICAS,
+  END_IS_ON_NO_REPLICA,
+  SHORT_LOG_CAN_LEAD,
   SEGMENTS_ARE_MISSING,
   /** The finding has no such sentence, or the sentence is made from its effects on consumers. */
   NONE

@@ -172,6 +172,14 @@ public record Detail(
     MAY_START_UNCLEAN,
     /** The logs have not diverged yet: the next election decides whether the tail is kept. */
     AWAITS_ELECTION,
+    /**
+     * The log ends below its own stored high watermark, and no fetch is sure to make up for that.
+     */
+    LOST_COMMITTED_END,
+    /** Even the longest compared log ends below that high watermark. */
+    END_LOST_ON_ALL,
+    /** The elected broker had come back with new log dirs. */
+    ELECTED_WITH_EMPTY_DISK,
     /** The report does not list it: it was found by simulating a start that the plan has. */
     FOUND_FOR_PLAN,
     /** Of several directories of one partition, the first that is named was in use last. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
@@ -22,9 +23,15 @@ import org.logdiff.analysis.witness.PartitionEvent;
  * @param logs by node id, of the replicas that were given
  * @param isAfterCrash whether the partition still has a leader, and the forecast is for its crash
  * @param tails the ends of the most complete logs that other replicas lack
+ * @param fencingOutcomes if the controller has yet to fence the stopped brokers, the state after
+ *     each order in which it can do that; otherwise empty
  */
 public record ElectionForecast(
-    Election state, Map<Integer, Log> logs, boolean isAfterCrash, List<MissingTail> tails) {
+    Election state,
+    Map<Integer, Log> logs,
+    boolean isAfterCrash,
+    List<MissingTail> tails,
+    List<Election> fencingOutcomes) {
   /**
    * @param committedOffset a lower bound of the replica's high watermark
    * @param ledEpochs the leader epochs in which this replica is known to have been the leader
@@ -98,7 +105,8 @@ public record ElectionForecast(
                 state,
                 logs,
                 known.hasLeader(),
-                known.hasLeader() ? List.of() : tails(logs, replicas)));
+                known.hasLeader() ? List.of() : tails(logs, replicas),
+                List.of()));
   }
 
   private static List<MissingTail> tails(Map<Integer, Log> logs, List<Replica> replicas) {
@@ -122,17 +130,32 @@ public record ElectionForecast(
 
   /** The same forecast, if the brokers are only assumed to have stopped. */
   public ElectionForecast afterCrash() {
-    return new ElectionForecast(state, logs, true, tails);
+    return new ElectionForecast(state, logs, true, tails, List.of());
+  }
+
+  /** The same forecast, if the controllers have stopped together with the brokers. */
+  public ElectionForecast beforeFencing(Collection<Election> outcomes) {
+    return new ElectionForecast(state, logs, true, tails, outcomes.stream().distinct().toList());
+  }
+
+  /** Whether any member of the ISR can win, whatever the order of the starts. */
+  public boolean isBeforeFencing() {
+    return !fencingOutcomes.isEmpty();
+  }
+
+  private Stream<Election> states() {
+    return isBeforeFencing() ? fencingOutcomes.stream() : Stream.of(state);
   }
 
   /** The brokers that some order of the starts elects, although they may lack committed records. */
   public List<Integer> shortLeaders(boolean withUncleanSetting) {
-    return (withUncleanSetting ? state : state.withoutUncleanSetting())
-        .reachable(state.replicas(), this::wasShutdownClean).stream()
-            .filter(each -> logs.containsKey(each.leader()) && !keepsCommittedRecords(each))
-            .map(Election::leader)
-            .distinct()
-            .toList();
+    return states()
+        .map(each -> withUncleanSetting ? each : each.withoutUncleanSetting())
+        .flatMap(each -> each.reachable(state.replicas(), this::wasShutdownClean).stream())
+        .filter(each -> logs.containsKey(each.leader()) && !keepsCommittedRecords(each))
+        .map(Election::leader)
+        .distinct()
+        .toList();
   }
 
   /** Whether no other given replica would truncate if a broker were the leader. */
@@ -150,10 +173,10 @@ public record ElectionForecast(
 
   /** The elections that a broker's start sets off, if any of some brokers may start before it. */
   public List<Election> electionsAtStartOf(int node, Collection<Integer> starting) {
-    return state
-        .reachable(
-            starting.stream().filter(other -> other != node).toList(), this::wasShutdownClean)
-        .stream()
+    List<Integer> others = starting.stream().filter(other -> other != node).toList();
+    return states()
+        .flatMap(each -> each.reachable(others, this::wasShutdownClean).stream())
+        .distinct()
         .filter(before -> !before.hasLeader())
         .map(before -> before.afterStart(node, wasShutdownClean(node)))
         .filter(Election::hasLeader)

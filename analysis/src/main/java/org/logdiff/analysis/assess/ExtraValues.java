@@ -54,7 +54,8 @@ public record ExtraValues(
     return !partition.mayBeWritten()
             || inDoubt.isEmpty()
             || sources.isEmpty()
-            || !partition.findings(FindingKind.UNCLEAN_ELECTION).isEmpty()
+            || partition.findings().stream()
+                .anyMatch(each -> KindTable.of(each).divergence() == Divergence.ALREADY_TRUNCATED)
             || doubted.stream().anyMatch(ExtraValues::speaksAgainstDeletion)
         ? Optional.empty()
         : Optional.of(new ExtraValues(holders, sources, examples(replicas, inDoubt, doubted)));

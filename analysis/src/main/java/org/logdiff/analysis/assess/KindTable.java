@@ -38,6 +38,25 @@ public record KindTable(
               ? Lack.COMMIT
               : finding.detail().has(Detail.Fact.LACKS_ABORT) ? Lack.ABORT : Lack.ANY_MARKER);
     }
+    if (finding.detail().has(Detail.Fact.LOST_COMMITTED_END)) {
+      return of(finding.kind())
+          .undetermined(
+              finding.detail().has(Detail.Fact.END_LOST_ON_ALL)
+                  ? Consequence.END_IS_ON_NO_REPLICA
+                  : Consequence.SHORT_LOG_CAN_LEAD);
+    }
+    if (finding.detail().has(Detail.Fact.ELECTED_WITH_EMPTY_DISK)) {
+      return of(finding.kind()).undetermined(Consequence.MAY_BE_LOST_ON_ALL_REPLICAS);
+    }
+    if (finding.kind() == FindingKind.CONFLICTING_RECORD
+        && finding.readings().stream()
+            .anyMatch(cause -> cause.kind() == FindingKind.DIVERGED_TAIL)) {
+      return of(finding.kind()).with(Consequence.POSSIBLY_COMMITTED_RECORDS_AT_STAKE);
+    }
+    if (finding.detail().hazard() != null
+        && finding.detail().hazard().cause() == Hazard.Cause.ELECTS_DOUBTFUL_LOG) {
+      return of(finding.kind()).with(Consequence.SHORT_LOG_CAN_LEAD);
+    }
     if (finding.detail().has(Detail.Fact.SEGMENTS_OVERLAP)) {
       return of(finding.kind()).with(Consequence.FILES_DISAGREE);
     }
@@ -326,6 +345,15 @@ public record KindTable(
               Lack.NONE,
               Divergence.ALREADY_TRUNCATED,
               NO_EVENT,
+              Consequence.MAY_BE_LOST_ON_ALL_REPLICAS,
+              FollowUp.NONE);
+      case RECORDS_LOST_IN_ELECTION ->
+          new KindTable(
+              Verdict.INCONSISTENT,
+              KindMeaning.NONE,
+              Lack.NONE,
+              Divergence.ALREADY_TRUNCATED,
+              NO_EVENT,
               Consequence.LOST_ON_ALL_REPLICAS,
               FollowUp.NONE);
       case START_LOSES_RECORDS ->
@@ -459,6 +487,10 @@ public record KindTable(
         NO_EVENT,
         Consequence.NONE,
         FollowUp.TRANSACTIONS);
+  }
+
+  private KindTable undetermined(Consequence other) {
+    return new KindTable(Verdict.UNDETERMINED, meaning, lack, divergence, event, other, followUp);
   }
 
   private KindTable with(Consequence other) {

@@ -75,7 +75,7 @@ public final class MissedKinds {
         .anyMatch(fault -> fault.event() == LifeEvent.CRASH_RECOVERY);
   }
 
-  static boolean mayBeTombstone(Finding finding) {
+  public static boolean mayBeTombstone(Finding finding) {
     return choice(finding).filter(MissedKinds::mayBeTombstone).isPresent();
   }
 

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.analysis.witness.PartitionHistory;
@@ -284,6 +285,19 @@ public record Placement(
         .filter(any -> isOffline())
         .map(next -> next.state().withoutUncleanSetting().possibleLeaders(next::wasShutdownClean))
         .orElseGet(this::awaitedLeaders);
+  }
+
+  /** False only if another broker leads, and this one must catch up before it can be elected. */
+  public boolean mayLeadAsItIs(Integer nodeId) {
+    return nodeId == null || leader < 0 || isr.contains(nodeId) || elr.contains(nodeId);
+  }
+
+  /** The offsets that the election of a running replica would discard, if there is no leader. */
+  public Optional<OffsetRange> lostByUncleanElection() {
+    return forecast
+        .filter(any -> isOffline())
+        .flatMap(next -> next.after(next.state().afterUncleanElection()))
+        .map(ElectionForecast.Truncation::offsets);
   }
 
   /** Whether the partition is known to have no leader. */

@@ -76,6 +76,10 @@ public final class BrokerLogs {
     return partition + " skips";
   }
 
+  static String truncationsOf(String partition) {
+    return partition + " truncations";
+  }
+
   static String passesOf(String partition) {
     return partition + " passes";
   }
@@ -181,6 +185,11 @@ public final class BrokerLogs {
     return about(skipsOf(partition.toString()));
   }
 
+  /** The lines in which a follower has truncated a partition below its high watermark, in order. */
+  public List<LogLine> truncations(TopicPartition partition) throws IOException {
+    return about(truncationsOf(partition.toString()));
+  }
+
   /** The passes of the cleaners over a partition, in order. */
   public List<LogLine> passes(TopicPartition partition) throws IOException {
     return about(passesOf(partition.toString()));
@@ -200,6 +209,7 @@ public final class BrokerLogs {
                           subject,
                           passesOf(subject),
                           skipsOf(subject),
+                          truncationsOf(subject),
                           settingsOf(partition.topic()),
                           BROKER_SETTINGS,
                           CLUSTER_IDS)));

@@ -5,9 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The lines of a broker's text log that logdiff recognises. All are logged at level INFO, and each
- * pattern matches only the message, so the layout does not matter. The patterns were taken from
- * real brokers, and checked against the sources of Kafka 2.8 to 4.3.
+ * The lines of a broker's text log that logdiff recognises. All are logged at level INFO or above,
+ * and each pattern matches only the message, so the layout does not matter. The patterns were taken
+ * from real brokers, and checked against the sources of Kafka 2.8 to 4.3.
  */
 public enum LinePattern {
   /** {@code Partition.makeLeader}. Kafka 3.3 added the topic id and the partition epoch. */
@@ -88,6 +88,10 @@ public enum LinePattern {
       "find leader endpoint for partitions ",
       "(?:\\[Transaction Marker Channel Manager {#node}\\]: Couldn\\S{1,6}t )?find leader endpoint for partitions \\w*[(\\[]{partition}(?<others>(?:, [\\w., -]*+)?)[)\\]]"),
 
+  /** {@code ReplicaFetcherThread.truncate} or {@code UnifiedLog.truncateTo}, at level WARN. */
+  TRUNCATED_COMMITTED(
+      " below high watermark ",
+      "{broker?}Truncating {partition} to offset {#offset} below high watermark {#highWatermark}"),
   /** {@code Cleaner.buildOffsetMap}. */
   CLEANER_PASS(
       "Building offset map for log ",

@@ -153,6 +153,9 @@ public final class LogMessage {
 
   /** The key under which {@link BrokerLogs} keeps it. */
   String subject() {
+    if (pattern == LinePattern.TRUNCATED_COMMITTED) {
+      return BrokerLogs.truncationsOf(fields.get("partition"));
+    }
     if (pattern == LinePattern.MARKER_SKIPPED) {
       return BrokerLogs.skipsOf(fields.get("partition"));
     }

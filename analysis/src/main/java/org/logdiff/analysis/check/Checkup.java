@@ -37,6 +37,7 @@ import org.logdiff.analysis.replica.slim.SlimCopies;
 import org.logdiff.analysis.replica.slim.SlimCopy;
 import org.logdiff.analysis.replica.walk.WorkThreads;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.format.Internal;
@@ -217,6 +218,7 @@ public final class Checkup {
       notes.addAll(job.coordinator().notes());
       notes.addAll(job.metadata().notes());
     }
+    partitions.forEach(each -> lostEnd(each).ifPresent(notes::add));
     Set<NotExamined> known = Set.copyOf(notes);
     together.stream()
         .flatMap(brokers -> brokers.notes().stream())
@@ -239,6 +241,20 @@ public final class Checkup {
                     .toList()),
             notes),
         Stream.concat(ofLogDirs.stream(), ofReplicas.stream()).toList());
+  }
+
+  private static Optional<NotExamined> lostEnd(CheckedPartition checked) {
+    return checked.findings().stream()
+        .filter(each -> each.kind() == FindingKind.HIGH_WATERMARK_BEYOND_LOG_END)
+        .filter(any -> checked.placement().mayLeadAsItIs(checked.replica().nodeId()))
+        .findFirst()
+        .map(
+            each ->
+                new NotExamined(
+                    each.replica(),
+                    "the missing end of " + Shown.partition(checked.partition()),
+                    "it is lost if this replica is elected. Run logdiff start before any broker starts",
+                    true));
   }
 
   /** Brokers of several clusters, and several copies of one broker, may be checked at once. */

@@ -253,7 +253,9 @@ final class TransactionIndexCheck implements BatchCheck {
       }
     }
     for (Numbered entry : open.values()) {
-      if (!state.hides(entry.entry().lastOffset(), entry.entry().lastOffset())) {
+      if (isOfUnflushedTail(entry)) {
+        torn(entry);
+      } else if (!state.hides(entry.entry().lastOffset(), entry.entry().lastOffset())) {
         unfounded(entry);
       }
     }
@@ -282,6 +284,32 @@ final class TransactionIndexCheck implements BatchCheck {
                 "4, transaction index A")
             .effectOnCommitted("the aborted data is served as if it were committed")
             .exhibit(abort.abort(), "the ABORT"));
+  }
+
+  /** Log recovery builds the index again, so no consumer ever meets such an entry. */
+  private boolean isOfUnflushedTail(Numbered entry) {
+    Replica replica = findings.context().replica();
+    return entry.entry().lastOffset() >= replica.logEndOffset()
+        && entry.entry().lastOffset() >= replica.lastStop().recoveryPoint().orElse(0)
+        && !replica.lastStop().wasClean().orElse(true)
+        && LogFileName.parse(entry.in().file().getFileName().toString()).offset().orElse(-1)
+            == replica.segments().get(replica.segments().size() - 1).baseOffset();
+  }
+
+  private void torn(Numbered entry) {
+    findings.add(
+        findings
+            .draft(
+                FindingKind.TORN_TAIL,
+                "the log ends before an ABORT marker that its transaction index lists")
+            .at(entry.entry().lastOffset())
+            .observed("an entry says: " + entry.text())
+            .exhibit(
+                entry.in().file(),
+                entry.position(),
+                TransactionIndex.ENTRY_SIZE_BYTES,
+                entry.entry().lastOffset(),
+                "the entry"));
   }
 
   private void unfounded(Numbered entry) {

@@ -180,6 +180,14 @@ public final class GivenConfig implements Serializable {
     return List.copyOf(unusedTopics);
   }
 
+  /** With the leaders and ISRs that a running cluster has just described. */
+  @Internal
+  public GivenConfig withRoles(Map<TopicPartition, DescribedPartition> roles) {
+    GivenConfig all = copy();
+    roles.forEach((name, now) -> all.partitions.put(name.toString(), now));
+    return all;
+  }
+
   /** With what running brokers have reported, which replaces descriptions that were given. */
   public GivenConfig with(FetchedCluster cluster) {
     if (cluster.manifests().isEmpty()) {

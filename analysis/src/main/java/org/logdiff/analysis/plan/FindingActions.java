@@ -331,8 +331,12 @@ final class FindingActions {
               : List.of(Note.CHECK_DISK);
       case DIVERGED_TAIL ->
           assessment.isMetadataLog() ? List.of() : List.of(Note.KEEP_UNCOMMITTED_TAIL);
-      case TORN_TAIL,
-          UNFINISHED_SWAP,
+      case TORN_TAIL ->
+          finding.detail().has(Fact.LOST_COMMITTED_END)
+                  && assessment.replicas().stream().noneMatch(assessment::isAboutToStart)
+              ? List.of(Note.SIMULATE_ALL_STARTS)
+              : List.of(Note.COPY_WHEN_STOPPED);
+      case UNFINISHED_SWAP,
           SNAPSHOT_BEYOND_LOG_END,
           HIGH_WATERMARK_BEYOND_LOG_END,
           RECOVERY_POINT_BEYOND_LOG_END ->
@@ -376,7 +380,7 @@ final class FindingActions {
       case UNEVEN_COMPACTION -> List.of(Note.EXPORT_UNCOMPACTED_RECORDS);
       // After a mere kill of all brokers, nothing is lost.
       case LAST_KNOWN_LEADER_ELECTED -> List.of();
-      case UNCLEAN_ELECTION -> List.of(Note.ASK_ABOUT_LOST_RECORDS);
+      case UNCLEAN_ELECTION, RECORDS_LOST_IN_ELECTION -> List.of(Note.ASK_ABOUT_LOST_RECORDS);
       case MISPLACED_GROUP_OFFSETS -> List.of(Note.COMMIT_OFFSETS_AGAIN);
       case SEGMENT_LOST_ON_ALL_REPLICAS -> List.of(Note.RESTORE_SEGMENT_FROM_BACKUP);
       case GROUP_AHEAD_OF_LOG -> List.of(Note.ASK_ABOUT_LOST_RECORDS, Note.CHECK_GROUP_OFFSETS);
@@ -564,7 +568,9 @@ final class FindingActions {
         (cause == Hazard.Cause.LEADS_WITH_SHORT_LOG
                 || cause == Hazard.Cause.MAY_LEAD_WITH_SHORT_LOG)
             && assessment.placement().forecast().filter(next -> next.isLongest(node)).isPresent();
-    return isLostOnAll || SafeElection.of(List.of(assessment)).leaders().isEmpty()
+    return isLostOnAll
+            || (SafeElection.of(List.of(assessment)).leaders().isEmpty()
+                && !TailCopies.replaceElectionIn(assessment))
         ? RESTORE_MISSING_FILES
         : ClusterAction.ELECT_COMPLETE_REPLICA;
   }

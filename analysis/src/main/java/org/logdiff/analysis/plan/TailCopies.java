@@ -52,7 +52,8 @@ public final class TailCopies {
         ? actions
         : Stream.concat(
                 actions.stream()
-                    .filter(action -> action.phase().compareTo(Phase.COPY_LOG_TAILS) < 0),
+                    .filter(action -> action.phase().compareTo(Phase.COPY_LOG_TAILS) < 0)
+                    .filter(action -> action.type() != Note.START_LEADERS_FIRST),
                 copies.stream())
             .toList();
   }
@@ -104,6 +105,13 @@ public final class TailCopies {
     return targets.isEmpty()
         ? List.of()
         : List.of(new Action(type, type.phase(), restore.broker(), targets));
+  }
+
+  /** Where any member of the ISR can win, no order of starts helps, and the logs are made equal. */
+  static boolean replaceElectionIn(Assessment partition) {
+    return partition.placement().forecast().filter(ElectionForecast::isBeforeFencing).stream()
+        .flatMap(forecast -> forecast.shortLeaders(false).stream())
+        .anyMatch(node -> tailFor(node, partition).isPresent());
   }
 
   /** Whether an election has the copies as its alternative. */

@@ -95,6 +95,8 @@ final class BrokerStart {
    *
    * @param isDeciding whether the metadata is that by which the cluster will go
    * @param starting the node ids of the brokers that are asked about, which may start in any order
+   * @param isWhollyDown whether the controllers seem to have stopped together with the brokers, so
+   *     that the metadata log names leaders that are not alive
    */
   record Cluster(
       List<BrokerLogDirs> nodes,
@@ -103,7 +105,8 @@ final class BrokerStart {
       boolean isDeciding,
       Quorum quorum,
       ClusterWitnesses witnesses,
-      List<Integer> starting) {
+      List<Integer> starting,
+      boolean isWhollyDown) {
     List<BrokerLogDirs> beside(BrokerLogDirs own) {
       return nodes.stream().filter(node -> node != own).toList();
     }

@@ -153,6 +153,7 @@ record ComparedReplicas(
                 partition ->
                     partition.findings().stream().noneMatch(f -> f.severity() == Severity.ERROR))
             .filter(partition -> !lacksOnlyExpired(partition, isSettled))
+            .filter(partition -> !isOpenOnlyForElections(partition))
             .filter(partition -> !lacksOnlyEmptyMetadataLogs(partition))
             // The start checks the same invariants for its own broker, and makes findings of them.
             .filter(
@@ -171,6 +172,24 @@ record ComparedReplicas(
                     + " agree",
                 "the comparison is undetermined; run logdiff compare on the same directories to see why",
                 true));
+  }
+
+  /** {@link StartElections} judges the next election, and no start changes an earlier one. */
+  private static boolean isOpenOnlyForElections(PartitionReport partition) {
+    List<Finding> others =
+        partition.findings().stream()
+            .filter(
+                each ->
+                    !each.detail().has(Detail.Fact.LOST_COMMITTED_END)
+                        && !each.detail().has(Detail.Fact.ELECTED_WITH_EMPTY_DISK))
+            .toList();
+    return !partition.replicas().isEmpty()
+        && VerdictRule.of(
+                others,
+                partition.notExamined().stream()
+                    .filter(note -> !note.has(NotExamined.Cause.START_ORDER))
+                    .toList())
+            == Verdict.CONSISTENT;
   }
 
   /** A formatted node has no segment to compare. {@link Quorum} judges whether that does harm. */

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Election;
 import org.logdiff.analysis.assess.Hazard;
@@ -12,6 +13,7 @@ import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.check.account.BrokerAccount;
 import org.logdiff.analysis.check.account.PartitionAccount;
 import org.logdiff.analysis.check.start.LoadedLog;
+import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.replica.PartitionCopy;
@@ -68,13 +70,35 @@ final class ShortLogs {
         .map(PartitionHistory::last);
   }
 
-  /** A description counts only on ZooKeeper, which has no eligible leader replicas. */
+  /** A saved description counts only on ZooKeeper, which has no eligible leader replicas. */
   Optional<Election> roles(TopicPartition partition) {
     return Election.of(partition, metadata, given)
         .or(
             () ->
                 Election.onZooKeeper(partition, metadata, given)
-                    .filter(any -> metadata.isOnZooKeeper(own.meta(own.first()))));
+                    .filter(any -> metadata.isOnZooKeeper(own.meta(own.first()))))
+        .or(
+            () ->
+                given
+                    .described(partition)
+                    .filter(now -> now.atMs() != null)
+                    .map(this::asDescribed));
+  }
+
+  /** A running cluster does not name the last known leader, so this broker may be the one. */
+  private Election asDescribed(DescribedPartition now) {
+    boolean hasElr = now.isr().isEmpty() || !now.elr().isEmpty();
+    return new Election(
+        new Election.Rules(
+            now.replicas(), hasElr, now.isr().size() + 1, now.isr().size() + 1, false),
+        now.leader(),
+        Set.copyOf(now.isr()),
+        Set.copyOf(now.elr()),
+        now.isr().isEmpty() && (now.elr().isEmpty() || now.elr().contains(node))
+            ? node
+            : Election.NOBODY,
+        now.leader() < 0 ? Set.of() : Set.copyOf(now.isr()),
+        Election.Way.FROM_ISR_OR_ELR);
   }
 
   /**

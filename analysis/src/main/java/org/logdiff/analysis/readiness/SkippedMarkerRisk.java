@@ -121,7 +121,9 @@ record SkippedMarkerRisk(
   }
 
   private boolean isStopped(int node) {
-    return starting.contains(node) || given(node).anyMatch(BrokerLogDirs::wasClean);
+    return cluster.isWhollyDown()
+        || starting.contains(node)
+        || given(node).anyMatch(BrokerLogDirs::wasClean);
   }
 
   private boolean wasShutdownClean(int node) {

@@ -88,6 +88,13 @@ final class StartElections {
         && hasMissedDoubtfulElection(partition)) {
       afterUnseenElection.add(partition);
     }
+    boolean isBeforeFencing =
+        known.get().hasLeader()
+            && known.get().isr().size() > 1
+            && (cluster.isWhollyDown() || cluster.starting().containsAll(known.get().isr()));
+    if (isBeforeFencing || cluster.isWhollyDown()) {
+      state = state.afterStops(state.replicas());
+    }
     if (state.hasLeader() && isShort && known.get().isr().contains(node)) {
       // The controllers may have lost power too, before they could fence any broker.
       forecast(partition, state.afterStops(state.replicas()))
@@ -97,12 +104,24 @@ final class StartElections {
       return Optional.empty();
     }
     Optional<ElectionForecast> forecast = forecast(partition, state);
-    if (forecast.isEmpty()) {
-      return Optional.empty();
+    if (isBeforeFencing) {
+      forecast =
+          forecast.map(
+              next ->
+                  next.beforeFencing(FencingOrders.of(known.get(), any -> true).states().values()));
     }
-    forecasts.put(partition.toString(), forecast.get());
-    List<Election> elections = forecast.get().electionsAtStartOf(node, cluster.starting());
-    if (elections.stream().anyMatch(each -> needsUnseenLog(each, forecast.get()))) {
+    forecast.ifPresent(next -> forecasts.put(partition.toString(), next));
+    return forecast.flatMap(next -> hazardOf(partition, next));
+  }
+
+  private Optional<Hazard> hazardOf(TopicPartition partition, ElectionForecast forecast) {
+    List<Election> inAnyOrder = forecast.electionsAtStartOf(node, forecast.state().stopped());
+    // Nothing shows which of the other brokers are already up again, and wait for the quorum.
+    List<Election> elections =
+        forecast.isBeforeFencing()
+            ? inAnyOrder
+            : forecast.electionsAtStartOf(node, cluster.starting());
+    if (elections.stream().anyMatch(each -> needsUnseenLog(each, forecast))) {
       withUnseenLeader.add(partition);
     }
     Path directory =
@@ -110,14 +129,21 @@ final class StartElections {
     // A short last known leader that starts now is elected when the ELR has emptied.
     List<Election> withLater =
         Stream.concat(
-                elections.stream(),
-                forecast.get().electionsAtStartOf(node, state.stopped()).stream()
-                    .filter(each -> each.leader() == node))
+                elections.stream()
+                    .filter(
+                        each ->
+                            !forecast.isBeforeFencing() || isToldOnlyHere(each.leader(), forecast)),
+                inAnyOrder.stream().filter(each -> each.leader() == node))
             .toList();
     return forecast
-        .get()
         .gravestOf(withLater)
         .flatMap(loss -> ElectionHazard.of(loss, node, directory, this::name));
+  }
+
+  /** A short broker that is asked about too gets a finding of its own. */
+  private boolean isToldOnlyHere(int leader, ElectionForecast forecast) {
+    return !cluster.starting().contains(leader)
+        && forecast.tails().stream().anyMatch(tail -> tail.recipient() == leader);
   }
 
   /**

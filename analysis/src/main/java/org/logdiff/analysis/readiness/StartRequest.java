@@ -39,6 +39,10 @@ public record StartRequest(
     this(brokers, beside, config, atMs, release, false, brokerNames);
   }
 
+  public StartRequest with(GivenConfig other) {
+    return new StartRequest(brokers, beside, other, atMs, release, namesNodes, brokerNames);
+  }
+
   /** Whether the release or the node's properties file rules out ZooKeeper mode. */
   boolean startsInKRaftMode(Optional<Integer> nodeId) {
     return release.isKRaftOnly() || config.isKRaftBroker(nodeId);

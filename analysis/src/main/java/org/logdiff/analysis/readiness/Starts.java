@@ -377,6 +377,11 @@ public final class Starts {
           new BrokerAccount(view, node.paths(), metadata, request.config())
               .among(logDirs, foreign));
     }
+    List<Integer> starting =
+        all.stream()
+            .filter(node -> !beside.contains(node))
+            .flatMap(node -> node.nodeId().stream())
+            .toList();
     return new BrokerStart.Cluster(
         all,
         accounts,
@@ -397,10 +402,23 @@ public final class Starts {
                 .map(node -> new ClusterWitnesses.Node(node.nodeId().get(), node.listings()))
                 .toList(),
             threads),
-        all.stream()
-            .filter(node -> !beside.contains(node))
+        starting,
+        isWhollyDown(all, metadata, starting));
+  }
+
+  /**
+   * A controller fences a dead broker within seconds. If the other nodes' metadata logs still have
+   * a crashed broker as active, those logs ended with its crash.
+   */
+  private boolean isWhollyDown(
+      List<BrokerLogDirs> all, ClusterMetadataLog metadata, List<Integer> starting) {
+    return all.stream().filter(node -> node.withMetadata().isPresent()).count() > 1
+        && all.stream().noneMatch(node -> FetchManifest.isIn(view, node.first()))
+        && all.stream()
+            .filter(node -> !node.wasClean())
             .flatMap(node -> node.nodeId().stream())
-            .toList());
+            .filter(starting::contains)
+            .anyMatch(metadata::isActive);
   }
 
   /** Of all topics, since a broker may have lost every trace of one. */

@@ -86,7 +86,8 @@ public enum FindingKind {
   LAST_KNOWN_LEADER_ELECTED("last-known-leader-elected", Severity.INFO),
   MARKER_LOST_ON_ALL_REPLICAS("marker-lost-on-all-replicas", Severity.ERROR),
   HARMLESS_MARKER_LOSS("harmless-marker-loss", Severity.INFO),
-  START_SKIPS_MARKER("start-skips-marker", Severity.WARNING);
+  START_SKIPS_MARKER("start-skips-marker", Severity.WARNING),
+  RECORDS_LOST_IN_ELECTION("records-lost-in-election", Severity.ERROR);
 
   private final String id;
   private final Severity severity;

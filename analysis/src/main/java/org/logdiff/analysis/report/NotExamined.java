@@ -50,7 +50,11 @@ public record NotExamined(
     /** A replica or other evidence was given and not used. The first screen says so. */
     LEFT_OUT_INPUT,
     /** The replica has a value that another one lacks, and may have missed its tombstone. */
-    KEY_MAY_BE_DELETED
+    KEY_MAY_BE_DELETED,
+    /** The partition is offline. The subject of the note is its name. */
+    NO_LEADER,
+    /** The order of the next starts decides whether records are lost. */
+    START_ORDER
   }
 
   /** Slim copies that logdiff 0.2.0 or earlier has made store no cause. */

@@ -40,6 +40,7 @@ public final class ClusterMetadataLog {
   private final Map<String, ConfigSetting> clusterConfig;
   private final List<ConfigSetting> brokerConfigChanges;
   private final List<BrokerEvent> brokerEvents;
+  private final List<BrokerEvent> withNewLogDirs;
   private final Map<Integer, Integer> metadataVersions;
   private final Map<Integer, String> racks;
   private final Optional<Integer> finalizedVersion;
@@ -66,6 +67,8 @@ public final class ClusterMetadataLog {
     this.finalizedVersion = replay.map(r -> r.state().finalizedVersion());
     this.kraftBrokers = replay.map(r -> Set.copyOf(r.state().kraftBrokers())).orElse(Set.of());
     this.logDirs = replay.map(r -> Map.copyOf(r.state().logDirs())).orElse(Map.of());
+    this.withNewLogDirs =
+        replay.map(r -> List.copyOf(r.state().withNewLogDirs())).orElse(List.of());
     this.notes = List.copyOf(notes);
     this.isElrEnabled = replay.filter(r -> r.state().isElrEnabled()).isPresent();
     brokerEvents.forEach(event -> lastBrokerEvents.put(event.nodeId(), event.kind()));
@@ -392,6 +395,17 @@ public final class ClusterMetadataLog {
   /** Whether the controller last took a broker for running, and so can elect it. */
   public boolean isActive(int nodeId) {
     return lastBrokerEvents.get(nodeId) == BrokerEvent.Kind.UNFENCED;
+  }
+
+  /** Whether a broker has registered with none of its earlier log dirs, between two offsets. */
+  @Internal
+  public boolean hasReplacedLogDirs(int nodeId, long afterOffset, long beforeOffset) {
+    return withNewLogDirs.stream()
+        .anyMatch(
+            each ->
+                each.nodeId() == nodeId
+                    && afterOffset < each.at().offset()
+                    && each.at().offset() < beforeOffset);
   }
 
   /** What the controller noted of a broker, in order. */

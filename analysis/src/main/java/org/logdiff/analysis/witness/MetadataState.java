@@ -2,6 +2,7 @@ package org.logdiff.analysis.witness;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -47,6 +48,8 @@ final class MetadataState {
 
   /** By node id, the directory ids of its registration. */
   private final Map<Integer, List<KafkaUuid>> logDirs = new HashMap<>();
+
+  private final List<BrokerEvent> withNewLogDirs = new ArrayList<>();
 
   /** The finalized level of {@code metadata.version}; null until a record sets it. */
   private Integer finalizedVersion;
@@ -232,7 +235,13 @@ final class MetadataState {
   private void broker(MetadataBody body, RecordPoint at) {
     if (body instanceof MetadataBody.RegisterBroker broker) {
       add(broker.brokerId(), BrokerEvent.Kind.REGISTERED, at);
-      logDirs.put(broker.brokerId(), broker.logDirs());
+      List<KafkaUuid> earlier = logDirs.put(broker.brokerId(), broker.logDirs());
+      if (earlier != null
+          && !earlier.isEmpty()
+          && !broker.logDirs().isEmpty()
+          && Collections.disjoint(earlier, broker.logDirs())) {
+        withNewLogDirs.add(brokerEvents.get(brokerEvents.size() - 1));
+      }
       racks.put(broker.brokerId(), broker.rack().orElse(""));
       if (broker.isMigratingZkBroker()) {
         kraftBrokers.remove(broker.brokerId());
@@ -294,6 +303,11 @@ final class MetadataState {
 
   Map<Integer, List<KafkaUuid>> logDirs() {
     return logDirs;
+  }
+
+  /** The registrations that have none of the broker's earlier directory ids. */
+  List<BrokerEvent> withNewLogDirs() {
+    return withNewLogDirs;
   }
 
   long firstKRaftBrokerOffset() {

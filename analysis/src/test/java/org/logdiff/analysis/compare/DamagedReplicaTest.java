@@ -131,7 +131,7 @@ class DamagedReplicaTest {
     truncate(directory.resolve(LAST), 0);
     Finding finding = onlyFinding("torn-tail");
     assertEquals(686, finding.offset());
-    assertEquals(Verdict.CONSISTENT, partition().verdict(), "it is only behind");
+    assertEquals(Verdict.UNDETERMINED, partition().verdict(), "it may be elected");
   }
 
   /** One flipped bit is one finding, though all that follows seems too low. */

@@ -136,7 +136,7 @@ class DamagedTailTest {
         found.stream().allMatch(f -> f.kind().id().equals(id) && f.replica().equals("kafka3")),
         () -> ComparedHistory.findings(report).toString());
     assertTrue(found.size() >= 1 && found.size() <= 2);
-    assertEquals(isTorn ? Verdict.CONSISTENT : Verdict.UNDETERMINED, report.verdict());
+    assertEquals(Verdict.UNDETERMINED, report.verdict(), "the tail is below the high watermark");
   }
 
   /** Kafka's own log cuts the file off where the damage begins, or leaves it. */

@@ -67,8 +67,15 @@ public final class PageOptions {
       names = "--keys",
       paramLabel = "FILE",
       description =
-          "Write every key on which consumers of the replicas disagree, one per line: the partition, a tab, and the key as text or as 0x and hex; - is standard output.")
+          "Write every key on which consumers of the replicas disagree, live keys too, one per line: the partition, a tab, and the key as text or as 0x and hex; - is standard output.")
   private String keys;
+
+  @Option(
+      names = "--deleted-keys",
+      paramLabel = "FILE",
+      description =
+          "Write only the keys whose tombstone a replica lacks, as --keys does, with a third column that says deleted or probably-deleted.")
+  private String deletedKeys;
 
   /**
    * Writes the affected and the disputed keys, if they are wanted.
@@ -81,7 +88,11 @@ public final class PageOptions {
     boolean written =
         FormOptions.writeTo(
             keys, true, console, out -> AffectedKeys.write(result.report(), out, gaps));
-    gaps.forEach(gap -> console.complain("--keys: the list may be incomplete: " + gap));
+    written &=
+        FormOptions.writeTo(
+            deletedKeys, true, console, out -> AffectedKeys.writeDeleted(result, out, gaps));
+    String option = keys == null ? "--deleted-keys" : "--keys";
+    gaps.forEach(gap -> console.complain(option + ": the list may be incomplete: " + gap));
     written &= writeDecisionTable(console, result, decoder);
     return writeDisputedKeys(console, result, decoder) && written && gaps.isEmpty();
   }

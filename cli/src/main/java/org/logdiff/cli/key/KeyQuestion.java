@@ -22,6 +22,7 @@ import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.key.cause.Answer;
 import org.logdiff.cli.key.cause.AnswerWords;
 import org.logdiff.cli.key.cause.ComparisonWords;
+import org.logdiff.cli.key.cause.GroupOffsetWords;
 import org.logdiff.cli.key.cause.ReaderWords;
 import org.logdiff.cli.key.cause.StableOffsetWords;
 import org.logdiff.cli.key.history.KeyHistory;
@@ -117,7 +118,13 @@ final class KeyQuestion {
               .toList();
     }
     return diagnosis.answers().stream()
-        .map(facts -> withComparison(AnswerWords.of(diagnosis, facts, typed), search, keys))
+        .map(
+            facts ->
+                withComparison(
+                    GroupOffsetWords.of(facts, search.histories())
+                        .orElseGet(() -> AnswerWords.of(diagnosis, facts, typed)),
+                    search,
+                    keys))
         .toList();
   }
 

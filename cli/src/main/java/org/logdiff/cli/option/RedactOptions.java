@@ -50,6 +50,7 @@ public final class RedactOptions {
             "--show-keys",
             "--remedy-script",
             "--keys",
+            "--deleted-keys",
             "--plan-script",
             "--disputed-keys",
             "--decision-table")) {

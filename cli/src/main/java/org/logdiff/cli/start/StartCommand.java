@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.ComparisonRequest;
+import org.logdiff.analysis.config.DescribedPartition;
 import org.logdiff.analysis.config.GivenConfig;
 import org.logdiff.analysis.examination.ReplicaExamination;
 import org.logdiff.analysis.plan.Result;
@@ -43,6 +45,7 @@ import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.monitoring.RunSummary;
 import org.logdiff.cli.output.redact.Redaction;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.live.ClusterStream;
 import org.logdiff.live.FetchSchedule;
 import picocli.CommandLine.Command;
@@ -180,6 +183,14 @@ public final class StartCommand extends ConsoleCommand {
             cluster,
             FetchedEvidence.planBeside(console.view(), cluster, all))) {
       ComparisonRequest given = comparison(all, request.config(), privacy);
+      Map<TopicPartition, DescribedPartition> roles = fetched.fetch().roles();
+      GivenConfig described = request.config().withRoles(roles);
+      if (!roles.isEmpty()
+          && !fetched.fetch().wantsAnyOf(roles.keySet())
+          && !cluster.wantsEstimate()) {
+        // An empty disk has nothing to compare, but its broker may still be elected.
+        return replay(request.with(described), given, Optional.empty(), privacy, detail);
+      }
       ClusterStream stream = fetched.stream(FetchSchedule.ALL);
       if (cluster.wantsEstimate()) {
         return fetched.print(stream.estimate());
@@ -194,7 +205,7 @@ public final class StartCommand extends ConsoleCommand {
           new StartRequest(
               request.brokers(),
               whole.directories().subList(request.brokers().size(), whole.directories().size()),
-              request.config(),
+              described,
               request.atMs(),
               readable.get(),
               console.brokerNames()),

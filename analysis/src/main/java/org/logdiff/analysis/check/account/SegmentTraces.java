@@ -23,6 +23,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SegmentExtent;
 import org.logdiff.format.batch.SpanKind;
+import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.privacy.Shown;
 import org.logdiff.format.snapshot.ProducerEntry;
 
@@ -182,6 +183,7 @@ public final class SegmentTraces {
           && (receivedAllSince.test(dirty.get().first()) || allHaveBatches(sources, dirty.get()))) {
         missing.add(Trace.NOT_CLEANED_NOR_COPIED.in(replica, dirty.get()));
       } else if (lone.isPresent()
+          && !mayOutliveMerge(replica, lone.get())
           && allHaveBatches(sources, lone.get())
           && !wasInTransaction(replica, lone.get().first())) {
         missing.add(Trace.SNAPSHOT_AND_ALONE.in(replica, lone.get()));
@@ -251,6 +253,16 @@ public final class SegmentTraces {
     return replica.snapshots().stream()
         .mapToLong(Replica.SnapshotAt::offset)
         .filter(offset -> !replica.isSegmentBase(offset));
+  }
+
+  /**
+   * Before Kafka 2.8, which also added partition.metadata, a cleaner leaves the snapshots of the
+   * segments that it merges (seen on Kafka 2.4.0).
+   */
+  private static boolean mayOutliveMerge(Replica replica, OffsetRange offsets) throws IOException {
+    return replica.cleanedTo().orElse(0) > offsets.last()
+        && replica.view().describe(replica.directory().resolve(PartitionMetadata.FILE_NAME))
+            == null;
   }
 
   /** A cleaner that is misled by a missed end marker also removes what all others keep. */

@@ -97,12 +97,13 @@ public final class AbortTraces {
 
   /**
    * How many more outages that nothing shows a missed ABORT takes than a missed tombstone. An
-   * outage counts as shown for the ABORT unless the retention is known to rule it out.
+   * outage counts as shown for the ABORT unless the retention or the producer snapshots speak
+   * against it.
    */
   public long furtherOutages(Difference difference, Outages.Miss abort) {
     Outages.Miss tombstone = outages.above(difference.offset());
     return difference.losers().stream()
-            .filter(r -> !abort.wasAwayInTransaction(r) && !abort.dependsOnRetention(r))
+            .filter(r -> !abort.wasAwayInTransaction(r) && !abort.mayHaveRestartedInTransaction(r))
             .count()
         - difference.holders().filter(r -> tombstone.presence(r) != Presence.AWAY).count();
   }

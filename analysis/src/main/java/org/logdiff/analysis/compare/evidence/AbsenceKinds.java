@@ -30,7 +30,8 @@ final class AbsenceKinds {
 
   /**
    * The most that an unknown delete.retention.ms is taken to be. If something is lost although no
-   * absence outlasted the most likely value, a properties file has set a lower one.
+   * absence outlasted the most likely value, a properties file has set a lower one. That does not
+   * follow if the metadata log is trimmed, because the outage may be older than that log.
    */
   private final long mostAssumedRetentionMs;
 
@@ -64,7 +65,10 @@ final class AbsenceKinds {
             .filter(ClusterWord.Absence::isOver)
             .toList();
     boolean isPlausible =
-        likeliestRetention.ever().isCertain()
+        (logged == null
+                && !events.isEmpty()
+                && events.get(0).kind() == PartitionEvent.Kind.SNAPSHOT)
+            || likeliestRetention.ever().isCertain()
             || likeliestRetention.ever().ms() == 0
             || over.stream()
                 .anyMatch(each -> each.lengthMs() >= likeliestRetention.during(each).ms());

@@ -3,6 +3,7 @@ package org.logdiff.analysis.compare.evidence;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,6 +148,19 @@ public final class Leadership {
         .toList();
   }
 
+  /** For how long the partition had no leader between two of its changes. */
+  public long leaderlessMs(long fromMs, long untilMs) {
+    return IntStream.range(1, events.size())
+        .filter(i -> events.get(i - 1).leader() < 0)
+        .mapToLong(
+            i ->
+                Math.max(
+                    0,
+                    Math.min(untilMs, events.get(i).timestampMs())
+                        - Math.max(fromMs, events.get(i - 1).timestampMs())))
+        .sum();
+  }
+
   /** The controller's last state; empty unless the metadata log was read to its end. */
   Optional<Election> election(TopicPartition partition, GivenConfig given) {
     return Election.of(partition, metadata, given)
@@ -221,6 +235,26 @@ public final class Leadership {
               .toList();
     }
     return truncatingElections.stream().filter(each -> each.leaderEpoch() > leaderEpoch).toList();
+  }
+
+  /** The elections whose winner has replaced all its log dirs since it was last in sync. */
+  public List<PartitionEvent> electionsWithNewLogDirs() {
+    List<PartitionEvent> elections = new ArrayList<>();
+    Map<Integer, Long> inSyncAtOffset = new HashMap<>();
+    int previousLeader = -1;
+    for (PartitionEvent event : events) {
+      Long since = inSyncAtOffset.get(event.leader());
+      if (event.leader() != previousLeader
+          && since != null
+          && metadata.hasReplacedLogDirs(event.leader(), since, event.at().offset())) {
+        elections.add(event);
+      }
+      if (event.leader() >= 0) {
+        event.isr().forEach(node -> inSyncAtOffset.put(node, event.at().offset()));
+      }
+      previousLeader = event.leader();
+    }
+    return elections;
   }
 
   public boolean isOfPreviousLeader(PartitionEvent election) {

@@ -338,6 +338,17 @@ public final class Outages {
                           || !mayBeMissedUnseen(r, lowestOffset, Long.MAX_VALUE));
     }
 
+    /**
+     * As {@link #dependsOnRetention}, for a transaction of which the replica has nothing left. A
+     * history that begins too late has only the latest restarts. Those say no more than the
+     * snapshots that they have left.
+     */
+    public boolean mayHaveRestartedInTransaction(int replica) {
+      return dependsOnRetention(replica)
+          && (!mayBeMissedUnseen(replica, lowestOffset, Long.MAX_VALUE)
+              || traces.get(replica).mayHaveStoppedInTransactionAbove(offset));
+    }
+
     /** Whether something shows an outage. */
     public boolean isShownAway(int replica) {
       return presence(replica) == Presence.AWAY;

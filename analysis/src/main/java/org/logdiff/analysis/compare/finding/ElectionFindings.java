@@ -19,12 +19,13 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 
 /**
  * Reports the records that the next election can discard, although the logs have not diverged. A
- * replica that is only behind is left to {@code start}, even if the topic allows unclean elections.
+ * replica that is only behind gets no finding, even if the topic allows unclean elections.
  *
  * @param topicId null if unknown
  */
@@ -52,6 +53,26 @@ public record ElectionFindings(
           .forEach(finding -> found.putIfAbsent(finding.fingerprint(), finding));
     }
     return List.copyOf(found.values());
+  }
+
+  /** Keeps the verdict open where {@code start} refuses a replica that is only behind. */
+  public Optional<NotExamined> uncleanElectionAhead() {
+    List<Integer> stopped = forecast.state().stopped();
+    return forecast
+        .gravestOf(
+            stopped.stream()
+                .flatMap(node -> forecast.electionsAtStartOf(node, stopped).stream())
+                .filter(each -> each.way() == Election.Way.UNCLEAN)
+                .toList())
+        .filter(any -> !forecast.isAfterCrash())
+        .map(
+            any ->
+                new NotExamined(
+                        null,
+                        "the next election",
+                        "unclean.leader.election.enable lets a short log win it. Run logdiff start before any broker starts",
+                        true)
+                    .withCause(NotExamined.Cause.START_ORDER));
   }
 
   private boolean explains(Finding other, ElectionForecast.Truncation loss) {

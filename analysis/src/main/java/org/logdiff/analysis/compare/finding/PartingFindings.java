@@ -1,14 +1,10 @@
 package org.logdiff.analysis.compare.finding;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Placement;
-import org.logdiff.analysis.brokerlog.LogLine;
-import org.logdiff.analysis.compare.evidence.Leadership;
 import org.logdiff.analysis.compare.evidence.Lineage;
 import org.logdiff.analysis.compare.evidence.Offsets;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
@@ -25,8 +21,6 @@ import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
-import org.logdiff.analysis.report.TimelineEntry;
-import org.logdiff.analysis.witness.PartitionEvent;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.Shown;
 
@@ -36,11 +30,9 @@ import org.logdiff.format.privacy.Shown;
  */
 public final class PartingFindings {
   private final PartitionContext context;
-  private final Leadership leadership;
 
   PartingFindings(PartitionContext context) {
     this.context = context;
-    this.leadership = context.cluster().leadership();
   }
 
   List<Finding> of(List<Lineage.Parting> partings) throws IOException {
@@ -49,15 +41,7 @@ public final class PartingFindings {
       findings.add(parting.fate() == null ? conflict(parting) : tail(parting));
     }
     if (partings.isEmpty()) {
-      leadership.uncleanElectionsAfter(-1).stream()
-          .filter(this::isOfAnotherLeader)
-          .map(this::election)
-          .forEach(findings::add);
-      leadership.uncleanElectionsAfter(-1).stream()
-          .filter(election -> !isOfAnotherLeader(election))
-          .reduce((earlier, later) -> later)
-          .map(this::ofLastKnownLeader)
-          .ifPresent(findings::add);
+      findings.addAll(new PastElections(context).findings());
     }
     return findings;
   }
@@ -301,84 +285,5 @@ public final class PartingFindings {
                 .batch(one, parting.offset(), "what " + one.name() + " has there")
                 .batch(other, parting.offset(), "what " + other.name() + " has there")
                 .toList());
-  }
-
-  /**
-   * After all brokers were killed, the last leader's own return counts as unclean too ({@code
-   * PartitionChangeBuilder.canElectLastKnownLeader}, Kafka 4.4.0). That is usually a harmless
-   * restart.
-   */
-  private boolean isOfAnotherLeader(PartitionEvent election) {
-    return !leadership.isOfPreviousLeader(election);
-  }
-
-  private Finding ofLastKnownLeader(PartitionEvent election) {
-    return election(
-        election,
-        FindingKind.LAST_KNOWN_LEADER_ELECTED,
-        " was elected as the last known leader",
-        ", which the controller marks as unclean. If a power failure had shortened its log, committed records%s are lost on all replicas");
-  }
-
-  private Finding election(PartitionEvent election) {
-    return election(
-        election,
-        FindingKind.UNCLEAN_ELECTION,
-        " was elected uncleanly",
-        "; committed records that it lacked%s are on none of these replicas");
-  }
-
-  /**
-   * @param consequence has a placeholder for the first offset of the new leader epoch
-   */
-  private Finding election(
-      PartitionEvent election, FindingKind kind, String how, String consequence) {
-    String elected = leadership.nameOf(election.leader()) + how;
-    long start = context.startOfEpoch(election.leaderEpoch());
-    Optional<LogLine> line = leadership.logged().flatMap(logs -> logs.lineOf(election));
-    return new FindingBuilder(
-            kind,
-            context.fingerprint(kind, null, null, election.leaderEpoch()),
-            null,
-            elected
-                + consequence.formatted(
-                    start == Long.MAX_VALUE ? "" : ", from offset " + start + " on,"))
-        .reasoning(
-            List.of(
-                new Step(
-                    Confidence.OBSERVED,
-                    line.map(
-                            shown ->
-                                "by %s, leader epoch %d began with a leader from outside the ISR"
-                                    .formatted(shown.place(), election.leaderEpoch()))
-                        .orElseGet(
-                            () ->
-                                "the record at %d of __cluster_metadata begins leader epoch %d with leaderRecoveryState 1"
-                                    .formatted(election.at().offset(), election.leaderEpoch())),
-                    "5.4")))
-        .timeline(
-            line.isPresent()
-                ? List.of()
-                : List.of(
-                    new TimelineEntry(
-                        Confidence.OBSERVED,
-                        elected
-                            + " at "
-                            + Instant.ofEpochMilli(election.timestampMs())
-                            + ", by the controller's clock",
-                        null,
-                        election.timestampMs())))
-        .exhibits(
-            line.isPresent() ? List.of() : List.of(election.at().exhibit("the unclean election")))
-        .detail(
-            Detail.NONE.citing(
-                line
-                    .map(
-                        shown ->
-                            new Detail.Citation(
-                                shown.file(), shown.number(), "the unclean election"))
-                    .stream()
-                    .toList()))
-        .build();
   }
 }

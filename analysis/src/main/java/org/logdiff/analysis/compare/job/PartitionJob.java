@@ -31,6 +31,7 @@ import org.logdiff.analysis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.compare.evidence.Observations;
 import org.logdiff.analysis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.compare.finding.ElectionFindings;
+import org.logdiff.analysis.compare.finding.LostCommittedEnds;
 import org.logdiff.analysis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.compare.finding.WrittenKeys;
 import org.logdiff.analysis.compare.impact.ExpiredEntries;
@@ -282,12 +283,13 @@ public final class PartitionJob {
       ofBrokerLogs.forEach(
           clause -> compared.setPremises(compared.premises().withBrokerLogs(clause)));
       addStarts(compared, listings);
+      compared.setFindings(
+          new LostCommittedEnds(replicas, cluster.placement(partition))
+              .markedIn(compared.findings()));
       Optional<ElectionForecast> forecast = cluster.forecast(partition, replicas);
-      forecast.ifPresent(
-          next ->
-              compared.addFindings(
-                  new ElectionFindings(partition.toString(), topicId, replicas, next)
-                      .beside(compared.findings())));
+      Optional<ElectionFindings> election =
+          forecast.map(next -> new ElectionFindings(partition.toString(), topicId, replicas, next));
+      election.ifPresent(next -> compared.addFindings(next.beside(compared.findings())));
       Optional<NotExamined> ofTwoLogs = separate.insteadOf(compared, replicas);
       if (ofTwoLogs.isPresent()) {
         notes.add(0, ofTwoLogs.get());
@@ -301,6 +303,8 @@ public final class PartitionJob {
                     partition, Optional.ofNullable(topicId).flatMap(KafkaUuid::parse), replicas));
         compared.addNotes(
             violations.stream().distinct().map(StoppedBrokers.Violation::note).toList());
+        compared.addNotes(
+            election.flatMap(ElectionFindings::uncleanElectionAhead).stream().toList());
       }
       ExaminedPartition examined = comparison.examined();
       compared.setCoverage(coverage);

@@ -25,6 +25,15 @@ record NoteWords(Subject subject) {
           note(
               "Run logdiff start on " + broker + ", and follow its plan",
               "It only simulates the start, and prints the steps for the cause that it finds. Give the other nodes' log dirs after --beside.");
+      case SIMULATE_ALL_STARTS ->
+          new AdviceBuilder(
+                  "Before any broker starts, run logdiff start on all log dirs, and follow its plan")
+              .say(
+                  "It only simulates the starts, and plans how to keep the records that some replica still has.",
+                  Command.of("logdiff start", Command.DIRS))
+              .say(
+                  "If the files were copied from running brokers, the checkpoints may only be newer than the logs. In that case, compare with --bootstrap-server instead.")
+              .build();
       case FIND_METADATA ->
           note(
               "Check which node or backup has a metadata log with the topics of " + broker,
@@ -70,7 +79,9 @@ record NoteWords(Subject subject) {
               "If not, they may hold the last copy: logdiff export reads their records.");
       case COPY_WHEN_STOPPED ->
           note(
-              "If " + broker + " was copied while it ran, or only in part, copy it again",
+              subject.alike().size() > 1
+                  ? "If " + broker + " were copied while they ran, or only in part, copy them again"
+                  : "If " + broker + " was copied while it ran, or only in part, copy it again",
               "If the broker's own files are like this, it puts them right when it starts. Let it catch up from another replica before it leads. Where its log has lost records that you did not remove, check its disk.");
       case KEEP_UNCOMMITTED_TAIL ->
           new AdviceBuilder(

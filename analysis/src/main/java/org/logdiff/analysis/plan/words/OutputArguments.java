@@ -19,6 +19,7 @@ public final class OutputArguments {
           "--markdown",
           "--junit",
           "--keys",
+          "--deleted-keys",
           "--plan-script",
           "--disputed-keys",
           "--decision-table");

@@ -2,7 +2,7 @@ package org.logdiff.analysis.plan.words;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.assess.Broker;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ActionType;
@@ -27,14 +27,21 @@ public final class PlanOutline {
   /**
    * @param title a sentence without its full stop
    * @param step the first of the steps that the title covers
+   * @param number as in every other form of the plan; a range if the title covers several steps
    */
-  public record Line(String title, Plan.Step step) {}
+  public record Line(String title, Plan.Step step, String number) {}
 
   /** A line for each step, with its whole title. */
   public static List<Line> inFull(List<Plan.Step> steps) {
-    return steps.stream().map(step -> new Line(PlanWords.title(step), step)).toList();
+    return IntStream.range(0, steps.size())
+        .mapToObj(
+            i -> new Line(PlanWords.title(steps.get(i)), steps.get(i), Integer.toString(i + 1)))
+        .toList();
   }
 
+  /**
+   * @param steps all of a plan, or its first ones
+   */
   public static List<Line> of(List<Plan.Step> steps) {
     if (steps.size() <= MOST_STEPS_IN_FULL
         && steps.stream()
@@ -45,39 +52,18 @@ public final class PlanOutline {
       return inFull(steps);
     }
     List<Line> lines = new ArrayList<>();
-    for (Plan.Step step : withJoinedRebuilds(steps)) {
-      String title = title(step);
-      int last = lines.size() - 1;
-      if (last >= 0
-          && is(step, ClusterAction.WRITE_KEYS)
-          && isPlainRebuild(lines.get(last).step())) {
-        String both = lines.get(last).title() + ", and " + PlanWords.asClause(title);
-        if (both.length() <= LINE_CHARACTERS) {
-          lines.set(last, new Line(both, lines.get(last).step()));
-          continue;
-        }
+    for (int i = 0; i < steps.size(); ) {
+      List<Plan.Step> rebuilds =
+          steps.subList(i, steps.size()).stream().takeWhile(PlanOutline::isPlainRebuild).toList();
+      if (rebuilds.size() > 1) {
+        Plan.Step joined = new Plan.Step(new Plan(rebuilds).actions(), List.of());
+        lines.add(new Line(title(joined), joined, (i + 1) + "-" + (i + rebuilds.size())));
+      } else {
+        lines.add(new Line(title(steps.get(i)), steps.get(i), Integer.toString(i + 1)));
       }
-      lines.add(new Line(title, step));
+      i += Math.max(1, rebuilds.size());
     }
     return lines;
-  }
-
-  private static List<Plan.Step> withJoinedRebuilds(List<Plan.Step> steps) {
-    List<Plan.Step> joined = new ArrayList<>();
-    for (Plan.Step step : steps) {
-      int last = joined.size() - 1;
-      if (last >= 0 && isPlainRebuild(step) && isPlainRebuild(joined.get(last))) {
-        joined.set(
-            last,
-            new Plan.Step(
-                Stream.concat(joined.get(last).actions().stream(), step.actions().stream())
-                    .toList(),
-                List.of()));
-      } else {
-        joined.add(step);
-      }
-    }
-    return joined;
   }
 
   /** Any other rebuild keeps its title, which has a condition. */

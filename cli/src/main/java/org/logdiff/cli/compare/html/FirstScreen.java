@@ -91,9 +91,6 @@ final class FirstScreen {
     for (Summary.Paragraph paragraph : paragraphs) {
       html.prose("p", paragraph.text(), "class", Phrases.name(paragraph.style()));
       list(paragraph.points());
-      if (paragraph.table().isPresent()) {
-        table(paragraph.table().get().rows());
-      }
     }
   }
 
@@ -105,21 +102,5 @@ final class FirstScreen {
       }
       html.endLine();
     }
-  }
-
-  private void table(List<List<String>> rows) throws IOException {
-    html.begin("table").begin("thead").begin("tr");
-    for (String heading : rows.get(0)) {
-      html.element("th", heading, "scope", "col");
-    }
-    html.end().end().begin("tbody");
-    for (List<String> row : rows.subList(1, rows.size())) {
-      html.begin("tr");
-      for (String cell : row) {
-        html.element("td", cell);
-      }
-      html.endLine();
-    }
-    html.end().endLine();
   }
 }

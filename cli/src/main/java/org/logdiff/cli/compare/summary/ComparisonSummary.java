@@ -29,6 +29,7 @@ import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.NotExaminedLines;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.QuorumLines;
+import org.logdiff.cli.output.text.Room;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 import org.logdiff.cli.output.text.Times;
@@ -44,6 +45,8 @@ public final class ComparisonSummary {
   private final List<PartitionSummary> gravestFirst;
   private final List<PartitionReport> unwell;
   private final Causes causes;
+  private final ElectionLines elections;
+  private final boolean isFetched;
 
   /** Whether the first line leaves it open which partition a sentence is about. */
   private final boolean namesPartitions;
@@ -51,6 +54,10 @@ public final class ComparisonSummary {
   public ComparisonSummary(Result<ComparisonReport> result) {
     report = result.report();
     partitions = report.partitions();
+    elections = new ElectionLines(report);
+    isFetched =
+        partitions.stream()
+            .anyMatch(each -> result.partition(each.partition()).assessment().isFetched());
     summaries =
         partitions.stream()
             .map(each -> new PartitionSummary(each, result.partition(each.partition())))
@@ -69,6 +76,23 @@ public final class ComparisonSummary {
             && (unwell.size() != 1
                 || unwell.get(0).verdict() != report.verdict()
                 || report.verdict() == Verdict.CONSISTENT);
+  }
+
+  private ComparisonSummary(ComparisonSummary ample, Room room) {
+    report = ample.report;
+    partitions = ample.partitions;
+    summaries = ample.summaries;
+    gravestFirst = ample.gravestFirst;
+    unwell = ample.unwell;
+    elections = ample.elections;
+    isFetched = ample.isFetched;
+    namesPartitions = ample.namesPartitions;
+    causes = ample.causes.in(room);
+  }
+
+  /** The same with a first screen of more or fewer words. */
+  public ComparisonSummary in(Room room) {
+    return new ComparisonSummary(this, room);
   }
 
   /** All partitions, in the order of the report. */
@@ -97,7 +121,7 @@ public final class ComparisonSummary {
    */
   public LossRows rows(KeyLine keys) {
     return LossRows.of(
-        causes.hasTable()
+        causes.sumsUpPartitions()
             ? List.of()
             : Stream.concat(causes.lostOnAll().stream(), causes.losses().stream()).toList(),
         namesPartitions || unwell.size() > 1,
@@ -123,48 +147,67 @@ public final class ComparisonSummary {
   public Summary screen(KeyLine keys, Detail detail) {
     boolean isConsequenceTold = failingCoordinator().isEmpty();
     return screen(
-        causes.hasTable()
+        causes.sumsUpPartitions()
             ? causes.paragraphs(namesPartitions, isConsequenceTold)
             : causes.paragraphsBelowRows(namesPartitions, isConsequenceTold),
         impacts(keys, mostImpacts(detail), detail == Detail.VERBOSE),
         detail != Detail.SUMMARY);
   }
 
-  /** Each cause takes the room of one impact. A table leaves room only if one has come true. */
+  /**
+   * Each cause takes the room of one impact. An account leaves room only if one has come true. A
+   * coordinator that cannot load its partition is always named.
+   */
   private int mostImpacts(Detail detail) {
-    if (detail == Detail.SUMMARY && causes.hasTable()) {
-      return unwell.stream()
-              .flatMap(each -> ImpactRuns.examples(each.background().impacts()).stream())
-              .anyMatch(impact -> impact.leadership() == Impact.Leadership.HAS_LED)
+    List<Impact> all =
+        unwell.stream()
+            .flatMap(each -> ImpactRuns.examples(each.background().impacts()).stream())
+            .toList();
+    boolean stopsCoordinator =
+        all.stream().anyMatch(each -> each.kind() == Impact.Kind.COORDINATOR_CANNOT_LOAD);
+    if (causes.room() == Room.TIGHT) {
+      return stopsCoordinator && failingCoordinator().isEmpty() ? 1 : 0;
+    }
+    if (detail == Detail.SUMMARY && causes.sumsUpPartitions()) {
+      return stopsCoordinator
+              || all.stream().anyMatch(each -> each.leadership() == Impact.Leadership.HAS_LED)
           ? 1
           : 0;
     }
-    return namesPartitions ? Math.max(1, MOST_IMPACTS - causes.paragraphCount()) : 1;
+    return namesPartitions && causes.room() == Room.AMPLE
+        ? Math.max(1, MOST_IMPACTS - causes.paragraphCount())
+        : 1;
   }
 
   private Summary screen(List<Paragraph> ofCauses, Optional<Paragraph> impacts, boolean hasPast) {
     List<Paragraph> paragraphs = new ArrayList<>(ofCauses);
     FollowerLines.advice(causes.findings()).map(Paragraph::new).ifPresent(paragraphs::add);
-    ReaderLines.inShort(unwell).map(Paragraph::new).ifPresent(paragraphs::add);
+    ReaderLines.inShort(unwell, causes.room()).map(Paragraph::new).ifPresent(paragraphs::add);
     impacts.ifPresent(paragraphs::add);
     Stream.of(
-            quorum(),
-            brokerLogs(),
+            elections.offlinePartitions(),
+            quorum().filter(any -> causes.room() != Room.TIGHT),
+            brokerLogs().filter(any -> causes.room() != Room.TIGHT),
             premises(),
             causes.account().filter(any -> hasPast).flatMap(IncidentAccount::times),
             MoreEvidence.about(
-                hasPast || causes.account().isEmpty() ? causes.losses() : List.of(), hasPast),
+                hasPast || (causes.account().isEmpty() && causes.room() != Room.TIGHT)
+                    ? causes.losses()
+                    : List.of(),
+                hasPast),
             known(),
             lagging())
         .flatMap(Optional::stream)
         .map(Paragraph::new)
         .forEach(paragraphs::add);
-    NotExaminedLines gaps = new NotExaminedLines().add(report.notExamined());
+    NotExaminedLines gaps =
+        new NotExaminedLines()
+            .add(report.notExamined().stream().filter(note -> !ElectionLines.tells(note)).toList());
     partitions.forEach(
         each -> gaps.add(partitions.size() > 1 ? each.partition() : null, gaps(each)));
     return new Summary(
         Phrases.style(report.verdict()),
-        verdict(),
+        verdict() + elections.headline(),
         coverage(),
         paragraphs,
         causes,
@@ -283,6 +326,17 @@ public final class ComparisonSummary {
     boolean hidesNames = false;
     for (Map.Entry<String, Impact> each : all) {
       Impact impact = each.getValue();
+      if (most > 0
+          && causes.room() != Room.AMPLE
+          && impact.kind() == Impact.Kind.COORDINATOR_CANNOT_LOAD) {
+        return Optional.of(
+            new Paragraph(
+                "The group coordinator cannot load "
+                    + each.getKey()
+                    + " on "
+                    + impact.replica()
+                    + "."));
+      }
       if (points.size() < most && told.add(impact.kind())) {
         points.add(
             where(each.getKey(), impact) + ": " + Times.readableIn(keys.of(impact.statement())));
@@ -299,7 +353,8 @@ public final class ComparisonSummary {
     if (hidesNames) {
       hints.add("names with --show-keys");
     }
-    String hint = hints.isEmpty() ? "" : " (" + String.join("; ", hints) + ")";
+    String hint =
+        hints.isEmpty() || causes.room() != Room.AMPLE ? "" : " (" + String.join("; ", hints) + ")";
     return switch (points.size()) {
       case 0 -> Optional.empty();
       case 1 -> Optional.of(new Paragraph(points.get(0) + hint));
@@ -402,6 +457,9 @@ public final class ComparisonSummary {
               + " behind in "
               + oneOrCount(behind)
               + ": see logdiff risk.");
+    }
+    if (!isFetched) {
+      elections.shortLogsInIsr().ifPresent(clauses::add);
     }
     if (!open.isEmpty()) {
       clauses.add("Open transactions in " + oneOrCount(open) + ": see logdiff txns.");

@@ -6,22 +6,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.KeyLine;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.cli.output.text.Room;
 import org.logdiff.cli.output.text.Symptom;
 
 /**
  * The rows with which a report leads: one for each loss, as far as a screen goes.
  *
  * @param lists one for each replica of each partition
- * @param rest a sentence that counts the losses without a row
+ * @param others the number of missing records without a row
  * @param hidesKeys whether {@code --show-keys} would show more
  */
-public record LossRows(List<OfReplica> lists, Optional<String> rest, boolean hidesKeys) {
+public record LossRows(List<OfReplica> lists, long others, boolean hidesKeys) {
   /** With more findings, those of one kind share a row. */
   private static final int MOST_SINGLE_ROWS = 3;
 
@@ -35,7 +38,7 @@ public record LossRows(List<OfReplica> lists, Optional<String> rest, boolean hid
   public record OfReplica(String heading, List<Row> rows) {}
 
   /** The missing records as a phrase, and their effect as sentences. */
-  public record Row(String missing, String effect) {}
+  public record Row(String missing, String effect, long count) {}
 
   /**
    * @param findings about tombstones and markers, the gravest first
@@ -62,17 +65,44 @@ public record LossRows(List<OfReplica> lists, Optional<String> rest, boolean hid
               words.heading() + (namesPartitions ? " in " + loss.partition() : ""),
               heading -> new OfReplica(heading, new ArrayList<>()))
           .rows()
-          .add(new Row(words.missing(), words.effect()));
+          .add(new Row(words.missing(), words.effect(), loss.count()));
     }
     long others = losses.stream().skip(MOST_ROWS).mapToLong(Loss::count).sum();
-    return new LossRows(
-        List.copyOf(lists.values()),
-        Optional.of(
-                "--verbose has "
-                    + Phrases.count(
-                        others, "more tombstone or marker.", "more tombstones or markers."))
-            .filter(any -> others > 0),
-        hidesKeys);
+    return new LossRows(List.copyOf(lists.values()), others, hidesKeys);
+  }
+
+  /** A sentence that counts the losses without a row. */
+  public Optional<String> rest() {
+    return Optional.of(
+            "--verbose has "
+                + Phrases.count(others, "more tombstone or marker.", "more tombstones or markers."))
+        .filter(any -> others > 0);
+  }
+
+  /** As many as there is room for. The losses of a single partition are never left out. */
+  public LossRows beside(Causes causes) {
+    if (causes.sumsUpPartitions()) {
+      return new LossRows(List.of(), 0, false);
+    }
+    if (causes.room() == Room.AMPLE
+        || PlacedFinding.partitions(
+                    Stream.concat(causes.lostOnAll().stream(), causes.losses().stream()).toList())
+                .size()
+            <= 1) {
+      return this;
+    }
+    int left = causes.room() == Room.SHORT ? 2 : 1;
+    long hidden = others;
+    List<OfReplica> shown = new ArrayList<>();
+    for (OfReplica list : lists) {
+      int count = Math.min(left, list.rows.size());
+      left -= count;
+      hidden += list.rows.stream().skip(count).mapToLong(Row::count).sum();
+      if (count > 0) {
+        shown.add(new OfReplica(list.heading, list.rows.subList(0, count)));
+      }
+    }
+    return new LossRows(shown, hidden, hidesKeys);
   }
 
   private static List<Loss> byKind(List<PlacedFinding> findings) {
@@ -88,7 +118,8 @@ public record LossRows(List<OfReplica> lists, Optional<String> rest, boolean hid
                   finding.kind(),
                   FindingCertainty.of(finding),
                   Symptom.stuckAt(finding).isPresent(),
-                  MissedKinds.choice(finding).isPresent()),
+                  FindingCertainty.of(finding) == FindingCertainty.PROVEN
+                      && MissedKinds.choice(finding).isPresent()),
               any -> new ArrayList<>())
           .add(placed);
     }

@@ -48,7 +48,10 @@ public final class LossWords {
 
   /** As in {@code the ABORT marker of transaction "payments", at offset 6}. */
   String missing() {
-    return (loss.isKindInDoubt() ? "most likely " : "") + kind() + owner() + place();
+    return (loss.isKindInDoubt() && !isProbable() ? "most likely " : "")
+        + kind()
+        + owner()
+        + place();
   }
 
   /** Sentences. */
@@ -57,7 +60,8 @@ public final class LossWords {
       return Phrases.capital(loss.first().finding().effects().get(0).statement())
           + (lostKeys.count() == 0 ? "." : " (" + keysInShort() + ").");
     }
-    boolean isConditional = isProbable() && loss.symptom() != Symptom.STUCK;
+    boolean isConditional =
+        isProbable() && loss.kind().isMarker() && loss.symptom() != Symptom.STUCK;
     String effect = loss.kind().isMarker() ? effectOfMarker() : effectOfTombstone();
     // The name of a directory keeps its case.
     if (effect.startsWith(loss.replica())
@@ -144,10 +148,11 @@ public final class LossWords {
 
   private String effectOfTombstone() {
     return loss.replica()
-        + (isBehind() ? " would keep the deleted " : " still has the deleted ")
+        + (isBehind() ? " would keep the " : " still has the ")
+        + (isProbable() ? "" : "deleted ")
         + (isOne()
             ? "value" + loss.records().map(at -> " (offset " + at.first() + ")").orElse("") + "."
-            : "values of " + keysInShort() + ". --keys FILE lists them.");
+            : "values of " + keysInShort() + " (--deleted-keys FILE).");
   }
 
   private String effectOfMarker() {

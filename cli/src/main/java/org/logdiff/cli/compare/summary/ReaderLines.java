@@ -12,6 +12,7 @@ import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.output.text.Room;
 
 /** Which groups have read what is wrong in a partition. */
 public final class ReaderLines {
@@ -42,7 +43,7 @@ public final class ReaderLines {
   /**
    * Of a whole run, in a sentence or two; empty if no group is known to have committed an offset.
    */
-  static Optional<String> inShort(List<PartitionReport> partitions) {
+  static Optional<String> inShort(List<PartitionReport> partitions, Room room) {
     Map<String, GroupStanding.Standing> gravest = new TreeMap<>();
     boolean isKnown = false;
     for (PartitionReport partition : partitions) {
@@ -63,11 +64,12 @@ public final class ReaderLines {
     groups.remove(GroupStanding.Standing.SPARED);
     groups.remove(GroupStanding.Standing.NOT_YET);
     if (groups.isEmpty()) {
-      return isKnown
+      return isKnown && room == Room.AMPLE
           ? Optional.of("No group's committed offset shows that it read wrong data.")
           : Optional.empty();
     }
     return groups.entrySet().stream()
+        .limit(room == Room.TIGHT ? 1 : groups.size())
         .map(each -> sentence(each.getKey(), each.getValue(), partitions))
         .reduce((one, other) -> one + " " + other);
   }

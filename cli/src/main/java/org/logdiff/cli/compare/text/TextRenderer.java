@@ -16,7 +16,6 @@ import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.CoverageLines;
-import org.logdiff.cli.compare.summary.LossRows;
 import org.logdiff.cli.compare.summary.NotCompared;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.compare.summary.Tallies;
@@ -31,7 +30,6 @@ import org.logdiff.cli.output.text.NotExaminedSection;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlanSection;
-import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.SummaryText;
 
 /** A comparison for people: one screen, or that and the proof. */
@@ -71,19 +69,12 @@ public final class TextRenderer {
     ComparisonReport report = result.report();
     Page page = new Page(out, paint, printable);
     KeyLine keyLine = new KeyLine(printable, keys);
-    SummaryText screen = new SummaryText(page, detail, new AskedKeyLines(keyLine));
     ComparisonSummary summary = new ComparisonSummary(result);
-
-    Summary words = summary.screen(keyLine, detail);
-    LossRows rows = summary.rows(keyLine);
-    screen.verdict(words);
-    if (detail != Detail.QUIET) {
-      losses(rows, page);
-    }
-    screen.belowRows(words, result.plan(), rows.hidesKeys() ? "Keys: -k. " : "");
+    new FittedScreen(summary, result.plan(), keyLine, detail).render(page);
     if (detail != Detail.VERBOSE) {
       return;
     }
+    SummaryText screen = new SummaryText(page, detail);
     PartitionText sections = new PartitionText(page, keyLine, showsAll);
     if (report.partitions().size() == 1) {
       sections.renderInFull(summary.partitions().get(0));
@@ -108,20 +99,6 @@ public final class TextRenderer {
     screen.tips(summary.causes());
     conclude(report, summary, page);
     screen.failures(report.failures());
-  }
-
-  private static void losses(LossRows losses, Page page) throws IOException {
-    for (LossRows.OfReplica list : losses.lists()) {
-      page.blank();
-      page.heading(2, Paint.Style.STRONG, list.heading());
-      for (LossRows.Row row : list.rows()) {
-        page.spaced(2, "- ", row.missing());
-        page.spaced(4, "", row.effect());
-      }
-    }
-    if (losses.rest().isPresent()) {
-      page.paragraph(2, losses.rest().get());
-    }
   }
 
   private void healthy(List<PartitionSummary> partitions, PartitionText sections, Page page)

@@ -59,6 +59,7 @@ public final class FetchedEvidence implements AutoCloseable {
           "--junit",
           "--markdown",
           "--keys",
+          "--deleted-keys",
           "--disputed-keys",
           "--decision-table",
           "--plan-script",

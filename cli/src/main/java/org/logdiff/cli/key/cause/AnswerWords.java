@@ -93,7 +93,7 @@ public final class AnswerWords {
     otherValues();
     ReaderWords.limits(List.of(topic), answer);
     if (InternalTopic.of(topic.name()).isPresent()
-        && subject.value().isPresent()
+        && (subject.value().isPresent() || facts.cause() == KeyCause.NOT_COMPACTED_YET)
         && facts.cause() != KeyCause.REPLICAS_DIFFER) {
       answer.advice().clear(); // only Kafka itself may write to the topic
     }

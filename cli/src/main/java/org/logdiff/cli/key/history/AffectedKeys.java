@@ -3,9 +3,12 @@ package org.logdiff.cli.key.history;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import org.logdiff.analysis.assess.FurtherKeys;
 import org.logdiff.analysis.assess.KeyLists;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
+import org.logdiff.analysis.plan.Result;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.format.Bytes;
@@ -22,22 +25,46 @@ public final class AffectedKeys {
   public static void write(ComparisonReport report, Appendable out, Collection<String> gaps)
       throws IOException {
     for (PartitionReport partition : report.partitions()) {
-      for (Bytes key : of(partition, gaps)) {
-        out.append(partition.partition()).append('\t').append(KeyArgument.of(key)).append('\n');
-      }
+      noteGaps(partition, gaps);
+      writeLines(partition, KeyLists.affected(partition), "", out);
     }
   }
 
   /**
-   * Those of one partition.
-   *
-   * @param gaps is told why they may be incomplete
+   * The same for the keys whose tombstone a replica lacks, and with a third column that says
+   * whether every possible cause has the key deleted.
    */
-  private static List<Bytes> of(PartitionReport partition, Collection<String> gaps) {
-    DifferingKeys differing = partition.background().differingKeys();
-    if (differing.hasUnreadableRecords()) {
+  public static void writeDeleted(
+      Result<ComparisonReport> result, Appendable out, Collection<String> gaps) throws IOException {
+    for (PartitionReport partition : result.report().partitions()) {
+      noteGaps(partition, gaps);
+      List<Bytes> proven =
+          FurtherKeys.keys(result.partition(partition.partition()).assessment().deletedKeys());
+      List<Bytes> all =
+          FurtherKeys.keys(
+              partition.findings().stream()
+                  .filter(each -> KindTable.of(each).lack() == Lack.TOMBSTONE)
+                  .toList());
+      writeLines(partition, proven, "\tdeleted", out);
+      writeLines(partition, KeyLists.without(all, key -> key, proven), "\tprobably-deleted", out);
+    }
+  }
+
+  private static void writeLines(
+      PartitionReport partition, List<Bytes> keys, String ending, Appendable out)
+      throws IOException {
+    for (Bytes key : keys) {
+      out.append(partition.partition())
+          .append('\t')
+          .append(KeyArgument.of(key))
+          .append(ending)
+          .append('\n');
+    }
+  }
+
+  private static void noteGaps(PartitionReport partition, Collection<String> gaps) {
+    if (partition.background().differingKeys().hasUnreadableRecords()) {
       gaps.add("some records of " + partition.partition() + " are damaged or cannot be read");
     }
-    return KeyLists.affected(partition);
   }
 }

@@ -2,7 +2,6 @@ package org.logdiff.cli.output.monitoring;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.logdiff.analysis.plan.Plan;
 import org.logdiff.analysis.plan.words.PlanWords;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -34,9 +33,6 @@ public final class MarkdownSummary {
               + text(brokers.inProse(paragraph.text()))
               + (paragraph.points().isEmpty() ? "\n" : "\n\n"));
       items(paragraph.points(), out);
-      if (paragraph.table().isPresent()) {
-        table(paragraph.table().get().rows(), out);
-      }
     }
     out.append(summary.causes().rest().map(words -> "\n" + text(words) + "\n").orElse(""));
     List<Plan.Step> steps = plan.steps();
@@ -94,19 +90,6 @@ public final class MarkdownSummary {
       out.append("\n**" + title + "**\n\n");
     }
     items(lines, out);
-  }
-
-  private static void table(List<List<String>> rows, Appendable out) throws IOException {
-    out.append("\n");
-    for (int i = 0; i < rows.size(); i++) {
-      out.append(
-          rows.get(i).stream()
-              .map(MarkdownSummary::text)
-              .collect(Collectors.joining(" | ", "| ", " |\n")));
-      if (i == 0) {
-        out.append("|---".repeat(rows.get(i).size()) + "|\n");
-      }
-    }
   }
 
   private static void items(List<String> lines, Appendable out) throws IOException {

@@ -48,4 +48,9 @@ sealed interface Cause permits MissedRecords, MarkersLostOnAll, FindingsOfKind {
    * @param isFirst whether the first line has told its consequence
    */
   Paragraph paragraph(boolean namesPartitions, boolean isFirst);
+
+  /** The same with one example. */
+  default Summary.Paragraph shortParagraph(boolean namesPartitions, boolean isFirst) {
+    return paragraph(namesPartitions, isFirst);
+  }
 }

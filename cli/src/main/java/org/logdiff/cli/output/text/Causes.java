@@ -36,6 +36,7 @@ public final class Causes {
   private final List<Cause> causes = new ArrayList<>();
 
   private final Optional<IncidentAccount> account;
+  private final Room room;
 
   public Causes(List<PlacedFinding> findings) {
     this(findings, false);
@@ -46,7 +47,24 @@ public final class Causes {
     return new Causes(findings, true);
   }
 
+  /** The same causes of a comparison, told in more or fewer words. */
+  public Causes in(Room other) {
+    return other == room ? this : new Causes(this, other);
+  }
+
+  public Room room() {
+    return room;
+  }
+
+  private Causes(Causes ample, Room room) {
+    this.room = room;
+    findings = ample.findings;
+    causes.addAll(ample.causes);
+    account = ample.account.or(() -> IncidentAccount.of(causes, room));
+  }
+
   private Causes(List<PlacedFinding> findings, boolean mayHaveAccount) {
+    room = Room.AMPLE;
     this.findings = findings;
     causes.addAll(MissedRecords.byBroker(findings));
     Map<FindingKind, List<PlacedFinding>> others = new LinkedHashMap<>();
@@ -62,7 +80,7 @@ public final class Causes {
         .ifPresent(causes::add);
     others.values().forEach(alike -> causes.add(new FindingsOfKind(alike, summaries)));
     causes.sort(Comparator.comparingInt(Cause::gravity));
-    account = mayHaveAccount ? IncidentAccount.of(causes) : Optional.empty();
+    account = mayHaveAccount ? IncidentAccount.of(causes, room) : Optional.empty();
   }
 
   /** Whether there is more to say than infos do. */
@@ -77,7 +95,7 @@ public final class Causes {
     }
     Cause first = causes.get(0);
     Optional<String> present =
-        account.filter(any -> hasTable() && isInAccount(first)).flatMap(IncidentAccount::present);
+        account.filter(any -> isInAccount(first)).flatMap(IncidentAccount::present);
     if (present.isPresent()) {
       return " " + present.get();
     }
@@ -122,9 +140,10 @@ public final class Causes {
    */
   public List<Paragraph> paragraphs(boolean namesPartitions, boolean isConsequenceTold) {
     List<Paragraph> paragraphs = new ArrayList<>();
-    account.ifPresent(own -> paragraphs.addAll(own.paragraphs(namesPartitions)));
+    account.ifPresent(own -> paragraphs.add(own.paragraph(namesPartitions, room, false)));
     for (Cause cause : told()) {
-      paragraphs.add(cause.paragraph(namesPartitions, isConsequenceTold && paragraphs.isEmpty()));
+      paragraphs.add(
+          paragraphOf(cause, namesPartitions, isConsequenceTold && paragraphs.isEmpty()));
     }
     return paragraphs;
   }
@@ -148,7 +167,7 @@ public final class Causes {
   /** As {@link #paragraphs}, below rows that identify the {@link #losses}. */
   public List<Paragraph> paragraphsBelowRows(boolean namesPartitions, boolean isConsequenceTold) {
     List<Paragraph> paragraphs = new ArrayList<>();
-    account.ifPresent(own -> paragraphs.addAll(own.paragraphs(namesPartitions)));
+    account.ifPresent(own -> paragraphs.add(own.paragraph(namesPartitions, room, true)));
     List<Cause> left = told();
     while (!left.isEmpty()) {
       Cause cause = left.remove(0);
@@ -161,23 +180,29 @@ public final class Causes {
           }
         }
         left.removeAll(alike);
-        paragraphs.add(MissedRecords.paragraphBelowRows(alike, namesPartitions, isFirst));
+        paragraphs.add(MissedRecords.paragraphBelowRows(alike, namesPartitions, isFirst, room));
       } else if (cause instanceof MarkersLostOnAll lost) {
-        paragraphs.add(lost.paragraphBelowRows());
+        paragraphs.add(lost.paragraphBelowRows(room));
       } else {
-        paragraphs.add(cause.paragraph(namesPartitions, isFirst));
+        paragraphs.add(paragraphOf(cause, namesPartitions, isFirst));
       }
     }
     return paragraphs;
+  }
+
+  private Paragraph paragraphOf(Cause cause, boolean namesPartitions, boolean isFirst) {
+    return room == Room.TIGHT
+        ? cause.shortParagraph(namesPartitions, isFirst)
+        : cause.paragraph(namesPartitions, isFirst);
   }
 
   public Optional<IncidentAccount> account() {
     return account;
   }
 
-  /** Whether the paragraphs begin with a table of many partitions. */
-  public boolean hasTable() {
-    return account.filter(IncidentAccount::hasTable).isPresent();
+  /** Whether the paragraphs begin with one account of several partitions. */
+  public boolean sumsUpPartitions() {
+    return account.filter(IncidentAccount::sumsUpPartitions).isPresent();
   }
 
   private boolean isInAccount(Cause cause) {
@@ -209,7 +234,7 @@ public final class Causes {
           : cause.urgency() == Cause.Urgency.WARNING
               && account.isEmpty()
               && told.size() < MOST_WARNINGS
-              && !(isGrave(causes.get(0)) && isEffectOfError(cause))) {
+              && !(isGrave(causes.get(0)) && (isEffectOfError(cause) || room == Room.TIGHT))) {
         told.add(cause);
       }
     }
@@ -222,6 +247,7 @@ public final class Causes {
     List<PlacedFinding> rest =
         causes.stream()
             .filter(cause -> !told.contains(cause) && !isInAccount(cause))
+            .filter(cause -> room != Room.TIGHT || cause.urgency() != Cause.Urgency.INFO)
             .flatMap(cause -> cause.findings().stream())
             .toList();
     // The id alone would not tell that records can be lost.
@@ -292,7 +318,13 @@ public final class Causes {
 
   /** The {@link #certainty}, unless it would only repeat the doubt that the account states. */
   Optional<String> certaintyBesideAccount() {
-    return account.filter(own -> !own.isProven()).isPresent() && partitionsWithoutCause().isEmpty()
+    boolean isOnlyKindOpen =
+        sumsUpPartitions()
+            && told().isEmpty()
+            && findings.stream().noneMatch(each -> each.assessment().restsOnStatement())
+            && findings.stream().anyMatch(each -> MissedKinds.choice(each.finding()).isPresent());
+    return account.filter(own -> !own.isProven() || isOnlyKindOpen).isPresent()
+            && partitionsWithoutCause().isEmpty()
         ? assumptionsOfCorrect()
         : certainty();
   }
@@ -372,7 +404,12 @@ public final class Causes {
         ? Optional.empty()
         : Optional.of(
             "the answer"
-                + (isInOnePartition() ? "" : " for " + Phrases.partitions(where))
+                + (isInOnePartition()
+                    ? ""
+                    : " for "
+                        + (room == Room.AMPLE || where.size() == 1
+                            ? Phrases.partitions(where)
+                            : where.size() + " partitions"))
                 + " assumes that "
                 + words);
   }

@@ -1,6 +1,7 @@
 package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Consequence;
 import org.logdiff.analysis.assess.Hazard;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -27,6 +29,13 @@ final class FindingsOfKind implements Cause {
 
   private static final int ERRORS_SHOWN = 2;
 
+  /** The first finding speaks for all, and findings of one kind can differ in their verdict. */
+  private static final Comparator<PlacedFinding> GRAVEST_FIRST =
+      Comparator.comparing(
+          placed -> KindTable.of(placed.finding()),
+          Comparator.comparing((KindTable row) -> row.verdict() == Verdict.CONSISTENT)
+              .thenComparing(row -> row.consequence() != Consequence.END_IS_ON_NO_REPLICA));
+
   private final List<PlacedFinding> findings;
   private final Finding first;
   private final Set<String> summaries;
@@ -36,8 +45,8 @@ final class FindingsOfKind implements Cause {
    */
   FindingsOfKind(List<PlacedFinding> findings, Set<String> summaries) {
     this.summaries = summaries;
-    this.findings = findings;
-    first = findings.get(0).finding();
+    this.findings = findings.stream().sorted(GRAVEST_FIRST).toList();
+    first = this.findings.get(0).finding();
   }
 
   @Override
@@ -67,7 +76,12 @@ final class FindingsOfKind implements Cause {
 
   @Override
   public Optional<String> consequence() {
-    List<String> replicas = PlacedFinding.replicas(findings);
+    Consequence consequence = KindTable.of(first).consequence();
+    List<String> replicas =
+        PlacedFinding.replicas(
+            findings.stream()
+                .filter(each -> KindTable.of(each.finding()).consequence() == consequence)
+                .toList());
     String who = replicas.isEmpty() ? "a broker" : Words.or(replicas);
     if (first.mayBeOfIncompleteCopy()) {
       return Optional.of(SEGMENTS_ARE_MISSING);
@@ -76,7 +90,7 @@ final class FindingsOfKind implements Cause {
       return Optional.of("If no controller has its topics, starting " + who + " would lose them.");
     }
     return Optional.ofNullable(
-        switch (KindTable.of(first).consequence()) {
+        switch (consequence) {
           case COMMITTED_RECORDS_AT_STAKE ->
               replicas.isEmpty()
                   ? "The replicas hold different records at the same offsets."
@@ -109,6 +123,10 @@ final class FindingsOfKind implements Cause {
           case KEYS_ARE_DISPUTED -> "The replicas disagree about some keys.";
           case CONSUMERS_ARE_BLOCKED -> "An open transaction blocks read_committed consumers.";
           case LOST_ON_ALL_REPLICAS -> "Committed records were lost on all replicas.";
+          case MAY_BE_LOST_ON_ALL_REPLICAS -> "An election may have lost committed records.";
+          case END_IS_ON_NO_REPLICA -> "Committed records are missing on all compared replicas.";
+          case SHORT_LOG_CAN_LEAD ->
+              "A short log can be elected, and the others would truncate theirs.";
           case SEGMENTS_ARE_MISSING -> SEGMENTS_ARE_MISSING;
           case NONE -> null;
         });
@@ -116,11 +134,20 @@ final class FindingsOfKind implements Cause {
 
   @Override
   public Paragraph paragraph(boolean namesPartitions, boolean isFirst) {
+    return withExamples(
+        urgency().compareTo(Urgency.WARNING) < 0 ? ERRORS_SHOWN : 1, namesPartitions);
+  }
+
+  @Override
+  public Paragraph shortParagraph(boolean namesPartitions, boolean isFirst) {
+    return withExamples(1, namesPartitions);
+  }
+
+  private Paragraph withExamples(int examples, boolean namesPartitions) {
     List<String> replicas = PlacedFinding.replicas(findings);
     List<String> partitions = PlacedFinding.partitions(findings);
     List<PlacedFinding> unlike = firstOfEachInvariant();
-    int shown =
-        Math.max(urgency().compareTo(Urgency.WARNING) < 0 ? ERRORS_SHOWN : 1, unlike.size());
+    int shown = Math.max(examples, unlike.size());
     List<String> points =
         Stream.concat(unlike.stream(), findings.stream().filter(each -> !unlike.contains(each)))
             .limit(shown)

@@ -10,8 +10,10 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail.Fact;
 import org.logdiff.analysis.assess.DifferingValues;
+import org.logdiff.analysis.assess.KindMeaning;
+import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.Lack;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.PartitionDifference.Present;
@@ -25,24 +27,20 @@ public final class IncidentAccount {
   /** So many partitions fit a screen one by one only if each has a single loss. */
   private static final int SEVERAL_PARTITIONS = 3;
 
+  private static final int PARTITIONS_NAMED = 2;
+  private static final int MOST_KEY_LINES = 3;
+
   private final List<PartitionDifference> partitions;
-  private final List<Assessment> withOtherFaults;
+
   private final IncidentCause cause;
 
-  private IncidentAccount(Map<Assessment, List<PlacedFinding>> taken, List<Cause> causes) {
+  private IncidentAccount(Map<Assessment, List<PlacedFinding>> taken) {
     partitions = taken.values().stream().map(PartitionDifference::of).toList();
-    withOtherFaults =
-        causes.stream()
-            .flatMap(each -> each.findings().stream())
-            .filter(each -> each.finding().severity() == Severity.ERROR)
-            .map(PlacedFinding::assessment)
-            .distinct()
-            .filter(each -> !taken.containsKey(each))
-            .toList();
-    cause = new IncidentCause(partitions);
+
+    cause = new IncidentCause(partitions, this::subject);
   }
 
-  static Optional<IncidentAccount> of(List<Cause> causes) {
+  static Optional<IncidentAccount> of(List<Cause> causes, Room room) {
     Map<Assessment, List<PlacedFinding>> taken =
         causes.stream()
             .filter(IncidentAccount::takes)
@@ -62,8 +60,10 @@ public final class IncidentAccount {
     boolean isLarge =
         taken.size() >= SEVERAL_PARTITIONS
             && taken.values().stream().mapToLong(PlacedFinding::count).sum() > SEVERAL_PARTITIONS;
-    return isInDoubt || isLarge
-        ? Optional.of(new IncidentAccount(taken, causes))
+    return isInDoubt
+            || isLarge
+            || (taken.size() > (room == Room.TIGHT ? 1 : 2) && room != Room.AMPLE)
+        ? Optional.of(new IncidentAccount(taken))
         : Optional.empty();
   }
 
@@ -73,8 +73,8 @@ public final class IncidentAccount {
         : cause.findings().get(0).finding().kind() == FindingKind.DISPUTED_VALUE;
   }
 
-  /** Whether a table stands in place of the rows that identify each loss. */
-  public boolean hasTable() {
+  /** Whether it stands in place of the rows that identify each loss. */
+  public boolean sumsUpPartitions() {
     return partitions.size() > 1;
   }
 
@@ -86,21 +86,64 @@ public final class IncidentAccount {
     return cause.times();
   }
 
-  /** A sentence that counts each partition once; empty if consumers are affected in none. */
+  /** A sentence for the first line; empty if that of the gravest cause says it better. */
   Optional<String> present() {
-    Map<Present, Integer> counts = new EnumMap<>(Present.class);
-    partitions.forEach(each -> counts.merge(each.present(), 1, Integer::sum));
-    counts.remove(Present.NOT_AFFECTED);
+    if (!sumsUpPartitions()) {
+      return presentInDoubt();
+    }
+    Map<Present, List<String>> names = new EnumMap<>(Present.class);
+    partitions.forEach(
+        each ->
+            names
+                .computeIfAbsent(each.present(), any -> new ArrayList<>())
+                .add(each.partition().partition()));
+    names.remove(Present.NOT_AFFECTED);
+    String why = names.size() == 1 ? whyPerhaps() : "";
+    if (names.containsKey(Present.PROBABLY_AFFECTED)
+        && names.containsKey(Present.PERHAPS_AFFECTED)) {
+      names.get(Present.PERHAPS_AFFECTED).addAll(names.remove(Present.PROBABLY_AFFECTED));
+    }
     List<String> clauses = new ArrayList<>();
-    counts.forEach(
-        (present, count) ->
+    names.forEach(
+        (present, own) ->
             clauses.add(
                 Phrases.name(present).replace('_', ' ')
-                    + (clauses.isEmpty() ? " now in " + count : " in " + count + " more")));
-    if (clauses.isEmpty()) {
+                    + (clauses.isEmpty()
+                        ? " now in " + named(present, own)
+                        : " in " + own.size() + " more")));
+    return clauses.isEmpty()
+        ? presentInDoubt()
+        : Optional.of("Consumers are " + String.join(", and ", clauses) + why + ".");
+  }
+
+  private static String named(Present present, List<String> names) {
+    return names.size() <= PARTITIONS_NAMED && present != Present.PERHAPS_AFFECTED
+        ? Words.and(names)
+        : present == Present.STUCK ? Words.some(names, 1) : Integer.toString(names.size());
+  }
+
+  /** That a replica differs, and whether it is read, is known even if its fault is not proven. */
+  private Optional<String> presentInDoubt() {
+    List<PlacedFinding> findings =
+        partitions.stream().flatMap(each -> each.findings().stream()).toList();
+    List<PlacedFinding> missed =
+        findings.stream()
+            .filter(each -> KindMeaning.of(each.finding()) == KindMeaning.MISSED)
+            .toList();
+    if (missed.isEmpty() || !missed.stream().allMatch(PlacedFinding::isEffectOnlyProbable)) {
       return Optional.empty();
     }
-    return Optional.of("Consumers are " + Words.and(clauses) + whyPerhaps() + ".");
+    List<String> served =
+        PlacedFinding.replicas(missed.stream().filter(PlacedFinding::isServedNow).toList());
+    if (!served.isEmpty()) {
+      return Optional.of(
+          "Happening now: consumers read " + Phrases.brokers(served) + ", whose keys differ.");
+    }
+    String who = Words.or(PlacedFinding.replicas(missed));
+    return Optional.of(
+        partitions.stream().allMatch(each -> each.present() == Present.NOT_AFFECTED)
+            ? "Consumers will see different keys if " + who + " becomes the leader."
+            : "Consumers see different keys whenever they read " + who + ".");
   }
 
   private String whyPerhaps() {
@@ -113,37 +156,54 @@ public final class IncidentAccount {
     return reasons.size() == 1 ? reasons.get(0) : "";
   }
 
-  List<Paragraph> paragraphs(boolean namesPartitions) {
-    if (!hasTable()) {
-      return List.of(
-          new Paragraph(difference(partitions.get(0), namesPartitions) + " " + cause.inWords()));
+  /**
+   * @param isBelowRows whether rows above it have identified each loss
+   */
+  Paragraph paragraph(boolean namesPartitions, Room room, boolean isBelowRows) {
+    List<String> keys =
+        new DifferingKeyLines(partitions, this::subject)
+            .sentences(
+                room == Room.TIGHT ? 1 : MOST_KEY_LINES, sumsUpPartitions() || namesPartitions);
+    List<String> points = new ArrayList<>(isBelowRows ? List.of() : cause.provenMarkers());
+    if (!isBelowRows || !doRowsCountAllKeys()) {
+      points.addAll(keys);
     }
-    return List.of(
-        new Paragraph(
-            Style.PLAIN,
-            whoDiffers(),
-            List.of(),
-            Optional.of(DifferenceTable.of(partitions, withOtherFaults))),
-        new Paragraph(cause.inWords()));
+    String why = cause.inWords(room, isBelowRows);
+    if (!sumsUpPartitions()) {
+      points.add(why);
+      return new Paragraph(String.join(" ", points));
+    }
+    if (keys.size() == 1) {
+      points.set(points.size() - 1, (keys.get(0) + " " + why).strip());
+    } else if (!why.isEmpty()) {
+      points.add(why);
+    }
+    return new Paragraph(
+        Style.PLAIN, room == Room.AMPLE || brokers().size() == 1 ? whoDiffers() : "", points);
   }
 
-  private static String difference(PartitionDifference only, boolean namesPartition) {
-    String keys =
-        (only.isCountExact() ? "" : "At least ")
-            + Phrases.count(only.keys(), "key", "keys")
-            + (namesPartition ? " in " + only.partition().partition() : "");
-    boolean isOne = only.keys() == 1;
-    return only.kind() == PartitionDifference.Kind.EXTRA_KEYS && !only.otherBrokers().isEmpty()
-        ? keys
-            + (isOne ? " has" : " have")
-            + " a value only on "
-            + Words.or(only.brokers())
-            + (only.mayHaveOtherReplicas() ? ", among the compared replicas." : ".")
-        : keys + (isOne ? " differs" : " differ") + " between the replicas.";
+  private boolean doRowsCountAllKeys() {
+    PartitionDifference only = partitions.get(0);
+    return PlacedFinding.count(
+            only.findings().stream()
+                .filter(each -> KindTable.of(each.finding()).lack() == Lack.TOMBSTONE)
+                .toList())
+        == DifferingValues.count(only.partition());
+  }
+
+  private List<String> brokers() {
+    return partitions.stream().flatMap(each -> each.brokers().stream()).distinct().toList();
+  }
+
+  /** The list below {@link #whoDiffers} does not repeat the name of the only such broker. */
+  private String subject(List<String> names) {
+    return sumsUpPartitions() && names.size() == 1 && names.equals(brokers())
+        ? "It"
+        : Phrases.brokers(names);
   }
 
   private String whoDiffers() {
-    List<String> brokers = DifferenceTable.brokers(partitions);
+    List<String> brokers = brokers();
     List<String> others = partitions.get(0).otherBrokers();
     String differ =
         Phrases.brokers(brokers) + (brokers.size() == 1 ? " differs from " : " differ from ");

@@ -1,76 +1,175 @@
 package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.KindTable;
+import org.logdiff.analysis.assess.LossDetail;
+import org.logdiff.analysis.assess.MissedKinds;
 import org.logdiff.analysis.assess.TooFewOffsets;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Words;
 
-/** Why the replicas of an {@link IncidentAccount} differ, and how far the files prove that. */
-record IncidentCause(List<PartitionDifference> partitions) {
+/**
+ * Why the replicas of an {@link IncidentAccount} differ, and how far the files prove that.
+ *
+ * @param subject names some brokers at the beginning of a sentence
+ */
+record IncidentCause(List<PartitionDifference> partitions, Function<List<String>, String> subject) {
   private static final int MOST_BROKERS = 3;
 
   boolean isProven() {
     return PlacedFinding.areProven(findings());
   }
 
-  /** Sentences. */
-  String inWords() {
-    if (isProven()) {
-      List<MissedRecords> brokers = MissedRecords.byBroker(losses());
-      return (brokers.size() > MOST_BROKERS
-              ? missed(losses()) + "."
-              : brokers.stream().map(MissedRecords::inShort).collect(Collectors.joining(" ")))
-          + " "
-          + new MissedRecords(losses()).whoIsCorrect();
-    }
+  /** The sentences about the markers that a replica lacks under every cause. */
+  List<String> provenMarkers() {
     List<String> sentences = new ArrayList<>();
-    List<PlacedFinding> probable =
-        losses().stream().filter(each -> !PlacedFinding.areProven(List.of(each))).toList();
-    if (!probable.isEmpty()) {
-      sentences.add("Most likely, " + missed(partitions.size() == 1 ? probable : losses()) + ".");
-    } else if (!losses().isEmpty()) {
-      sentences.add(missed(losses()) + ".");
+    List<PlacedFinding> lacked = new ArrayList<>();
+    for (MissedRecords each :
+        MissedRecords.byBroker(losses().stream().filter(IncidentCause::isProvenMarker).toList())) {
+      if (each.mayBeReopened()) {
+        sentences.add(each.inShort());
+      } else {
+        lacked.addAll(each.findings());
+      }
     }
-    List<PlacedFinding> undecided = findings().stream().filter(each -> !each.isLoss()).toList();
-    if (!undecided.isEmpty()) {
-      Map<Boolean, List<PlacedFinding>> byCount =
-          undecided.stream()
-              .collect(
-                  Collectors.partitioningBy(
-                      each -> TooFewOffsets.proof(List.of(each.finding())).isPresent()));
-      if (!byCount.get(true).isEmpty()) {
-        sentences.add(notAllDeleted(byCount.get(true)));
-      }
-      if (!byCount.get(false).isEmpty()) {
-        sentences.add(undecided(byCount.get(false), sentences.isEmpty()));
-      }
-    } else if (partitions.size() == 1) {
-      sentences.add("Less likely, another replica lost values " + rivals(probable) + ".");
-    } else {
-      long proven =
-          partitions.stream().filter(each -> PlacedFinding.areProven(each.findings())).count();
+    if (!lacked.isEmpty()) {
+      sentences.add(0, markers(lacked));
+    }
+    return sentences;
+  }
+
+  private static boolean isProvenMarker(PlacedFinding placed) {
+    return KindTable.of(placed.finding()).lack().isMarker()
+        && PlacedFinding.areProven(List.of(placed))
+        && !MissedKinds.mayBeTombstone(placed.finding());
+  }
+
+  private String markers(List<PlacedFinding> lacked) {
+    List<String> brokers = PlacedFinding.replicas(lacked);
+    PlacedFinding example =
+        lacked.stream()
+            .filter(each -> each.isServedNow() && Symptom.stuckAt(each.finding()).isPresent())
+            .findFirst()
+            .orElse(lacked.get(0));
+    long count = PlacedFinding.count(lacked);
+    Long producerId = example.finding().producerId();
+    return subject.apply(brokers)
+        + (brokers.size() == 1 ? " lacks " : " lack ")
+        + (MissedRecords.areUnlistedAmong(lacked) ? "at least " : "")
+        + (count == 1 ? "a transaction marker" : count + " transaction markers, such as one")
+        + (producerId == null ? "" : " of producer " + producerId)
+        + " in "
+        + example.partition()
+        + LossDetail.Offsets.possibleFor(example.finding())
+            .map(LossDetail.Offsets::span)
+            .map(
+                at ->
+                    at.count() == 1
+                        ? ", at offset " + at.first()
+                        : ", within offsets " + at.first() + "-" + at.last())
+            .orElse("")
+        + ".";
+  }
+
+  /** The rest of the cause, in sentences that state a doubt only once. */
+  String inWords(Room room, boolean isBelowRows) {
+    List<PlacedFinding> rest = losses().stream().filter(each -> !isProvenMarker(each)).toList();
+    List<PlacedFinding> proven =
+        rest.stream().filter(each -> PlacedFinding.areProven(List.of(each))).toList();
+    List<String> sentences = new ArrayList<>();
+    if (!proven.isEmpty() && !isBelowRows) {
       sentences.add(
-          (proven == 0
-                  ? "The files do not prove that"
-                  : "The files prove that for only "
-                      + Phrases.count(proven, "partition", "partitions"))
-              + (partitions.stream()
-                      .map(PartitionDifference::partition)
-                      .anyMatch(each -> each.keyRepair().isPresent() && !each.isInternal())
-                  ? ", so the owners decide the keys."
-                  : "."));
+          subject.apply(PlacedFinding.replicas(proven)) + " missed " + counted(proven) + ".");
+    }
+    sentences.add(
+        isProven()
+            ? new MissedRecords(losses()).whoIsCorrect()
+            : doubt(!proven.isEmpty(), room, isBelowRows));
+    if (room != Room.TIGHT && byBroker().size() <= MOST_BROKERS) {
+      byBroker().stream()
+          .filter(each -> each.outages().isPresent())
+          .map(MissedRecords::outageInShort)
+          .forEach(sentences::add);
     }
     return String.join(" ", sentences);
+  }
+
+  private static String counted(List<PlacedFinding> losses) {
+    boolean areTombstones =
+        losses.stream().allMatch(each -> MissedKinds.choice(each.finding()).isEmpty());
+    long count = PlacedFinding.count(losses);
+    return (MissedRecords.areUnlistedAmong(losses) ? "at least " : "")
+        + (areTombstones
+            ? Phrases.count(count, "tombstone", "tombstones")
+            : Phrases.count(count, "tombstone or marker", "tombstones or markers"));
+  }
+
+  private String doubt(boolean isAnyProven, Room room, boolean isBelowRows) {
+    List<PlacedFinding> open =
+        findings().stream().filter(each -> !PlacedFinding.areProven(List.of(each))).toList();
+    List<PlacedFinding> tooMany =
+        open.stream()
+            .filter(
+                each -> !each.isLoss() && TooFewOffsets.proof(List.of(each.finding())).isPresent())
+            .toList();
+    if (!tooMany.isEmpty()) {
+      return notAllDeleted(tooMany);
+    }
+    List<PlacedFinding> probable = open.stream().filter(PlacedFinding::isLoss).toList();
+    String how = room == Room.AMPLE ? " " + rivals(open) : "";
+    if (probable.isEmpty()) {
+      return (losses().isEmpty() ? "Either" : "For some keys, either")
+          + " a replica missed a deletion, or the other replicas lost values"
+          + how
+          + ".";
+    }
+    if (isBelowRows) {
+      return "The files do not rule out that another replica lost values" + how + ".";
+    }
+    List<String> undecided =
+        PlacedFinding.partitions(open.stream().filter(each -> !each.isLoss()).toList());
+    return (isAnyProven
+            ? "More are probably missing"
+            : subject.apply(PlacedFinding.replicas(probable))
+                + " probably missed "
+                + kinds(probable))
+        + (undecided.isEmpty()
+            ? ", but the files do not prove that."
+            : ", but in "
+                + (undecided.size() == 1 ? undecided.get(0) : undecided.size() + " partitions")
+                + " either side may be wrong.");
+  }
+
+  private static String kinds(List<PlacedFinding> losses) {
+    return Words.and(
+        losses.stream()
+            .map(
+                each ->
+                    KindTable.of(each.finding()).lack().isMarker()
+                        ? "transaction markers"
+                        : "tombstones")
+            .distinct()
+            .sorted()
+            .toList());
+  }
+
+  private List<MissedRecords> byBroker() {
+    return losses().stream()
+        .collect(
+            Collectors.groupingBy(
+                each -> each.finding().replica(), TreeMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(MissedRecords::new)
+        .toList();
   }
 
   private String notAllDeleted(List<PlacedFinding> findings) {
@@ -83,43 +182,6 @@ record IncidentCause(List<PartitionDifference> partitions) {
         + ". The other replicas may have lost live values "
         + rivals(findings)
         + ".";
-  }
-
-  private String undecided(List<PlacedFinding> findings, boolean isAll) {
-    List<String> names = PlacedFinding.partitions(findings);
-
-    return (isAll
-            ? "Either"
-            : partitions.size() == 1
-                ? "For other keys, either"
-                : "In " + Phrases.partitions(names) + ", either")
-        + " a replica missed a deletion, or the other replicas lost values "
-        + rivals(findings)
-        + ".";
-  }
-
-  private static String missed(List<PlacedFinding> losses) {
-    List<String> brokers = PlacedFinding.replicas(losses);
-    long markers =
-        PlacedFinding.count(
-            losses.stream()
-                .filter(each -> KindTable.of(each.finding()).lack().isMarker())
-                .toList());
-    long tombstones = PlacedFinding.count(losses) - markers;
-    List<String> records = new ArrayList<>();
-    if (tombstones > 0) {
-      records.add(tombstones == 1 ? "a tombstone" : "tombstones");
-    }
-    if (markers > 0) {
-      records.add(markers == 1 ? "a transaction marker" : "transaction markers");
-    }
-    return Phrases.brokers(brokers)
-        + " missed "
-        + Words.and(records)
-        + OutageTimes.of(losses.stream().map(PlacedFinding::finding).toList())
-            .filter(any -> brokers.size() == 1)
-            .map(" while it was out of the ISR "::concat)
-            .orElse("");
   }
 
   private static String rivals(List<PlacedFinding> findings) {
@@ -157,16 +219,10 @@ record IncidentCause(List<PartitionDifference> partitions) {
     if (losses().isEmpty()) {
       return Optional.empty();
     }
-    Collection<List<PlacedFinding>> byBroker =
-        losses().stream()
-            .collect(
-                Collectors.groupingBy(
-                    each -> each.finding().replica(), TreeMap::new, Collectors.toList()))
-            .values();
-    boolean areOutagesNamed = byBroker.size() <= (isProven() ? MOST_BROKERS : 1);
+    List<MissedRecords> byBroker = byBroker();
+    boolean areOutagesNamed = byBroker.size() <= MOST_BROKERS;
     return Stream.concat(
             byBroker.stream()
-                .map(MissedRecords::new)
                 .filter(each -> !areOutagesNamed || each.outages().isEmpty())
                 .map(MissedRecords::outageInShort),
             new MissedRecords(losses())

@@ -44,6 +44,14 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
   }
 
   @Override
+  public Paragraph shortParagraph(boolean namesPartitions, boolean isFirst) {
+    return new Paragraph(
+        Paint.Style.BAD,
+        paragraph(namesPartitions, isFirst).text(),
+        List.of(point(findings.get(0), PlacedFinding.partitions(findings).size() > 1)));
+  }
+
+  @Override
   public Paragraph paragraph(boolean namesPartitions, boolean isFirst) {
     List<String> partitions = PlacedFinding.partitions(findings);
     // The check has the same finding on each replica.
@@ -65,7 +73,10 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
   }
 
   /** Below rows that identify the markers. */
-  Paragraph paragraphBelowRows() {
+  Paragraph paragraphBelowRows(Room room) {
+    if (room == Room.TIGHT) {
+      return new Paragraph(causeInShort());
+    }
     return new Paragraph(
         cause()
             + " No rebuild restores "
@@ -108,5 +119,17 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
                   : ""));
     }
     return String.join(" ", sentences);
+  }
+
+  private String causeInShort() {
+    boolean areSkipped =
+        findings.stream()
+            .map(each -> each.finding().fault())
+            .allMatch(fault -> fault != null && fault.event() == LifeEvent.NO_LEADER);
+    List<String> partitions = PlacedFinding.partitions(findings);
+    return "All replicas of "
+        + Words.some(partitions, SHOWN)
+        + (findings.size() == 1 ? " lack a marker" : " lack markers")
+        + (areSkipped ? " (KAFKA-20734)." : ".");
   }
 }

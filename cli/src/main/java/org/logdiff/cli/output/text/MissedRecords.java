@@ -98,9 +98,9 @@ final class MissedRecords implements Cause {
     return findings;
   }
 
-  /** What the broker has missed and when, for the lines below a table. */
+  /** What the broker has missed, as a sentence. */
   String inShort() {
-    return joined(what(false), outages().isPresent() ? outageInShort() : "");
+    return what(false);
   }
 
   @Override
@@ -252,7 +252,7 @@ final class MissedRecords implements Cause {
   }
 
   /** Without the facts that the rows of the losses have. */
-  Paragraph paragraphBelowRows(boolean namesPartitions, boolean isFirst) {
+  Paragraph paragraphBelowRows(boolean namesPartitions, boolean isFirst, Room room) {
     if (mayBeReopened()) {
       return paragraph(namesPartitions, isFirst);
     }
@@ -278,8 +278,8 @@ final class MissedRecords implements Cause {
         joined(
             broker + (isOnlyProbable ? " is probably wrong" : " is wrong") + where + ".",
             whoIsCorrect(),
-            when(),
-            leadership(isFirst).orElse("")),
+            past(room),
+            leadership(isFirst).filter(any -> room != Room.TIGHT).orElse("")),
         points);
   }
 
@@ -296,10 +296,10 @@ final class MissedRecords implements Cause {
 
   /** One paragraph for several brokers, of which each {@link #isWrongLike} the first. */
   static Paragraph paragraphBelowRows(
-      List<MissedRecords> alike, boolean namesPartitions, boolean isFirst) {
+      List<MissedRecords> alike, boolean namesPartitions, boolean isFirst, Room room) {
     MissedRecords first = alike.get(0);
     if (alike.size() == 1) {
-      return first.paragraphBelowRows(namesPartitions, isFirst);
+      return first.paragraphBelowRows(namesPartitions, isFirst, room);
     }
     return new Paragraph(
         joined(
@@ -309,9 +309,10 @@ final class MissedRecords implements Cause {
                 + (namesPartitions ? " in " + first.partitions.get(0) : "")
                 + ".",
             first.whoIsCorrect(),
-            joined(alike.stream().map(MissedRecords::when).distinct().toArray(String[]::new)),
+            joined(alike.stream().map(each -> each.past(room)).distinct().toArray(String[]::new)),
             joined(
                 alike.stream()
+                    .filter(any -> room != Room.TIGHT)
                     .flatMap(each -> each.leadership(isFirst).stream())
                     .flatMap(sentences -> Stream.of(sentences.split("(?<=\\.) ")))
                     .distinct()
@@ -377,7 +378,7 @@ final class MissedRecords implements Cause {
         };
   }
 
-  private boolean mayBeReopened() {
+  boolean mayBeReopened() {
     Finding first = findings.get(0).finding();
     return MissedKinds.isReopened(first) || MissedKinds.isMissedOrReopened(first);
   }
@@ -427,6 +428,12 @@ final class MissedRecords implements Cause {
       case COMMIT -> "COMMIT marker";
       case ANY_MARKER, RECORDS, NONE -> ANY_MARKER_NAME;
     };
+  }
+
+  private String past(Room room) {
+    return room == Room.AMPLE
+        ? when()
+        : room == Room.SHORT && outages().isPresent() ? outageInShort() : "";
   }
 
   /** How it came about, as far as all findings agree on that. */

@@ -1,6 +1,7 @@
 package org.logdiff.cli.output.text;
 
 import java.io.IOException;
+import java.io.Writer;
 import java.util.List;
 import org.logdiff.analysis.plan.words.Command;
 import org.logdiff.analysis.replica.request.BrokerNames;
@@ -30,12 +31,23 @@ public final class Page {
   private final Paint paint;
   private final Printable printable;
   private final BrokerMentions brokers;
+  private final boolean isDraft;
   private int linesOnTerminal;
   private int blankLines;
   private boolean begun;
   private boolean blankDue;
 
   public Page(Appendable out, Paint paint, Printable printable) {
+    this(out, paint, printable, false);
+  }
+
+  /** A page of a usual terminal that prints nothing, to learn the height of a text. */
+  public Page draft() {
+    return new Page(Writer.nullWriter(), paint, printable, true);
+  }
+
+  private Page(Appendable out, Paint paint, Printable printable, boolean isDraft) {
+    this.isDraft = isDraft;
     this.out = out;
     this.paint = paint;
     this.printable = printable;
@@ -153,18 +165,18 @@ public final class Page {
   }
 
   /** The same with the blank lines. */
-  int heightOnTerminal() {
+  public int heightOnTerminal() {
     return linesOnTerminal + blankLines + (blankDue ? 1 : 0);
   }
 
   /** Whether long lines are broken. */
   boolean wraps() {
-    return printable.wraps();
+    return isDraft || printable.wraps();
   }
 
   /** After which text is wrapped. */
   public int width() {
-    return printable.lineColumns();
+    return isDraft ? Printable.USUAL_LINE_COLUMNS : printable.lineColumns();
   }
 
   /** Tables may use a wider terminal; prose reads better in short lines. */

@@ -1,12 +1,12 @@
 package org.logdiff.cli.output.text;
 
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.DifferingValues;
@@ -16,8 +16,8 @@ import org.logdiff.analysis.assess.KindMeaning;
 import org.logdiff.analysis.assess.KindTable;
 
 /**
- * How the replicas of one partition differ. The kind and the count follow from the records, and so
- * hold under every cause.
+ * How the replicas of one partition differ. The counts follow from the records, and so hold under
+ * every cause.
  *
  * @param brokers the replicas that the findings blame, or else those that have the disputed values
  * @param doOthersAgree whether the other replicas have the same value for each key
@@ -26,17 +26,19 @@ record PartitionDifference(
     Assessment partition,
     List<PlacedFinding> findings,
     List<String> brokers,
-    Kind kind,
+    Map<KeyDifference, Long> keyCounts,
     boolean doOthersAgree) {
-  /** A partition has the first kind that fits. */
+
+  /** What some replicas have for a key, compared with the others. */
   enum Kind {
-    STUCK,
-    OTHER_VALUES,
-    ABSENT_KEYS,
-    EXTRA_KEYS,
-    BEHIND,
-    NO_KEY_YET
+    EXTRA,
+    ABSENT,
+    OTHER_VALUE,
+    /** The committed values agree, but a transaction that has ended elsewhere is open here. */
+    IN_OPEN_TRANSACTION
   }
+
+  record KeyDifference(List<String> brokers, Kind kind) {}
 
   /** Whether consumers are affected now, from the surest yes to no. */
   enum Present {
@@ -62,39 +64,53 @@ record PartitionDifference(
                 : blamed.stream())
             .sorted()
             .toList();
-    Set<Kind> kinds = EnumSet.of(Kind.NO_KEY_YET);
-    if (findings.stream().anyMatch(PartitionDifference::isStuck)) {
-      kinds.add(Kind.STUCK);
-    }
-    if (findings.stream().anyMatch(each -> KindMeaning.of(each.finding()).isOfReplicaBehind())) {
-      kinds.add(Kind.BEHIND);
-    }
+    Map<KeyDifference, Long> counts = new LinkedHashMap<>();
     boolean doOthersAgree =
         !partition.hasGaps()
             && partition.lacking().stream().allMatch(each -> brokers.contains(each.name()));
     for (Disputes.Key key : keys) {
-      Set<Long> own = new HashSet<>();
       Set<Long> others = new HashSet<>();
       for (int r = 0; r < names.size(); r++) {
-        (brokers.contains(names.get(r)) ? own : others).add(key.committed().get(r).valueOffset());
+        if (!brokers.contains(names.get(r))) {
+          others.add(key.committed().get(r).valueOffset());
+        }
       }
       doOthersAgree &= others.size() == 1;
-      kinds.add(kindOf(own, others));
+      counts.merge(
+          differenceIn(key, names, others.size() == 1 ? others.iterator().next() : -1),
+          1L,
+          Long::sum);
     }
-    return new PartitionDifference(
-        partition, findings, brokers, Collections.min(kinds), doOthersAgree);
+    return new PartitionDifference(partition, findings, brokers, counts, doOthersAgree);
   }
 
-  /** By the offsets of a key's values, with -1 for none. */
-  private static Kind kindOf(Set<Long> own, Set<Long> others) {
-    if (Stream.concat(own.stream(), others.stream())
-            .filter(offset -> offset >= 0)
-            .distinct()
-            .count()
-        > 1) {
-      return Kind.OTHER_VALUES;
+  /**
+   * @param usualOffset of the value with which each replica's is compared; -1 for no value
+   */
+  private static KeyDifference differenceIn(
+      Disputes.Key key, List<String> names, long usualOffset) {
+    List<String> differing = new ArrayList<>();
+    List<String> open = new ArrayList<>();
+    Set<Long> offsets = new HashSet<>();
+    for (int r = 0; r < names.size(); r++) {
+      long offset = key.committed().get(r).valueOffset();
+      offsets.add(offset);
+      if (offset != usualOffset) {
+        differing.add(names.get(r));
+      }
+      if (key.open().get(r).offset() >= 0) {
+        open.add(names.get(r));
+      }
     }
-    return others.stream().anyMatch(offset -> offset >= 0) ? Kind.ABSENT_KEYS : Kind.EXTRA_KEYS;
+    if (offsets.size() == 1) {
+      return open.isEmpty()
+          ? new KeyDifference(names, Kind.OTHER_VALUE)
+          : new KeyDifference(open, Kind.IN_OPEN_TRANSACTION);
+    }
+    offsets.remove(-1L);
+    return new KeyDifference(
+        differing,
+        offsets.size() > 1 ? Kind.OTHER_VALUE : usualOffset < 0 ? Kind.EXTRA : Kind.ABSENT);
   }
 
   private static boolean isStuck(PlacedFinding placed) {
@@ -102,17 +118,9 @@ record PartitionDifference(
         && Symptom.stuckAt(placed.finding()).isPresent();
   }
 
-  long keys() {
-    return DifferingValues.count(partition);
-  }
-
   /** False if more keys differ than were counted. */
   boolean isCountExact() {
     return partition.facts().comparison().differingKeys().notListed() == 0;
-  }
-
-  boolean mayHaveOtherReplicas() {
-    return partition.unseen().exist() || partition.unseen().areLikely();
   }
 
   List<String> otherBrokers() {
@@ -150,7 +158,7 @@ record PartitionDifference(
 
   /** A marker can be missing for certain, and the replica still have the right outcome. */
   private Present whileServed(PlacedFinding placed) {
-    if (kind == Kind.NO_KEY_YET && Symptom.of(placed) == Symptom.WRONG_OUTCOME) {
+    if (keyCounts.isEmpty() && Symptom.of(placed) == Symptom.WRONG_OUTCOME) {
       return Present.PERHAPS_AFFECTED;
     }
     boolean isOutcomeOpen =

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Phase;
@@ -38,9 +39,21 @@ public final class PlanSection {
 
   /** Nothing if there is nothing to do. */
   public void render(Plan plan, Detail detail) throws IOException {
+    render(plan, lines(plan, detail), detail);
+  }
+
+  /** The titles of the steps that are printed. */
+  public static List<PlanOutline.Line> lines(Plan plan, Detail detail) {
+    return switch (detail) {
+      case QUIET -> List.of();
+      case SUMMARY -> PlanOutline.of(onScreen(plan));
+      case PLAN, VERBOSE -> PlanOutline.inFull(plan.steps());
+    };
+  }
+
+  void render(Plan plan, List<PlanOutline.Line> lines, Detail detail) throws IOException {
     boolean isFull = detail != Detail.SUMMARY;
-    List<Plan.Step> steps = isFull ? plan.steps() : onScreen(plan);
-    if (steps.isEmpty() || detail == Detail.QUIET) {
+    if (lines.isEmpty()) {
       return;
     }
     page.blank();
@@ -58,10 +71,9 @@ public final class PlanSection {
       variables(PlanWords.variables(all));
       lists(all);
     }
-    int number = 1;
-    for (PlanOutline.Line line : isFull ? PlanOutline.inFull(steps) : PlanOutline.of(steps)) {
+    for (PlanOutline.Line line : lines) {
       Plan.Step step = line.step();
-      String lead = number++ + ". ";
+      String lead = line.number() + ". ";
       if (isFull) {
         page.blank();
       }
@@ -73,8 +85,6 @@ public final class PlanSection {
       }
       if (isFull) {
         inFull(step, INDENT + lead.length());
-      } else if (step.phase() == Phase.ASK_FOR_REPLICAS) {
-        answer(PlanWords.of(step.actions().get(0)).instructions(), INDENT + lead.length());
       } else if (step.actions().get(0).type() == ClusterAction.DECIDE) {
         answer(QuestionWords.inShort(step.actions().get(0)), INDENT + lead.length());
       }
@@ -138,20 +148,27 @@ public final class PlanSection {
         || action.type() == ClusterAction.REBUILD_ON_DISK;
   }
 
-  /** Minor steps come last. They are shown only for warnings that have no others. */
+  /**
+   * Minor steps at the end are shown only for warnings that have no others. No step before a shown
+   * one is left out, so that each keeps its number.
+   */
   private static List<Plan.Step> onScreen(Plan plan) {
-    List<Plan.Step> main =
-        plan.steps().stream().filter(step -> step.phase() != Phase.REMARKS).toList();
-    return !main.isEmpty()
-        ? main
-        : plan.steps().stream()
-            .filter(
-                step ->
-                    step.actions().stream()
-                        .flatMap(action -> action.targets().stream())
-                        .flatMap(target -> target.findings().stream())
-                        .anyMatch(finding -> finding.severity() != Severity.INFO))
-            .toList();
+    List<Plan.Step> steps = plan.steps();
+    Predicate<Plan.Step> isMain = step -> step.phase() != Phase.REMARKS;
+    Predicate<Plan.Step> isShown =
+        steps.stream().anyMatch(isMain) ? isMain : PlanSection::isForMoreThanInfos;
+    int end = steps.size();
+    while (end > 0 && !isShown.test(steps.get(end - 1))) {
+      end--;
+    }
+    return steps.subList(0, end);
+  }
+
+  private static boolean isForMoreThanInfos(Plan.Step step) {
+    return step.actions().stream()
+        .flatMap(action -> action.targets().stream())
+        .flatMap(target -> target.findings().stream())
+        .anyMatch(finding -> finding.severity() != Severity.INFO);
   }
 
   private void variables(Map<String, String> variables) throws IOException {

@@ -1,7 +1,6 @@
 package org.logdiff.cli.output.text;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.cli.console.Paint.Style;
 
@@ -31,14 +30,11 @@ public record Summary(
   }
 
   /**
-   * Sentences, and a list or a table below them.
+   * Sentences, and a list below them.
    *
    * @param style {@link Style#PLAIN} unless the text is a heading for the points
    */
-  public record Paragraph(Style style, String text, List<String> points, Optional<Columns> table) {
-    public Paragraph(Style style, String text, List<String> points) {
-      this(style, text, points, Optional.empty());
-    }
+  public record Paragraph(Style style, String text, List<String> points) {
 
     public Paragraph(String text) {
       this(Style.PLAIN, text, List.of());

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.plan.Plan;
+import org.logdiff.analysis.plan.words.PlanOutline;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Summary.Paragraph;
@@ -66,7 +67,8 @@ public final class SummaryText {
    *
    * @param tip short sentences for the last line, each followed by a space
    */
-  public void belowRows(Summary summary, Plan plan, String tip) throws IOException {
+  public void belowRows(Summary summary, Plan plan, List<PlanOutline.Line> steps, String tip)
+      throws IOException {
     if (detail != Detail.QUIET) {
       paragraphs(summary, true);
     }
@@ -74,16 +76,18 @@ public final class SummaryText {
       return;
     }
     Causes causes = summary.causes();
-    if (causes.account().isPresent() && detail != Detail.QUIET) {
-      belowAccount(summary, plan, tip);
+    if ((causes.account().isPresent() || (causes.room() != Room.AMPLE && causes.errors() > 0))
+        && detail != Detail.QUIET) {
+      new PlanSection(page, askedKeys).render(plan, steps, detail);
+      shortFoot(summary, tip);
       return;
     }
     Optional<PlacedFinding> pictured =
         causes.gravest().filter(gravest -> !gravest.isLoss() && !gravest.isAskedAbout());
-    if (detail != Detail.QUIET && pictured.isPresent()) {
+    if (detail != Detail.QUIET && causes.room() == Room.AMPLE && pictured.isPresent()) {
       new PictureDrawing(page).renderSmall(pictured.get(), causes.isInOnePartition());
     }
-    new PlanSection(page, askedKeys).render(plan, detail);
+    new PlanSection(page, askedKeys).render(plan, steps, detail);
     int free = SCREEN_LINES - page.heightOnTerminal() - 1;
     boolean hasErrors = causes.errors() > 0;
     // Beside an error nobody takes silence for health, and the last line points to --verbose.
@@ -110,22 +114,29 @@ public final class SummaryText {
     }
   }
 
-  /**
-   * The end of a screen with an {@link IncidentAccount}. Only --plan has the notes on the input.
-   */
-  private void belowAccount(Summary summary, Plan plan, String tip) throws IOException {
+  /** The end of a crowded screen. Only --plan has the notes on the input. */
+  private void shortFoot(Summary summary, String tip) throws IOException {
     Causes causes = summary.causes();
-    new PlanSection(page, askedKeys).render(plan, detail);
     page.blank();
     failures(summary.failures());
     new NotExaminedSection(page)
         .renderWhatFits(
             summary.notExamined(), detail, detail == Detail.PLAN ? Integer.MAX_VALUE : 0);
+    String rest = causes.rest().map(words -> words + " ").orElse("");
+    if (causes.room() != Room.AMPLE) {
+      page.paragraph(
+          2,
+          causes.certaintyBesideAccount().map(words -> "How sure: " + words + ". ").orElse("")
+              + rest
+              + tip
+              + "More: --verbose.");
+      return;
+    }
     howSure(causes.certaintyBesideAccount());
-    if (causes.rest().isPresent()) {
-      page.paragraph(2, causes.rest().get() + " " + tip + "Proof: --verbose.");
-    } else {
+    if (rest.isEmpty()) {
       lastLine(causes, tip);
+    } else {
+      page.paragraph(2, rest + tip + "Proof: --verbose.");
     }
   }
 
@@ -159,15 +170,12 @@ public final class SummaryText {
       if (isLong && (isApart || !paragraph.points().isEmpty())) {
         page.blank();
       }
-      isApart = !paragraph.points().isEmpty();
-      page.heading(2, paragraph.style(), paragraph.text());
+      isApart = !paragraph.points().isEmpty() && summary.causes().room() == Room.AMPLE;
+      if (!paragraph.text().isEmpty()) {
+        page.heading(2, paragraph.style(), paragraph.text());
+      }
       for (String point : paragraph.points()) {
         page.item(2, "- ", point);
-      }
-      if (paragraph.table().isPresent()) {
-        page.blank();
-        paragraph.table().get().render(page, 2);
-        page.blank();
       }
     }
   }

@@ -36,6 +36,13 @@ public enum Outcome {
   /** All replicas agree, no record has a wrong outcome, and no election is marked as unclean. */
   SHARED_LOSS_WITHOUT_TRACE(false),
 
+  NO_GREENER(false),
+  GREENER_THAN_ANOTHER_COMMAND(true),
+  NO_WEAKER(false),
+  /** A probable cause is no longer the likeliest, because the metadata log supports its rival. */
+  NAMED_RIVAL_CAUSE_IS_RECORDED(false),
+  WEAKER_WITH_MORE_EVIDENCE(true),
+
   RIGHT_MARKER_ADVISED(false),
   WRONG_MARKER_ADVISED(true),
 

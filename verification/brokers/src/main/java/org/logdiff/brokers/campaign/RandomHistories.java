@@ -3,10 +3,12 @@ package org.logdiff.brokers.campaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.DataFiles;
 import org.logdiff.brokers.server.ClassArchives;
 import org.logdiff.brokers.trial.LoadedLogdiff;
@@ -55,9 +57,18 @@ public final class RandomHistories {
       recording = FailedCommits.settled(recording, directory.resolve(Recording.END));
       if (parts.contains("answers")) {
         Questions questions = new Questions(logdiff, emptied(directory.resolve("answers")));
+        List<Integer> returned = new ArrayList<>();
         for (Recording.Start start : recording.starts()) {
           new StartJudge(directory, recording, start).judge(questions, tally);
+          new AgreementJudge(directory.resolve(start.folder()), returned, questions, tally)
+              .judge(
+                  Cluster.BROKERS.stream()
+                      .filter(node -> !start.running().contains(node))
+                      .toList());
+          returned.add(start.broker());
         }
+        new AgreementJudge(directory.resolve(Recording.END), returned, questions, tally)
+            .judge(List.of());
         ComparisonJudge.judge(directory, recording, 1 + (int) (seed % 3), questions, tally);
       }
       if (parts.contains("elections")) {

@@ -1,0 +1,107 @@
+package org.logdiff.analysis.compare.coverage;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.replica.LogDir;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.analysis.witness.BrokerEvent;
+import org.logdiff.analysis.witness.ClusterMetadataLog;
+import org.logdiff.analysis.witness.PartitionHistory;
+import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
+
+/**
+ * The partitions that have no leader, unless the cluster was shut down on purpose. Replicas can
+ * agree while the only complete one is down, so the verdict stays open without that one.
+ */
+public final class OfflinePartitions {
+  private final ClusterMetadataLog metadata;
+  private final GivenConfig config;
+  private final Set<Integer> givenNodes;
+  private final boolean isAnyRunning;
+  private final Map<Integer, Boolean> hasCrashed = new HashMap<>();
+
+  public OfflinePartitions(
+      ClusterMetadataLog metadata,
+      GivenConfig config,
+      Set<Integer> givenNodes,
+      Stream<LogDir> logDirs) {
+    this.metadata = metadata;
+    this.config = config;
+    this.givenNodes = givenNodes;
+    isAnyRunning =
+        logDirs
+            .filter(each -> !each.stoppedCleanly().orElse(true))
+            .flatMap(each -> each.nodeId().stream())
+            .anyMatch(metadata::isActive);
+  }
+
+  /** A note for each, by the metadata log or else by a description. */
+  public SortedMap<TopicPartition, NotExamined> among(Predicate<TopicPartition> isSelected) {
+    SortedMap<TopicPartition, NotExamined> notes = new TreeMap<>();
+    Stream.concat(
+            config.describedPartitions().stream(),
+            metadata.topics().stream()
+                .flatMap(
+                    topic ->
+                        topic.partitions().keySet().stream()
+                            .map(number -> new TopicPartition(topic.name(), number))))
+        .filter(isSelected)
+        .forEach(partition -> noteOn(partition).ifPresent(note -> notes.put(partition, note)));
+    return notes;
+  }
+
+  private Optional<NotExamined> noteOn(TopicPartition partition) {
+    Placement placement = Placement.of(partition, metadata, config);
+    Optional<PartitionHistory> history = metadata.partition(partition);
+    if (!placement.isOffline() || (history.isPresent() && !metadata.isReadToTheEnd())) {
+      return Optional.empty();
+    }
+    List<Integer> needed =
+        placement.awaitedLeaders().isEmpty()
+            ? history.map(each -> each.last().lastKnownElr()).orElse(List.of())
+            : placement.awaitedLeaders();
+    if (history.isPresent()
+        && !isAnyRunning
+        && needed.stream()
+            .noneMatch(node -> hasCrashed.computeIfAbsent(node, this::endedWithoutShutdown))) {
+      return Optional.empty();
+    }
+    boolean isUnseen = !needed.isEmpty() && Collections.disjoint(needed, givenNodes);
+    String why =
+        needed.isEmpty()
+            ? "no replica is eligible"
+            : "only broker "
+                + Words.or(needed.stream().sorted().map(Object::toString).toList())
+                + " is eligible"
+                + (isUnseen ? ", and was not compared" : "");
+    return Optional.of(
+        new NotExamined(
+            null,
+            Shown.partition(partition),
+            "there is no leader; " + why,
+            isUnseen,
+            !isUnseen,
+            NotExamined.Cause.NO_LEADER));
+  }
+
+  private boolean endedWithoutShutdown(int node) {
+    return metadata.brokerEvents(node).stream()
+        .map(BrokerEvent::kind)
+        .filter(kind -> kind != BrokerEvent.Kind.FENCED)
+        .reduce((earlier, later) -> later)
+        .filter(BrokerEvent.Kind.CONTROLLED_SHUTDOWN::equals)
+        .isEmpty();
+  }
+}

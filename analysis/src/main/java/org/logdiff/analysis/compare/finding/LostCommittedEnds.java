@@ -1,0 +1,56 @@
+package org.logdiff.analysis.compare.finding;
+
+import java.util.List;
+import org.logdiff.analysis.assess.Detail;
+import org.logdiff.analysis.assess.Placement;
+import org.logdiff.analysis.compare.evidence.Offsets;
+import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.OffsetRange;
+
+/**
+ * A torn tail is harmless only above the high watermark. Below it, the log has lost committed
+ * records, and the other replicas truncate theirs if that log is elected.
+ */
+public record LostCommittedEnds(List<Replica> replicas, Placement placement) {
+  /** The same findings, with the torn tails that cost committed records marked as such. */
+  public List<Finding> markedIn(List<Finding> findings) {
+    return findings.stream()
+        .map(each -> each.kind() == FindingKind.TORN_TAIL ? marked(each) : each)
+        .toList();
+  }
+
+  private Finding marked(Finding torn) {
+    Replica replica =
+        replicas.stream()
+            .filter(each -> each.name().equals(torn.replica()))
+            .findFirst()
+            .orElseThrow();
+    long endOffset = replica.logEndOffset();
+    long highWatermark = replica.highWatermark().orElse(0);
+    long longestEndOffset = replicas.stream().mapToLong(Replica::logEndOffset).max().orElseThrow();
+    boolean isLostOnAll = longestEndOffset < highWatermark;
+    // LogBounds judges a checkpoint that a clean shutdown contradicts.
+    if (highWatermark <= endOffset
+        || replica.lastStop().hasClosedAt(endOffset)
+        || !(isLostOnAll || placement.mayLeadAsItIs(replica.nodeId().orElse(null)))) {
+      return torn;
+    }
+    String own =
+        "%s lacks %s, below its checkpointed high watermark"
+            .formatted(
+                replica.name(), Offsets.named(new OffsetRange(endOffset, highWatermark - 1)));
+    return torn.withSummary(
+            isLostOnAll
+                ? "no compared replica has the committed "
+                    + Offsets.named(new OffsetRange(longestEndOffset, highWatermark - 1))
+                    + "; "
+                    + own
+                : own)
+        .withDetail(
+            torn.detail()
+                .with(Detail.Fact.LOST_COMMITTED_END, true)
+                .with(Detail.Fact.END_LOST_ON_ALL, isLostOnAll));
+  }
+}

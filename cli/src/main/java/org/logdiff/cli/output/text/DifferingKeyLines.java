@@ -1,0 +1,97 @@
+package org.logdiff.cli.output.text;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.logdiff.analysis.report.Words;
+import org.logdiff.cli.output.text.PartitionDifference.Kind;
+
+/**
+ * Counts the keys that differ. Each key is counted once, under what is true of that key.
+ *
+ * @param subject names some brokers at the beginning of a sentence
+ */
+record DifferingKeyLines(
+    List<PartitionDifference> partitions, Function<List<String>, String> subject) {
+  /** Beyond this length, no further topic is named. The first one always is. */
+  private static final int TOPIC_CHARACTERS = 24;
+
+  /** A sentence for each set of brokers, or one for all if there are more sets than that. */
+  List<String> sentences(int most, boolean namesTopics) {
+    List<List<String>> sets =
+        partitions.stream()
+            .flatMap(each -> each.keyCounts().keySet().stream())
+            .map(PartitionDifference.KeyDifference::brokers)
+            .distinct()
+            .toList();
+    if (sets.size() > most) {
+      return List.of(
+          sentence(
+              "Between them, " + Phrases.brokers(sets.stream().flatMap(List::stream).toList()),
+              false,
+              any -> true,
+              namesTopics));
+    }
+    return sets.stream()
+        .map(each -> sentence(subject.apply(each), each.size() == 1, each::equals, namesTopics))
+        .toList();
+  }
+
+  private String sentence(
+      String who, boolean isOne, Predicate<List<String>> isCounted, boolean namesTopics) {
+    Map<Kind, Long> byKind = new EnumMap<>(Kind.class);
+    Map<String, Long> byTopic = new TreeMap<>();
+    for (PartitionDifference partition : partitions) {
+      partition
+          .keyCounts()
+          .forEach(
+              (difference, count) -> {
+                if (isCounted.test(difference.brokers())) {
+                  byKind.merge(difference.kind(), count, Long::sum);
+                  byTopic.merge(partition.partition().topic(), count, Long::sum);
+                }
+              });
+    }
+    List<String> counts = new ArrayList<>();
+    byKind.forEach((kind, count) -> counts.add(counted(kind, count)));
+    return who
+        + (isOne ? " has " : " have ")
+        + (partitions.stream().allMatch(PartitionDifference::isCountExact) ? "" : "at least ")
+        + Words.and(counts)
+        + (namesTopics ? ", in " + topics(byTopic) : "")
+        + ".";
+  }
+
+  private static String counted(Kind kind, long count) {
+    return switch (kind) {
+      case EXTRA -> Phrases.count(count, "extra key", "extra keys");
+      case ABSENT -> Phrases.count(count, "missing key", "missing keys");
+      case OTHER_VALUE -> Phrases.count(count, "different value", "different values");
+      case IN_OPEN_TRANSACTION ->
+          Phrases.count(count, "key in an open transaction", "keys in open transactions");
+    };
+  }
+
+  /** Those with the most keys come first. */
+  private static String topics(Map<String, Long> keysByTopic) {
+    List<String> all =
+        keysByTopic.keySet().stream()
+            .sorted(Comparator.comparing(keysByTopic::get).reversed())
+            .toList();
+    int named = 1;
+    while (named < all.size()
+        && String.join(", ", all.subList(0, named + 1)).length() <= TOPIC_CHARACTERS) {
+      named++;
+    }
+    List<String> words = new ArrayList<>(all.subList(0, named));
+    if (named < all.size()) {
+      words.add(Phrases.count(all.size() - named, "more topic", "more topics"));
+    }
+    return Words.and(words);
+  }
+}

@@ -1,0 +1,123 @@
+package org.logdiff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No command is green after an outage that has lost committed records, or is about to. */
+class WholeOutageTest {
+  @TempDir Path folder;
+  private EditedCluster cluster;
+
+  private record Printed(int status, String text) {
+    void assertIs(int expected, String... phrases) {
+      assertEquals(expected, status, text);
+      for (String phrase : phrases) {
+        assertTrue(text.contains(phrase), text);
+      }
+    }
+  }
+
+  @BeforeEach
+  void copy() throws IOException {
+    cluster = new EditedCluster(folder.resolve("cluster"));
+  }
+
+  /** Each bit of the argument cuts the log of one broker. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+  void noCommandIsGreenerThanStart(int cut) throws IOException {
+    cluster.inSync(0).inSync(1);
+    for (int node = 1; node <= 3; node++) {
+      if ((cut & 1 << (node - 1)) != 0) {
+        cluster.cut(node, 0);
+      }
+    }
+    onAll("start").assertIs(cut == 0 ? 0 : 1);
+    assertEquals(cut == 0, onAll("check", "-p", "foo-0").status == 0);
+    Printed compared = onAll("compare", "-p", "foo-0");
+    compared.assertIs(cut == 0 ? 0 : 3, cut == 0 ? "consistent" : "run logdiff start");
+    assertEquals(cut == 7, compared.text.contains("replica has the committed offsets 36-39"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void anyMemberOfTheIsrCanWinAfterTheControllersHaveStoppedToo(int shortOne) throws IOException {
+    cluster.inSync(0).inSync(1).shortened(shortOne, 0).withHighWatermarksAt36();
+    String[] phrases = {
+      "lacks offsets 36 to 39", "Copy the missing end of foo-0 to broker " + shortOne
+    };
+    onAll("start").assertIs(3, phrases);
+    for (int node = 1; node <= 3; node++) {
+      run(
+              "start",
+              cluster.broker(node),
+              "--beside",
+              cluster.broker(node % 3 + 1),
+              cluster.broker((node + 1) % 3 + 1))
+          .assertIs(3, phrases);
+    }
+    onAll("compare", "-p", "foo-0").assertIs(0, "If the brokers are down, run logdiff start first");
+  }
+
+  @Test
+  void aFencedFollowerOfARunningLeaderMayStartWithAShortLog() throws IOException {
+    cluster.killed(2).cut(2, 0).ledBy(1, false).running(3).withIsr(1, 3);
+    run("start", cluster.broker(2), "--beside", cluster.broker(1), cluster.broker(3)).assertIs(0);
+    onAll("compare", "-p", "foo-0").assertIs(0);
+  }
+
+  @Test
+  void anOfflinePartitionIsNamedWithTheBrokerThatItNeeds() throws IOException {
+    cluster.killed(3).running(1, 2).shortened(1, 0).shortened(2, 0).offline(0, 3, 3);
+    run(cluster.broker(1), cluster.broker(2), "-p", "foo-0")
+        .assertIs(3, "In foo-0, there is no leader", "is eligible, and was not compared");
+    onAll("compare", "-p", "foo-0")
+        .assertIs(0, "1 partition has no leader", "would lose offsets 36 to 39 of foo-0");
+  }
+
+  @Test
+  void theElectionOfAnEmptyDiskIsALossThatATextLogProves() throws IOException {
+    cluster.withNewDisk(1).ledBy(1, true).emptied().killed(2, 3);
+    onAll("compare", "-p", "foo-0").assertIs(3, "was elected with an empty disk");
+    withTruncation("2099", 0).assertIs(1, "The committed records at offsets 0-39 are lost");
+    withTruncation("2099", 5).assertIs(3);
+    withTruncation("2020", 0).assertIs(3);
+  }
+
+  private Printed withTruncation(String year, int offset) throws IOException {
+    return onAll(
+        "compare",
+        "-p",
+        "foo-0",
+        "--broker-logs",
+        Files.writeString(
+            folder.resolve("server.log"),
+            "[%s-01-01 04:17:09,006] WARN Truncating foo-0 to offset %d below high watermark 40%n"
+                .formatted(year, offset)));
+  }
+
+  private Printed onAll(String command, Object... options) {
+    return run(
+        Stream.concat(
+                Stream.of(command, cluster.broker(1), cluster.broker(2), cluster.broker(3)),
+                Stream.of(options))
+            .toArray());
+  }
+
+  private static Printed run(Object... words) {
+    TestConsole test = TestConsole.pipe();
+    int status =
+        Program.run(test.console, Stream.of(words).map(Object::toString).toArray(String[]::new));
+    return new Printed(status, test.out() + test.err());
+  }
+}

@@ -1,0 +1,179 @@
+package org.logdiff.brokers.campaign;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.cluster.DataFiles;
+import org.logdiff.brokers.cluster.EvidenceCopy;
+
+/**
+ * Holds logdiff's answers about one copy against each other, and so needs no truth. The comparison
+ * is never greener than {@code start} or {@code check}, and whole log dirs never tell less than
+ * their partition directories.
+ *
+ * @param returned the brokers that had come back from an outage when the copy was made
+ */
+record AgreementJudge(Path copies, List<Integer> returned, Questions questions, Tally tally) {
+
+  /**
+   * @param stopped the brokers that did not run when the copy was made
+   */
+  void judge(List<Integer> stopped) throws Exception {
+    String name = copies.getFileName().toString();
+    List<Integer> nodes =
+        Stream.concat(Cluster.BROKERS.stream(), Stream.of(Cluster.CONTROLLER))
+            .filter(node -> Files.exists(Questions.logDir(copies, node)))
+            .toList();
+    Questions.Answer whole = questions.ask(name + "-whole", List.of(), copies, nodes);
+    againstCheck(whole, questions.ask(name + "-check", List.of("check"), copies, nodes));
+    for (int broker : stopped) {
+      againstStart(
+          whole,
+          questions.ask(
+              name + "-start-" + broker,
+              List.of("start", Questions.logDir(copies, broker), "--beside"),
+              copies,
+              nodes.stream().filter(node -> node != broker).toList()));
+    }
+    Path bare = partitionDirectories();
+    againstLessEvidence(
+        whole, questions.ask(name + "-partitions", List.of(), bare, Cluster.BROKERS));
+    List<Integer> pair = Cluster.BROKERS.subList(0, 2);
+    againstLessEvidence(
+        questions.ask(name + "-whole-of-2", List.of(), copies, pair),
+        questions.ask(name + "-partitions-of-2", List.of(), bare, pair));
+  }
+
+  private void againstCheck(Questions.Answer comparison, Questions.Answer check)
+      throws IOException {
+    Set<String> faulty =
+        check
+            .json()
+            .path("partitions")
+            .valueStream()
+            .filter(each -> each.path("findings").findValuesAsText("severity").contains("error"))
+            .map(each -> each.path("partition").asText())
+            .collect(Collectors.toSet());
+    for (Map.Entry<String, JsonNode> each : partitions(comparison).entrySet()) {
+      tally.add(
+          "the comparison against check",
+          check.file(),
+          each.getKey(),
+          greenness(each.getValue(), faulty.contains(each.getKey())));
+    }
+  }
+
+  private void againstStart(Questions.Answer comparison, Questions.Answer start)
+      throws IOException {
+    for (Map.Entry<String, JsonNode> each : partitions(comparison).entrySet()) {
+      tally.add(
+          "the comparison against start",
+          start.file(),
+          each.getKey(),
+          greenness(
+              each.getValue(), StartJudge.refuses(StartJudge.idsAbout(each.getKey(), start))));
+    }
+  }
+
+  private static Outcome greenness(JsonNode compared, boolean doesOtherObject) {
+    return doesOtherObject && has(compared, "consistent")
+        ? Outcome.GREENER_THAN_ANOTHER_COMMAND
+        : Outcome.NO_GREENER;
+  }
+
+  private void againstLessEvidence(Questions.Answer whole, Questions.Answer bare)
+      throws IOException {
+    Map<String, JsonNode> more = partitions(whole);
+    for (Map.Entry<String, JsonNode> less : partitions(bare).entrySet()) {
+      if (more.containsKey(less.getKey())) {
+        tally.add(
+            "whole log dirs against their partition directories",
+            whole.file(),
+            less.getKey(),
+            strength(more.get(less.getKey()), less.getValue()));
+      }
+    }
+  }
+
+  private Outcome strength(JsonNode more, JsonNode less) {
+    // To know that a lost marker did no harm is to know more.
+    if (has(more, "consistent")
+        && more.path("findings").findValuesAsText("id").contains("harmless-marker-loss")
+        && errors(less).allMatch(each -> each.path("id").asText().contains("marker"))) {
+      return Outcome.NO_WEAKER;
+    }
+    if (has(more, "undetermined")
+        && has(less, "inconsistent")
+        && errors(less).allMatch(each -> namesRecordedRival(each, more))) {
+      return Outcome.NAMED_RIVAL_CAUSE_IS_RECORDED;
+    }
+    boolean isWeaker =
+        has(less, "inconsistent")
+            && (!has(more, "inconsistent")
+                || (namesCorrectReplica(less) && !namesCorrectReplica(more)));
+    return isWeaker ? Outcome.WEAKER_WITH_MORE_EVIDENCE : Outcome.NO_WEAKER;
+  }
+
+  private static Stream<JsonNode> errors(JsonNode partition) {
+    return partition
+        .path("findings")
+        .valueStream()
+        .filter(each -> each.path("severity").asText().equals("error"));
+  }
+
+  /** Whether the election or the outage that another cause of a finding needs has happened. */
+  private boolean namesRecordedRival(JsonNode finding, JsonNode whole) {
+    boolean wasUnclean =
+        whole.path("findings").findValuesAsText("id").stream()
+            .anyMatch(Set.of("unclean-election", "last-known-leader-elected")::contains);
+    return finding.path("certainty").asText().equals("probable")
+        && finding
+            .path("readings")
+            .valueStream()
+            .anyMatch(
+                cause ->
+                    cause.findValuesAsText("event").contains("tail-cut-off")
+                        ? wasUnclean
+                        : returned.stream()
+                            .anyMatch(
+                                node -> cause.path("replica").asText().equals("kafka" + node)));
+  }
+
+  private static boolean namesCorrectReplica(JsonNode partition) {
+    return !partition.at("/remedy/truthful").isEmpty();
+  }
+
+  private static boolean has(JsonNode partition, String verdict) {
+    return partition.path("verdict").asText().equals(verdict);
+  }
+
+  private static Map<String, JsonNode> partitions(Questions.Answer comparison) {
+    Map<String, JsonNode> byName = new TreeMap<>();
+    comparison
+        .json()
+        .path("partitions")
+        .forEach(each -> byName.put(each.path("partition").asText(), each));
+    return byName;
+  }
+
+  /** A copy without the checkpoints, meta.properties and Kafka's own topics. */
+  private Path partitionDirectories() throws IOException {
+    Path bare = questions.folder().resolve(copies.getFileName() + "-partitions");
+    for (int broker : Cluster.BROKERS) {
+      for (Path each : DataFiles.list(Questions.logDir(copies, broker))) {
+        if (Files.isDirectory(each) && !each.getFileName().toString().startsWith("__")) {
+          EvidenceCopy.copyTree(each, Questions.logDir(bare, broker).resolve(each.getFileName()));
+        }
+      }
+    }
+    return bare;
+  }
+}
