@@ -227,7 +227,9 @@ final class Coordinator {
   /** What of it could not be read, and what it has left open. */
   synchronized List<NotExamined> notes() {
     return Stream.concat(
-            outlooks == null ? Stream.empty() : outlooks.coordinator().notes().stream(),
+            Stream.concat(
+                outlooks == null ? Stream.empty() : outlooks.coordinator().notes().stream(),
+                ofCluster == null ? Stream.<NotExamined>empty() : ofCluster.questions().stream()),
             undecided.values().stream()
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(NotExamined::what)))

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerState;
 import org.logdiff.analysis.transaction.health.LostOnAllFindings;
 import org.logdiff.analysis.transaction.health.Outlook;
@@ -55,6 +56,7 @@ final class LostOnAllCheck implements BatchCheck {
       long start = batch.baseOffset();
       scan =
           new InterruptionScan(
+              findings.context().replica().logStartOffset(),
               (after, until) ->
                   after + 1 < until
                       && (after + 1 < start || before.gaps().intersects(after + 1, until - 1)),
@@ -68,12 +70,16 @@ final class LostOnAllCheck implements BatchCheck {
       catchUp(before.producer(header.producerId()));
       interrupted.remove(header.producerId());
       scan.batch(
-          batch.kind(),
-          header.producerId(),
-          header.producerEpoch(),
-          batch.baseOffset(),
-          batch.lastOffset(),
-          header.maxTimestamp());
+          new ProducerEvent(
+              0,
+              batch.kind(),
+              header.producerId(),
+              header.producerEpoch(),
+              batch.baseOffset(),
+              batch.lastOffset(),
+              header.maxTimestamp(),
+              batch.coordinatorEpoch(),
+              header.recordsCount()));
     }
   }
 

@@ -342,9 +342,7 @@ final class FindingActions {
           RECOVERY_POINT_BEYOND_LOG_END ->
           List.of(Note.COPY_WHEN_STOPPED);
       case MARKER_LOST_ON_ALL_REPLICAS ->
-          hasWrongOutcome(finding)
-              ? List.of(Note.SAVE_WRONG_OUTCOMES, Note.CORRECT_WRONG_OUTCOMES)
-              : ofOpenTransaction(finding.detail());
+          hasWrongOutcome(finding) ? ofWrongOutcome(finding) : ofOpenTransaction(finding.detail());
       case START_SKIPS_MARKER -> List.of(Note.START_LEADERS_FIRST);
       case HANGING_TRANSACTION, OPEN_ON_ALL_REPLICAS -> ofOpenTransaction(finding.detail());
       case LONG_RUNNING_TRANSACTION, CLEANED_BEYOND_OPEN_TRANSACTION ->
@@ -458,6 +456,12 @@ final class FindingActions {
       return List.of(Note.ASK_COORDINATOR);
     }
     return isOnlyWay ? List.of(ABORT_TRANSACTION) : List.of(COMPARE_FIRST, ABORT_TRANSACTION);
+  }
+
+  private static List<ActionType> ofWrongOutcome(Finding finding) {
+    return finding.detail().has(Fact.TRANSACTION_IS_GONE)
+        ? List.of(Note.CORRECT_WRONG_OUTCOMES)
+        : List.of(Note.SAVE_WRONG_OUTCOMES, Note.CORRECT_WRONG_OUTCOMES);
   }
 
   private static Note ofStalledCleaner(Finding finding) {

@@ -40,6 +40,7 @@ import org.logdiff.analysis.report.Impact;
 public enum Provision {
   FETCH_FROM_CLUSTER(SAVE_COPIES, COMPARE_FIRST, COMPARE),
   EXPORT_FROM_CLUSTER(
+      ClusterAction.ABORT_TRANSACTION,
       Note.KEEP_COMMITTED_TRANSACTION,
       Note.FIND_OUTCOME,
       Note.CHECK_LATER_MARKER,

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.RandomAccess;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -193,6 +194,15 @@ public final class EventsByProducer implements AutoCloseable {
           own.subList(Math.max(visited, from - 2), i + 1).forEach(visitor);
           visited = i + 1;
         }
+      }
+    }
+  }
+
+  /** Visits all batches of some producers, producer by producer. */
+  public void forEachOf(LongPredicate isWanted, Consumer<ProducerEvent> visitor) {
+    for (int p = 0; p < producerIds.length; p++) {
+      if (producerIds[p] >= 0 && isWanted.test(producerIds[p])) {
+        new OfProducer(starts[p], starts[p + 1]).forEach(visitor);
       }
     }
   }

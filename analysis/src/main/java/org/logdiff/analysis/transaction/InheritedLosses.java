@@ -140,6 +140,23 @@ public final class InheritedLosses {
     return openByProducer.get(replica).of(producerId);
   }
 
+  /** The same, with the transactions that the replica's broker forgets at its next start. */
+  public List<OpenAtLogEnd> openUntilNextStart(int replica, long producerId) {
+    return Stream.concat(
+            openOn(replica, producerId).stream(),
+            onlyUntilNextStart(replica).stream().filter(each -> each.producerId() == producerId))
+        .toList();
+  }
+
+  /** The transactions that only a snapshot at the log start shows. */
+  public List<OpenAtLogEnd> onlyUntilNextStart(int replica) {
+    return OpenAtLogEnd.untilNextStart(replicas.get(replica)).isEmpty()
+        ? List.of()
+        : OpenAtLogEnd.of(replica, replicas.get(replica).untilNextStart(), events).stream()
+            .filter(each -> openOn(replica, each.producerId()).isEmpty())
+            .toList();
+  }
+
   /**
    * One of those as the replica's running broker has it. If only a snapshot at the log start shows
    * its beginning, an abort has to name that offset, and not the first one that is left.

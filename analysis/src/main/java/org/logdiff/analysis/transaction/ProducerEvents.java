@@ -84,6 +84,11 @@ public final class ProducerEvents {
     return eventOf(batch, mask, marker(batch));
   }
 
+  /** The same for a caller that reads many markers of one replica. */
+  public static ProducerEvent eventOf(SegmentCursor batch, MarkerReader markers) {
+    return eventOf(batch, 1, batch.isControl() ? markers.of(batch) : Optional.empty());
+  }
+
   private static ProducerEvent eventOf(
       SegmentCursor batch, int mask, Optional<ControlRecord> marker) {
     return new ProducerEvent(

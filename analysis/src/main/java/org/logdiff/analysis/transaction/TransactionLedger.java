@@ -162,6 +162,11 @@ public final class TransactionLedger implements Outcomes, AutoCloseable {
     throw new IllegalArgumentException("a part of another ledger: " + part);
   }
 
+  /** A producer's batches on all replicas, by offset. */
+  public List<ProducerEvent> batchesOf(long producerId) {
+    return byProducer.of(producerId);
+  }
+
   /** Has all rules share one copy of a transaction that stays on the heap anyway. By any thread. */
   public void keep(int number, ProducerTransaction transaction) {
     kept.put(number, transaction);

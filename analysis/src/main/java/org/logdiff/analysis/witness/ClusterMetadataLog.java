@@ -52,6 +52,7 @@ public final class ClusterMetadataLog {
   private final boolean isElrEnabled;
   private final Map<Integer, BrokerEvent.Kind> lastBrokerEvents = new HashMap<>();
   private final long lastRecordMs;
+  private final List<Long> controllerChanges;
   private final long firstKRaftBrokerOffset;
   private final Predicate<String> hasWholeHistory;
 
@@ -75,6 +76,7 @@ public final class ClusterMetadataLog {
     this.firstKRaftBrokerOffset =
         replay.map(r -> r.state().firstKRaftBrokerOffset()).orElse(Long.MAX_VALUE);
     this.readFrom = replay.map(MetadataReplay::logDir);
+    this.controllerChanges = replay.map(MetadataReplay::controllerChanges).orElse(List.of());
     this.lastRecordMs = replay.map(MetadataReplay::lastRecordMs).orElse(-1L);
     for (TopicHistory topic : topics) {
       byName.put(topic.name(), topic);
@@ -453,5 +455,11 @@ public final class ClusterMetadataLog {
   /** Up to when it tells, in milliseconds by the controller's clock; -1 if it is silent. */
   public long lastRecordMs() {
     return lastRecordMs;
+  }
+
+  /** The offsets from which on the times may be those of another controller's clock. */
+  @Internal
+  public List<Long> controllerChanges() {
+    return controllerChanges;
   }
 }

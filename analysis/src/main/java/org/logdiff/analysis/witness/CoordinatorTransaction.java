@@ -20,6 +20,31 @@ import org.logdiff.format.internal.TransactionStatus;
  * org.apache.kafka.coordinator.transaction.TransactionMetadata.prepareAbortOrCommit}, {@code
  * prepareFenceProducerEpoch}, Kafka 4.4.0; checked against records of its brokers.
  *
+ * <p>An entry at epoch E was written as follows ({@code TransactionCoordinator} of Kafka 3.9.1,
+ * 4.0.0, 4.0.2 and 4.2.1). "Version" is its {@code clientTransactionVersion}, which brokers before
+ * 4.0 do not write.
+ *
+ * <ul>
+ *   <li>Empty. Version: that of the entry before. Written for: InitProducerId. Speaks of: no
+ *       transaction; those of lower epochs have ended.
+ *   <li>Ongoing. Version: the client's. Written for: a partition that is added. Epoch of the data:
+ *       E. Speaks of: one transaction, and tells its protocol.
+ *   <li>PrepareCommit, CompleteCommit. Version: below 2. Written for: a client of the older
+ *       protocol. Epoch of the data: E. Speaks of: one of the transactions of that epoch.
+ *   <li>Likewise. Version: 2. Written for: a client of protocol 2. Epoch of the data: E-1. Speaks
+ *       of: the only transaction of that epoch.
+ *   <li>PrepareAbort, CompleteAbort. Version: below 2. Written for: an older client's abort; or a
+ *       timeout or fence, below {@code transaction.version=2}. Epoch of the data: E; E-1. Speaks
+ *       of: one of the transactions of that epoch.
+ *   <li>Likewise. Version: 2. Written for: an abort under protocol 2, perhaps of nothing; or a
+ *       timeout or fence of any client with {@code transaction.version=2}. Epoch of the data: E-1;
+ *       E-2 after a timeout or fence by 4.0.0. Speaks of: the last transaction of that epoch, and
+ *       not its protocol.
+ *   <li>CompleteCommit, CompleteAbort at 0 of a new producer id. Version: 2. Written for: an end
+ *       under protocol 2 that used up the epochs. Epoch of the data: 32766, of the previous id.
+ *       Speaks of: that transaction, if the entry names the previous id, as those of 4.4.0 do.
+ * </ul>
+ *
  * @param producerId of the data
  * @param entries in order, at least one
  */
@@ -60,7 +85,7 @@ public record CoordinatorTransaction(long producerId, List<CoordinatorEntry> ent
     return prepare().orElse(last()).lastUpdateMs();
   }
 
-  private Optional<CoordinatorEntry> prepare() {
+  Optional<CoordinatorEntry> prepare() {
     for (CoordinatorEntry entry : entries) {
       if (entry.status().isPrepare()) {
         return Optional.of(entry);

@@ -3,7 +3,9 @@ package org.logdiff.analysis.witness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -48,6 +50,7 @@ final class MetadataReplay implements RecordVisitor {
   private final List<Held> held = new ArrayList<>();
   private boolean isInTransaction;
   private boolean isSnapshot;
+  private final Map<Integer, Long> controllerEpochs = new HashMap<>();
   private long lastRecordMs = -1;
   private boolean isFromTheBeginning;
   private long nextOffset;
@@ -146,6 +149,9 @@ final class MetadataReplay implements RecordVisitor {
       return;
     }
     take(decoded.get().body(), point(batch, record));
+    if (!isSnapshot) {
+      controllerEpochs.putIfAbsent(batch.partitionLeaderEpoch(), record.offset());
+    }
     lastRecordMs = Math.max(lastRecordMs, record.timestamp());
     nextOffset = isSnapshot ? nextOffset : record.offset() + 1;
   }
@@ -153,6 +159,11 @@ final class MetadataReplay implements RecordVisitor {
   /** By the controller's clock; -1 without any record. */
   long lastRecordMs() {
     return lastRecordMs;
+  }
+
+  /** The offset of the first record of each active controller. */
+  List<Long> controllerChanges() {
+    return List.copyOf(controllerEpochs.values());
   }
 
   private RecordPoint point(SegmentCursor batch, RecordCursor record) {

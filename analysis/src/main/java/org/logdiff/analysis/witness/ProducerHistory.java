@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.logdiff.analysis.witness.alignment.LoggedTransaction;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionStatus;
 
 /**
@@ -20,6 +23,7 @@ import org.logdiff.format.internal.TransactionStatus;
  *     copies; other entries may have followed them
  * @param currentAsOfMs up to when all records of that partition are known; -1 if unknown
  * @param isConsistent whether the entries follow each other as a coordinator writes them
+ * @param latestSequence the questions about one partition come together
  */
 record ProducerHistory(
     long producerId,
@@ -31,7 +35,8 @@ record ProducerHistory(
     boolean isRetired,
     int outdatedEntries,
     long currentAsOfMs,
-    boolean isConsistent) {
+    boolean isConsistent,
+    AtomicReference<Map.Entry<TopicPartition, List<LoggedTransaction>>> latestSequence) {
   ProducerHistory {
     entries = List.copyOf(entries);
     transactions = List.copyOf(transactions);
@@ -51,7 +56,18 @@ record ProducerHistory(
         !entries.isEmpty() && log.isSuperseded(entries.get(entries.size() - 1)),
         (int) entries.stream().takeWhile(log::hasReplaced).count(),
         log.coverage().asOfMs(),
-        builder.isConsistent);
+        builder.isConsistent,
+        new AtomicReference<>());
+  }
+
+  List<LoggedTransaction> sequenceIn(TopicPartition partition) {
+    return latestSequence
+        .updateAndGet(
+            latest ->
+                latest != null && latest.getKey().equals(partition)
+                    ? latest
+                    : Map.entry(partition, TransactionSequence.of(this, partition)))
+        .getValue();
   }
 
   /** Numbers of the transactions whose data can have an epoch, ascending. */
@@ -64,7 +80,17 @@ record ProducerHistory(
     List<CoordinatorEntry> all = new ArrayList<>(entries);
     all.addAll(other.entries);
     return new ProducerHistory(
-        producerId, all, List.of(), Map.of(), readable, false, false, 0, -1, false);
+        producerId,
+        all,
+        List.of(),
+        Map.of(),
+        readable,
+        false,
+        false,
+        0,
+        -1,
+        false,
+        new AtomicReference<>());
   }
 
   /** Gathers entries that belong to one transaction. */
@@ -113,6 +139,10 @@ record ProducerHistory(
       TransactionStatus status = entry.status();
       if (before == TransactionStatus.ONGOING) {
         return true;
+      }
+      if (before.isPrepare() && status == before) {
+        // Kafka 4.4.0 can write the decision again while the markers are pending.
+        return entry.producerEpoch() == current.get(current.size() - 1).producerEpoch();
       }
       if (before.isPrepare() && status.isComplete()) {
         isConsistent &= before.isCommit().equals(status.isCommit());

@@ -12,6 +12,7 @@ import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.Internal;
 import org.logdiff.format.TopicPartition;
@@ -212,6 +213,14 @@ public final class TransactionCoordinatorLog {
     return history == null ? List.of() : history.transactions();
   }
 
+  /** The coordinator's side of an alignment with a producer's batches in a partition. */
+  @Internal
+  @SuppressWarnings("exports")
+  public List<LoggedTransaction> sequenceOf(long producerId, TopicPartition partition) {
+    ProducerHistory history = history(producerId);
+    return history == null ? TransactionSequence.UNKNOWN : history.sequenceIn(partition);
+  }
+
   /**
    * How the transaction ended to which some data belongs; empty if the entries leave it open, and
    * when in doubt.
@@ -271,7 +280,7 @@ public final class TransactionCoordinatorLog {
     ProducerHistory history = history(producerId);
     return history == null
         ? Optional.empty()
-        : new OutcomeJudge(
+        : new OutcomeQuery(
                 history,
                 markerMs,
                 dataEpoch,
@@ -279,7 +288,7 @@ public final class TransactionCoordinatorLog {
                 lastDataTimestampMs,
                 partition,
                 batchesShowProtocol2)
-            .judge();
+            .answer();
   }
 
   /**

@@ -147,7 +147,7 @@ final class Coordinator {
         producerId);
   }
 
-  private Coordinator complete(boolean isCommit) {
+  Coordinator complete(boolean isCommit) {
     nowMs += 20;
     long previous = producerId;
     if (epoch == Short.MAX_VALUE) {

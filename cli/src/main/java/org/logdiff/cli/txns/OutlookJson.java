@@ -50,7 +50,9 @@ record OutlookJson(
         Names.hyphenated(outlook.reason()),
         outlook.abortsAtMs(),
         outlook.timeoutMs(),
-        outlook.isCommitted() == null ? null : outlook.isCommitted() ? "commit" : "abort",
+        outlook.isCommitted() == null || outlook.hasLaterData()
+            ? null
+            : outlook.isCommitted() ? "commit" : "abort",
         outlook.eventMs(),
         data.markerBefore() == null ? null : data.markerBefore().offset(),
         outlook.isAbandoned(),

@@ -112,7 +112,10 @@ final class OutlookWords {
       case MARKER_LOST_ON_ALL_REPLICAS ->
           NO
               + "the transaction has ended, and no replica has its marker."
-              + (outlook.isCommitted() == null ? " It may have been committed." : outcome(outlook));
+              + (outlook.isCommitted() == null ? " It may have been committed." : outcome(outlook))
+              + (outlook.hasLaterData()
+                  ? " The producer's later records are of another transaction."
+                  : "");
       case MARKER_MISSED ->
           NO + "the transaction has ended, and this replica lacks its marker." + outcome(outlook);
       case CLEANER_PASSED ->

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -39,6 +41,7 @@ import org.logdiff.analysis.transaction.health.CopyTimes;
 import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.transaction.health.OutlookSource;
 import org.logdiff.analysis.transaction.health.ReplicaAge;
+import org.logdiff.analysis.transaction.health.TransactionPass;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
@@ -286,15 +289,18 @@ public final class Witnesses {
       TopicPartition partition,
       List<ReplicaSource> sources,
       List<Replica> replicas,
-      List<InterruptedData> interrupted)
+      OutlookSource.Interruptions interrupted)
       throws IOException {
     LeaderHistory history = LeaderHistory.of(metadata(), partition, sources);
-    List<InterruptedData> suspects = LostOnAllJudge.suspects(interrupted, history);
-    if (suspects.isEmpty()) {
-      return List.of();
-    }
+
     if (given.brokerLogs().isPresent() && !areLogsForeign()) {
       history = history.withSkips(given.brokerLogs().get().skippedMarkers(partition));
+    }
+    List<InterruptedData> suspects =
+        LostOnAllJudge.suspects(
+            withDeleted(interrupted.find(history), replicas, partition), history);
+    if (suspects.isEmpty()) {
+      return List.of();
     }
     List<ReplicaEnd> ends =
         replicas.stream()
@@ -310,6 +316,27 @@ public final class Witnesses {
     return new LostOnAllJudge(
             partition, history, ends, coordinator().forOneTask(), siblings.wordFor(partition))
         .judge(suspects);
+  }
+
+  /** A comparison begins at the log start, but the first segment may still have deleted batches. */
+  private static List<InterruptedData> withDeleted(
+      List<InterruptedData> compared, List<Replica> replicas, TopicPartition partition)
+      throws IOException {
+    if (compared.stream()
+        .noneMatch(each -> each.remains() == InterruptedData.Remains.PRODUCER_STATE)) {
+      return compared;
+    }
+    Replica longest = Collections.max(replicas, Comparator.comparingLong(Replica::logEndOffset));
+    List<InterruptedData> whole =
+        TransactionPass.over(longest, bytes -> {}).finish(-1, partition).interrupted();
+    return compared.stream()
+        .flatMap(
+            data ->
+                data.remains() != InterruptedData.Remains.PRODUCER_STATE
+                    ? Stream.of(data)
+                    : whole.stream()
+                        .filter(each -> each.producerId() == data.producerId() && each.isOpen()))
+        .toList();
   }
 
   private record CoordinatorOfPartition(

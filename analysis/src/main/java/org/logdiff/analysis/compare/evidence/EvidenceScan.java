@@ -38,6 +38,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.transaction.CoordinatorWord;
 import org.logdiff.analysis.transaction.DeletedBatches;
 import org.logdiff.analysis.transaction.EndMissedByIndex;
+import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.MarkerLoss;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.ProducerProtocols;
@@ -211,13 +212,21 @@ public final class EvidenceScan implements AutoCloseable {
             ? request.coordinator().apply(new ProducerProtocols(survey.events))
             : CoordinatorWord.SILENT;
     word = new SecondOpinion(coordinator, request.siblings());
-    if (survey.hasTransactions()) {
+    if (survey.hasTransactions()
+        || replicas.stream()
+            .anyMatch(
+                each -> InheritedTransactions.of(each.untilNextStart()).oldest().isPresent())) {
       lostOnAll =
           request
               .lostOnAll()
               .among(
-                  ComparedInterruptions.of(
-                      replicas, ranges, survey.byProducer, survey.firstBatchOffset, survey.nobody));
+                  new ComparedInterruptions(
+                          replicas,
+                          ranges,
+                          survey.byProducer,
+                          survey.firstBatchOffset,
+                          survey.nobody)
+                      ::find);
     }
     long[] stable = readTransactions();
     PartitionContext context =

@@ -1,7 +1,5 @@
 package org.logdiff.analysis.compare.evidence;
 
-import static org.logdiff.analysis.transaction.leaderless.LeaderHistory.TOLERANCE_MS;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +24,7 @@ import org.logdiff.analysis.transaction.TransactionEnd;
 import org.logdiff.analysis.transaction.TransactionPart;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
 
 /**
  * The places in a log at which the partition had no leader, or may have had none, and the
@@ -179,7 +178,10 @@ public final class LeaderlessTimes {
                 lastMarkersMs.keySet().stream()
                     .filter(offset -> abort.decidedMs() > lastMarkersMs.get(offset))
                     .filter(
-                        offset -> periods.get(offset).includes(abort.completedMs(), TOLERANCE_MS)))
+                        offset ->
+                            periods
+                                .get(offset)
+                                .includes(abort.completedMs(), ClockSkew.ASSUMED_MS)))
         .distinct()
         .toList();
   }
@@ -310,7 +312,9 @@ public final class LeaderlessTimes {
         decision.map(CoordinatorWord.Decision::completedMs).orElse(OptionalLong.empty());
     return whileOpen.entrySet().stream()
         .filter(
-            each -> completedMs.stream().allMatch(ms -> each.getValue().includes(ms, TOLERANCE_MS)))
+            each ->
+                completedMs.stream()
+                    .allMatch(ms -> each.getValue().includes(ms, ClockSkew.ASSUMED_MS)))
         .filter(
             each ->
                 hasRoomForNextMarker(part, each.getKey()) && mayBeMissedFrom.test(each.getKey()))

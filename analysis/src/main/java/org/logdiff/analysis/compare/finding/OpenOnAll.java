@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.compare.evidence.PartitionTransactions;
@@ -55,6 +56,7 @@ public record OpenOnAll(
   Optional<Finding> finding(List<NotExamined> notes) throws IOException {
     Replica longest =
         Collections.max(context.replicas(), Comparator.comparingLong(Replica::logEndOffset));
+    noteOpenUntilNextStart(context.replicas().indexOf(longest), notes);
     long offset = Arrays.stream(context.lastStableOffsets()).max().orElseThrow();
     List<Integer> holders =
         IntStream.range(0, context.replicas().size())
@@ -102,6 +104,9 @@ public record OpenOnAll(
               .map(context.replicas()::get)
               .allMatch(context.cluster().leadership()::isOutOfSync)) {
         notes.add(needsLeader(data));
+      } else if (outlook.waiting() == Outlook.Waiting.UNKNOWN
+          && data.firstOffset() < longest.logStartOffset()) {
+        notes.add(belowLogStart(data));
       }
       return Optional.empty();
     }
@@ -142,6 +147,24 @@ public record OpenOnAll(
             .build());
   }
 
+  private void noteOpenUntilNextStart(int replica, List<NotExamined> notes) {
+    open.onlyUntilNextStart(replica).stream()
+        .filter(each -> !isLost(each.producerId(), 0))
+        .map(each -> answer(each, List.of(replica)).outlook())
+        .filter(each -> each.lostOnAll().isEmpty() && each.waiting() != Outlook.Waiting.HELPS)
+        .forEach(each -> notes.add(belowLogStart(each.data())));
+  }
+
+  /** Nobody who looks at the records can see such a transaction. */
+  private static NotExamined belowLogStart(OpenData data) {
+    return new NotExamined(
+        null,
+        "whether the open transaction of producer %d will end".formatted(data.producerId()),
+        "it begins at offset %d, below the log start, so read_committed consumers get nothing. Ask the running cluster with logdiff txns --open"
+            .formatted(data.firstOffset()),
+        true);
+  }
+
   /**
    * A follower learns of a new leader epoch only with its first batch, so it shows no outage at its
    * log end.
@@ -156,7 +179,7 @@ public record OpenOnAll(
   }
 
   /** If compaction has removed a marker, the replicas may have missed tombstones with it. */
-  List<NotExamined> doubtsAboutLostMarkers() {
+  private Stream<NotExamined> doubtsAboutCompaction() {
     return transactions.lostOnAll().stream()
         .filter(
             loss ->
@@ -168,7 +191,14 @@ public record OpenOnAll(
                     null,
                     "why the replicas lack the marker after offset " + loss.offsets().last(),
                     "if another replica compacted it away, these may have missed tombstones too. Give all replicas, with the metadata log or with the output of kafka-topics.sh --describe in --config",
-                    true))
+                    true));
+  }
+
+  List<NotExamined> doubtsAboutLostMarkers() {
+    return Stream.concat(
+            doubtsAboutCompaction(),
+            transactions.lostOnAll().stream()
+                .flatMap(loss -> loss.question(context.partition()).stream()))
         .toList();
   }
 
@@ -187,7 +217,7 @@ public record OpenOnAll(
           IntStream.range(0, context.replicas().size())
               .filter(
                   r ->
-                      open.openOn(r, producerId).stream()
+                      open.openUntilNextStart(r, producerId).stream()
                           .anyMatch(each -> !isLost(producerId, each.firstOffset())))
               .boxed()
               .sorted(Comparator.comparingLong(r -> -context.ranges().get(r).end()))
@@ -195,7 +225,8 @@ public record OpenOnAll(
       if (holders.isEmpty()) {
         continue;
       }
-      Outlook outlook = answer(open.openOn(holders.get(0), producerId).get(0), holders).outlook();
+      Outlook outlook =
+          answer(open.openUntilNextStart(holders.get(0), producerId).get(0), holders).outlook();
       Optional<LostOnAll> onSome =
           transactions.lostOnAll().stream()
               .filter(each -> each.producerId() == producerId && truncated.appliesTo(each))

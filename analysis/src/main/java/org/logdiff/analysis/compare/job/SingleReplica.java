@@ -86,7 +86,7 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
     List<Replica> one = List.of(replica);
     ReplicaFacts facts = TransactionPass.over(replica, bytes -> {}).finish(-1, partition);
     List<LostOnAll> losses =
-        witnesses.lostOnAll(partition, List.of(source), one, facts.interrupted());
+        witnesses.lostOnAll(partition, List.of(source), one, history -> facts.interrupted());
     if (losses.isEmpty()) {
       return Optional.empty();
     }

@@ -100,13 +100,16 @@ record LostOnAllWords(Subject subject) {
     boolean hasOrdinaryTopic =
         subject.targets(Provision.CORRECT_COMMITTED_OFFSETS).size() < subject.targets().size();
     return new AdviceBuilder(
-            "Have the applications' owners correct the saved records of "
+            "Have the applications' teams "
+                + (isAny(Fact.REPLACED_BY_COMMIT) || isAny(Fact.REPLACED_BY_ABORT)
+                    ? "correct the saved records of "
+                    : "send the lost records again to ")
                 + subject.partitions()
                 + "; no rebuild or marker helps")
         .sayIf(
             subject.findings().stream()
                 .anyMatch(each -> !KindTable.of(each).lack().isKnownMarker()),
-            "Where the outcome is not known, compare again with the log dirs of all brokers, or ask the owner. If the later marker has the right type, nothing is wrong.")
+            "Where the outcome is not known, compare again with the log dirs of all brokers, or ask the application's team. The records can be of two transactions with different outcomes. If the later marker has the right type, nothing is wrong.")
         .sayIf(
             hasOrdinaryTopic && isAny(Fact.REPLACED_BY_COMMIT),
             "Consumers get the aborted records in served.jsonl. The producer has often sent them again, so look for duplicates downstream. In a compacted topic, write the earlier value or a tombstone for each key that was not written since.")
@@ -114,15 +117,22 @@ record LostOnAllWords(Subject subject) {
             hasOrdinaryTopic && isAny(Fact.REPLACED_BY_ABORT),
             "No read_committed consumer gets the committed records in hidden.jsonl. Produce them again, except where a key has a newer value. logdiff export --as kcat or --as console-producer writes them in that form.")
         .sayIf(
+            hasOrdinaryTopic
+                && subject.findings().stream()
+                    .anyMatch(each -> each.detail().has(Fact.TRANSACTION_IS_GONE)),
+            "Where the records are gone, only the application or an earlier copy has them. logdiff txns --producer lists the transaction's records in its other partitions. Send no key again that has a newer value.")
+        .sayIf(
             subject.has(Provision.CORRECT_COMMITTED_OFFSETS),
             "Never produce to __consumer_offsets. Its records are offset commits, so a group may have skipped or repeated input. Check those groups, and reset their offsets with kafka-consumer-groups.sh if needed.")
         .say(
-            "The finding stays as long as the log has those records. Give it to --known once the data is right.")
+            "The finding stays as long as the files show the loss. Give it to --known once the data is right.")
         .build();
   }
 
+  /** Of the transactions that still have records. */
   private boolean isAny(Fact fact) {
-    return subject.findings().stream().anyMatch(each -> each.detail().has(fact));
+    return subject.findings().stream()
+        .anyMatch(each -> each.detail().has(fact) && !each.detail().has(Fact.TRANSACTION_IS_GONE));
   }
 
   Advice startLeadersFirst() {

@@ -32,7 +32,10 @@ record TransactionWords(Subject subject) {
                     + ", only if it is open on all replicas; that discards its records")
             .say(
                 subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
-                    + " If another replica has its marker, or none of its data, abort nothing.");
+                    + " If another replica has its marker, or none of its data, abort nothing.")
+            .say(
+                "Save the open records first, because the cleaner removes aborted records. If that fails, abort nothing.",
+                exports());
     if (!others.isEmpty()) {
       advice.say(
           "If the producer has begun another transaction here in the meantime, the abort would hide its records too. "
@@ -51,7 +54,7 @@ record TransactionWords(Subject subject) {
         subject.has(Provision.REPLACE_TRANSACTIONAL_ID),
         "The coordinator keeps a transaction with producer epoch 32767 as Ongoing, even after this abort. Stop the producer, because its next record would block the partition again, and give it a new transactional.id. Run logdiff txns on all topics, to find the transaction's other partitions. An upgrade to Kafka 4.4 frees the old id.");
     return advice.risk(
-        "Its records stay hidden from read_committed consumers for good. To keep them, use logdiff export --isolation read_uncommitted first. Without the abort, the producer's next COMMIT in this partition would expose them.");
+        "Its records stay hidden from read_committed consumers for good. Without the abort, the producer's next COMMIT in this partition would expose them.");
   }
 
   private static List<Command> aborts(List<Target> targets) {
@@ -233,10 +236,10 @@ record TransactionWords(Subject subject) {
                 + subject.partitions()
                 + " was committed; do not abort it before")
         .say(
-            "Save its records, and ask the application's owner whether they belong to a transaction that was committed.",
+            "Save its records, and ask the application's owner whether they belong to a transaction that was committed. If all of them are deleted, either marker releases the consumers.",
             exports())
         .say(
-            "If they do, commit the transaction, and otherwise abort it. logdiff explain open-on-all-replicas has both commands.")
+            "If they do, commit the transaction, and otherwise abort it. One marker ends all of them, so if only some were committed, abort, and have those sent again. logdiff explain open-on-all-replicas has both commands.")
         .say(
             "Write no marker by hand while the producer runs a later transaction there, because one marker ends both. Let that transaction commit if the old records were committed, and otherwise kill the producer first.")
         .build();
@@ -250,7 +253,8 @@ record TransactionWords(Subject subject) {
             target ->
                 export(target)
                     .and("--isolation read_uncommitted")
-                    .and("--offsets " + target.startOffsets().get(0) + ".."))
+                    .and("--offsets " + target.startOffsets().get(0) + "..")
+                    .and("--out " + BrokerFiles.newFolder(target.partition()) + "/open.jsonl"))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.transaction.health;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,8 @@ import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerEvents;
 import org.logdiff.analysis.transaction.TransactionLedger;
 import org.logdiff.analysis.transaction.health.OpenData.Sign;
+import org.logdiff.analysis.transaction.leaderless.RecentBatches;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * Describes an open transaction from the batches that a comparison has collected, which saves a
@@ -22,6 +25,8 @@ import org.logdiff.analysis.transaction.health.OpenData.Sign;
  * @param events the batches of transactions on all replicas, by offset
  */
 public record ComparedOpenData(List<Replica> replicas, int replica, List<ProducerEvent> events) {
+
+  private static final int MOST_EARLIER_BATCHES = 1000;
 
   /** -1 if the log has no marker. */
   public long lastMarkerMs() {
@@ -77,7 +82,37 @@ public record ComparedOpenData(List<Replica> replicas, int replica, List<Produce
         first == null ? last : timeAt(first.firstOffset(), first.lastTimestamp()),
         last,
         markerBefore,
-        signs);
+        signs,
+        lastBatches(open, ledger));
+  }
+
+  private List<ProducerBatch> lastBatches(OpenAtLogEnd open, TransactionLedger ledger) {
+    Replica own = replicas.get(replica);
+    if (open.firstOffset() < own.logStartOffset()) {
+      return withDeletedBatches(own, open.producerId());
+    }
+    List<ProducerEvent> all = ledger.batchesOf(open.producerId());
+    int from =
+        Math.max(0, ProducerEvents.firstAbove(all, open.firstOffset() - 1) - MOST_EARLIER_BATCHES);
+    long start = from > 0 ? all.get(from).firstOffset() : own.logStartOffset();
+    RecentBatches recent =
+        new RecentBatches(
+            (after, before) ->
+                after + 1 < start || !ledger.gapsBetween(after, before, 1).isEmpty());
+    all.subList(
+            from, ProducerEvents.firstAbove(all, Math.max(open.firstOffset(), open.lastOffset())))
+        .forEach(
+            event -> recent.add(event, own.leaderEpochs().epochAt(event.firstOffset()).orElse(-1)));
+    return recent.finish();
+  }
+
+  /** A comparison begins at the log start, but the first segment may still have deleted batches. */
+  private static List<ProducerBatch> withDeletedBatches(Replica replica, long producerId) {
+    try {
+      return TransactionPass.over(replica, bytes -> {}).lastBatchesOf(producerId);
+    } catch (IOException e) {
+      return List.of(); // the report lists the files that could not be read
+    }
   }
 
   /** An offset after a gap, on the latest side of the data that has one; -1 without a gap. */

@@ -116,6 +116,17 @@ public final class Coordinators {
         && entry.producerEpoch() == Short.MAX_VALUE;
   }
 
+  /**
+   * Whether the coordinator's log goes as far as on a broker that had the data. That broker may be
+   * a follower that lags, so this is enough to name an outcome, and not to write a marker.
+   */
+  static boolean isCheckpointedWith(
+      TransactionCoordinatorLog log, TopicPartition partition, OpenData data) {
+    return log.presentEntryOf(data.producerId()).stream()
+        .flatMap(entry -> log.coverage().get(entry.log().partition()).checkpoints().stream())
+        .anyMatch(each -> each.highWatermarks().offset(partition).orElse(-1) > data.lastOffset());
+  }
+
   /** No coordinator can add to such an entry, so no later copy would show more. */
   private boolean endsInOrphan(TransactionCoordinatorLog log, long producerId) {
     return log.presentEntryOf(producerId)

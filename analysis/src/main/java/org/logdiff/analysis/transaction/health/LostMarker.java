@@ -90,7 +90,7 @@ public record LostMarker(
                     MarkerCertainty.onAllReplicas(lackOf(loss)),
                     loss.producerId(),
                     loss.transactionalId(),
-                    loss.offsets(),
+                    loss.isDataGone() ? null : loss.offsets(),
                     null,
                     loss.summary(),
                     loss.effect(),

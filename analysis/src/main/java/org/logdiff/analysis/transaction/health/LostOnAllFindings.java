@@ -22,6 +22,7 @@ import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.Outcomes;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.format.Bytes;
 
 /**
@@ -40,7 +41,7 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
   public List<Finding> of(List<LostOnAll> losses, List<Outlook> outlooks) throws IOException {
     List<Finding> findings = new ArrayList<>();
     for (LostOnAll loss : losses) {
-      if (!loss.isOpen()) {
+      if (!loss.isOpen() && loss.isProven()) {
         Fact replaced =
             loss.nextMarker().isCommit() ? Fact.REPLACED_BY_COMMIT : Fact.REPLACED_BY_ABORT;
         findings.add(finding(loss, loss.offsets().first(), Detail.of(replaced)));
@@ -75,16 +76,24 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
         keys = own;
       }
     }
-    Exhibits exhibits =
-        new Exhibits().batch(holder, loss.offsets().first(), "data of the transaction");
-    if (!loss.isOpen()) {
+    Exhibits exhibits = new Exhibits();
+    if (!loss.isDataGone()) {
+      exhibits.batch(holder, loss.offsets().first(), "data of the transaction");
+    }
+    if (!loss.isOpen() && loss.nextMarker().offset() >= 0) {
       exhibits.batch(
           holder, loss.nextMarker().offset(), "the marker that ends the transaction instead");
     }
     loss.proof().exhibits().forEach(exhibits::add);
     return new FindingBuilder(
             kind,
-            Fingerprint.of(kind, partition, topicId, "", null, loss.offsets().last()),
+            Fingerprint.of(
+                kind,
+                partition,
+                topicId,
+                loss.isDataGone() ? "producer " + loss.producerId() : "",
+                null,
+                loss.offsets().last()),
             null,
             loss.summary())
         .confidence(
@@ -93,7 +102,7 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
                 : Confidence.DERIVED)
         .at(startOffset)
         .event(loss.event())
-        .records(List.of(loss.offsets()))
+        .records(loss.isDataGone() ? List.of() : List.of(loss.offsets()))
         .producerId(loss.producerId())
         .reasoning(
             Stream.concat(
@@ -101,13 +110,20 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
                     Stream.of(new Step(Confidence.INFERRED, loss.cause(), null)))
                 .toList())
         .assumptions(
-            loss.isOpen() && loss.proof().assumptions().isEmpty()
-                ? List.of("the brokers' clocks differ by less than 45 s")
-                : loss.proof().assumptions())
+            Stream.concat(
+                    loss.proof().assumptions().stream(),
+                    Stream.of(ClockSkew.WITHIN_MARGIN)
+                        .filter(
+                            any ->
+                                loss.isOpen()
+                                    && (!loss.isProven() || loss.proof().assumptions().isEmpty())))
+                .distinct()
+                .toList())
         .effects(List.of(effect(loss, withRecords)))
         .exhibits(exhibits.toList())
         .detail(
             detail
+                .with(Fact.TRANSACTION_IS_GONE, loss.isDataGone())
                 .with(Fact.LACKS_COMMIT, Boolean.TRUE.equals(loss.isCommit()))
                 .with(Fact.LACKS_ABORT, Boolean.FALSE.equals(loss.isCommit()))
                 .with(
@@ -123,7 +139,7 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
   /** The losses that get a finding. */
   public static Stream<LostOnAll> confirmed(List<LostOnAll> losses, List<Outlook> outlooks) {
     return Stream.concat(
-        losses.stream().filter(each -> !each.isOpen()),
+        losses.stream().filter(each -> !each.isOpen() && each.isProven()),
         outlooks.stream().flatMap(each -> each.lostOnAll().stream()));
   }
 

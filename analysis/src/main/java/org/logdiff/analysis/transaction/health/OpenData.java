@@ -1,10 +1,12 @@
 package org.logdiff.analysis.transaction.health;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * What one replica's log shows of a transaction that is open at its end.
@@ -19,6 +21,7 @@ import org.logdiff.analysis.report.OffsetRange;
  *     it began
  * @param markerBefore its producer's last marker; null if the log has none
  * @param pendingOffsets empty except in {@code __consumer_offsets}
+ * @param batches the producer's last batches in the log
  */
 public record OpenData(
     long producerId,
@@ -34,7 +37,8 @@ public record OpenData(
     WriteTime last,
     Marker markerBefore,
     Set<Sign> signs,
-    List<PendingOffsets> pendingOffsets) {
+    List<PendingOffsets> pendingOffsets,
+    @JsonIgnore List<ProducerBatch> batches) {
 
   /**
    * A COMMIT or an ABORT.
@@ -57,7 +61,8 @@ public record OpenData(
       WriteTime first,
       WriteTime last,
       Marker markerBefore,
-      Set<Sign> signs) {
+      Set<Sign> signs,
+      List<ProducerBatch> batches) {
     return new OpenData(
         producerId,
         firstEpoch,
@@ -72,7 +77,8 @@ public record OpenData(
         last,
         markerBefore,
         Set.copyOf(signs),
-        List.of());
+        List.of(),
+        batches);
   }
 
   /**

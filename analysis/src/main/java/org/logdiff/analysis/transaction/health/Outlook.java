@@ -112,6 +112,15 @@ public record Outlook(
     return sinceMs == null || asOfMs == null ? null : Long.valueOf(Math.max(0, asOfMs - sinceMs));
   }
 
+  /**
+   * Whether the outcome is only that of the older data, because the producer has gone on since the
+   * lost marker.
+   */
+  public boolean hasLaterData() {
+    return !lostOnAll.isEmpty()
+        && lostOnAll.get(lostOnAll.size() - 1).offsets().last() < data.lastOffset();
+  }
+
   public Outlook endedBy(boolean isCommit) {
     return with(reason, isCommit, isAbandoned);
   }

@@ -68,7 +68,7 @@ public final class OutlookJudge {
   /** The coordinator's present entry about the producer; null if there is none. */
   private final CoordinatorEntry entry;
 
-  private final PossibleEnds ends;
+  private final OpenDataOwners owners;
   private final List<MissingState> missing;
 
   /** The parts of the data that a change of leader may have left without their markers. */
@@ -119,8 +119,14 @@ public final class OutlookJudge {
             .toList();
 
     entry = log.presentEntryOf(data.producerId()).orElse(null);
-    ends = new PossibleEnds(log, evidence.partition(), data);
+
     missing = evidence.coordinators().missing(log, evidence.partition(), data, evidence.age());
+    owners =
+        new OpenDataOwners(
+            log,
+            evidence.partition(),
+            data,
+            missing.isEmpty() || Coordinators.isCheckpointedWith(log, evidence.partition(), data));
   }
 
   /** By the replica and the coordinator's log. */
@@ -131,8 +137,7 @@ public final class OutlookJudge {
   /** With what another partition of the transaction proves of its end. */
   public Outlook judge(Optional<End> end) {
     Reason reason = reason(end);
-    Boolean onlyOutcome =
-        reason == Reason.FINISHED && ends.haveOneOutcome() ? ends.isCommit().orElse(null) : null;
+    Boolean onlyOutcome = reason == Reason.FINISHED ? owners.match().isCommit().orElse(null) : null;
     List<LostOnAll> lost =
         suspected.stream()
             .filter(each -> isConfirmed(each, reason))
@@ -154,7 +159,7 @@ public final class OutlookJudge {
   private boolean isConfirmed(LostOnAll loss, Reason otherwise) {
     return switch (loss.doubt()) {
       case NONE -> true;
-      case MAY_HAVE_GONE_ON -> false;
+      case MAY_HAVE_GONE_ON, MAY_HAVE_HAD_MARKER, MAY_HAVE_HAD_NO_DATA -> false;
       case MAY_STILL_COME ->
           OVER.contains(otherwise)
               || (loss.completedMs() != null && isSurelyNewerThan(loss.completedMs()));
@@ -184,12 +189,16 @@ public final class OutlookJudge {
   }
 
   /**
-   * Whether a copy lacks the marker of a completed transaction, although it was not taken too
-   * early. Either the replica is out of the ISR, or the marker is lost.
+   * Whether a copy lacks the marker of a completed transaction, although it was not taken too early
+   * or the leader has changed since. Either the replica is out of the ISR, or the marker is lost.
    */
   public boolean lacksCompletedMarker(int nodeId, long logEndOffset) {
-    return ends.isMarkerDueAfterData()
-        && ends.entries().stream()
+    if (!listsPartition() && suspected.stream().anyMatch(each -> each.completedMs() != null)) {
+      return true;
+    }
+    return !isRunning()
+        && owners.isMarkerDue()
+        && owners.entries().stream()
             .reduce((earlier, later) -> later)
             .filter(last -> last.status().isComplete())
             .filter(
@@ -209,9 +218,9 @@ public final class OutlookJudge {
   /** The coordinator's entries on which the answer rests. */
   public List<CoordinatorEntry> entries() {
     List<CoordinatorEntry> all = log.of(data.producerId());
-    return ends.entries().isEmpty()
+    return (isRunning() && suspected.isEmpty()) || owners.entries().isEmpty()
         ? all.subList(Math.max(0, all.size() - 1), all.size())
-        : ends.entries();
+        : owners.entries();
   }
 
   private Reason reason(Optional<End> end) {
@@ -242,7 +251,9 @@ public final class OutlookJudge {
     if (missing.isEmpty() && !mayStillWriteMarker()) {
       return log.of(data.producerId()).isEmpty() ? withoutEntry() : afterCoordinator();
     }
-    if (data.has(Sign.COMPACTED_AFTER) && ends.isAnyAfterMarker() && !mayStillWriteMarker()) { // f
+    if (data.has(Sign.COMPACTED_AFTER)
+        && owners.isMarkerLikelyDue()
+        && !mayStillWriteMarker()) { // f
       return Reason.FINISHED;
     }
     if (missing.isEmpty() && isPast(entry.lastUpdateMs())) { // j
@@ -333,10 +344,7 @@ public final class OutlookJudge {
     return entry.timeoutAtMs() != Long.MAX_VALUE
         && !data.has(Sign.DAMAGE)
         && data.firstEpoch() == data.epoch()
-        && (entry.speaksProtocol2()
-            || !mayLackMarker
-            || !ends.mayBeCommitted()
-            || ends.isLastMarkerBeforeData());
+        && (entry.speaksProtocol2() || !mayLackMarker || !owners.mayBeCommitted());
   }
 
   /** Row m. A copy that is much older than the coordinators' logs may just lack the end. */
@@ -354,31 +362,31 @@ public final class OutlookJudge {
    */
   private Reason afterCoordinator() {
     if (data.has(Sign.COMPACTED_AFTER)) {
-      return !ends.isAnyAfterMarker() && ends.mayBeCommitted() ? unclear() : Reason.FINISHED;
+      return !owners.isMarkerLikelyDue() && owners.mayBeCommitted() ? unclear() : Reason.FINISHED;
     }
-    if (ends.areNone() || ends.isLastMarkerSurelyBeforeData()) {
+    if (owners.areNone()) {
       return outsideAnyTransaction();
     }
     boolean mayBeLost = data.has(Sign.MARKER_MAY_BE_LOST) || !suspected.isEmpty();
     boolean isNewer =
-        ends.isAnyAfterMarker() && !mayBeLost
-            ? isSurelyNewerThan(ends.completedMs())
-            : isProbablyNewerThan(ends.completedMs());
+        owners.isMarkerLikelyDue() && !mayBeLost
+            ? isSurelyNewerThan(owners.completedMs())
+            : isProbablyNewerThan(owners.completedMs());
     if (!isNewer) {
-      return ends.isMarkerDueAfterData() ? mayBeBehind() : Reason.ENDED_AFTER_COPY;
+      return owners.isMarkerDue() ? mayBeBehind() : Reason.ENDED_AFTER_COPY;
     }
-    if (ends.isMarkerDueAfterData()) {
+    if (owners.isMarkerDue()) {
       // The metadata log may have been copied later than the partition, so it blames no replica.
-      return isSurelyNewerThan(ends.completedMs()) ? Reason.FINISHED : Reason.ENDED_AFTER_COPY;
+      return isSurelyNewerThan(owners.completedMs()) ? Reason.FINISHED : Reason.ENDED_AFTER_COPY;
     }
-    return mayBeLost && ends.mayBeCommitted() && !ends.isLastMarkerBeforeData()
-        ? unclear()
-        : outsideAnyTransaction();
+    return mayBeLost && owners.mayBeCommitted() ? unclear() : outsideAnyTransaction();
   }
 
-  /** Row s. Without records, there is nothing that an abort could hide. */
+  /** Row s. Without records or a change of leader, there is nothing that an abort could hide. */
   private Reason unclear() {
-    return data.records() > 0 ? Reason.MAY_BE_COMMITTED : Reason.NOT_RUNNING;
+    return data.records() > 0 || (!suspected.isEmpty() && owners.mayBeCommitted())
+        ? Reason.MAY_BE_COMMITTED
+        : Reason.NOT_RUNNING;
   }
 
   private Reason outsideAnyTransaction() {
@@ -474,15 +482,15 @@ public final class OutlookJudge {
       return true;
     }
     if (ENDED.contains(reason)) {
-      return ends.isCommit().orElse(null);
+      return owners.match().isCommit().orElse(null);
     }
     // A coordinator stays in Prepare until all partitions have the marker. At the data's own epoch,
     // this partition may have got it before the data.
     boolean isDecided =
         (isEnding() && entry.producerEpoch() > data.epoch())
             || ((isEnding() || reason == Reason.ENDING || reason == Reason.ENDED_AFTER_COPY)
-                && ends.isMarkerDueAfterData());
-    return isDecided && ends.haveOneOutcome() ? ends.isCommit().orElse(null) : null;
+                && owners.isMarkerDue());
+    return isDecided ? owners.match().isCommit().orElse(null) : null;
   }
 
   private Outlook outlook(Reason reason, Optional<End> end, List<LostOnAll> lost) {
@@ -508,7 +516,8 @@ public final class OutlookJudge {
             && (isRunning() || entry.producerEpoch() > data.epoch());
     List<CoordinatorEntry> entries = log.of(data.producerId());
     long lastEntryMs = entries.isEmpty() ? -1 : entries.get(entries.size() - 1).lastUpdateMs();
-    boolean isOfEnd = !listsPartition() && ends.isAnyAfterMarker() && reason != Reason.ENTRY_OLDER;
+    boolean isOfEnd =
+        !listsPartition() && owners.isMarkerLikelyDue() && reason != Reason.ENTRY_OLDER;
     return new Outlook(
         data,
         reason,
@@ -520,9 +529,9 @@ public final class OutlookJudge {
                 : evidence.age().asOfMs()),
         hasDeadline ? Long.valueOf(entry.timeoutAtMs()) : null,
         hasDeadline ? Integer.valueOf(entry.state().timeoutMs()) : null,
-        known(end.map(End::markerMs).orElse(isOfEnd ? ends.completedMs() : lastEntryMs)),
+        known(end.map(End::markerMs).orElse(isOfEnd ? owners.completedMs() : lastEntryMs)),
         lost.isEmpty() ? isCommitted(reason, end) : isCommitted(lost),
-        ends.isAnyAfterMarker() && ends.mayBeCommitted(),
+        !isThisOne && owners.mayBeCommitted(),
         isAbandoned(reason),
         reason == Reason.COORDINATOR_OFFLINE
             ? List.of(new MissingState(MissingState.Why.OFFLINE, List.of(entry.log().partition())))

@@ -5,6 +5,7 @@ import java.util.List;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
 
 /** Has {@link OutlookJudge} judge a transaction that is open on several replicas of a partition. */
@@ -21,8 +22,13 @@ public interface OutlookSource {
    */
   Answer of(List<Replica> holders, long lastMarkerMs, OpenData data, List<LostOnAll> lostOnAll);
 
+  /** Finds the data that may have lost its marker in a history. */
+  interface Interruptions {
+    List<InterruptedData> find(LeaderHistory history) throws IOException;
+  }
+
   /** Finds the markers that all replicas lack. */
   interface Losses {
-    List<LostOnAll> among(List<InterruptedData> interrupted) throws IOException;
+    List<LostOnAll> among(Interruptions interrupted) throws IOException;
   }
 }

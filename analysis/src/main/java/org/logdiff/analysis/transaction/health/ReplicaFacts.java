@@ -3,6 +3,8 @@ package org.logdiff.analysis.transaction.health;
 import java.util.List;
 import java.util.Map;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
+import org.logdiff.analysis.transaction.leaderless.LostOnAllJudge;
 import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
 
 /**
@@ -27,7 +29,7 @@ public record ReplicaFacts(
     ReplicaEnd end) {
 
   /** Without what only one replica of a partition has to contribute. */
-  public ReplicaFacts onlyOpen() {
+  public ReplicaFacts onlyOpen(LeaderHistory history) {
     return new ReplicaFacts(
         logStartOffset,
         logEndOffset,
@@ -38,7 +40,7 @@ public record ReplicaFacts(
         List.of(),
         null,
         Map.of(),
-        interrupted,
+        LostOnAllJudge.suspects(interrupted, history),
         end);
   }
 }

@@ -22,6 +22,7 @@ import org.logdiff.analysis.transaction.StableOffset;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.InterruptionScan;
 import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentCursor;
@@ -37,6 +38,7 @@ import org.logdiff.format.snapshot.ProducerEntry;
  */
 public final class TransactionPass {
   private final Replica replica;
+  private final MarkerReader markers = new MarkerReader();
   private final InheritedTransactions inherited;
   private final Deque<ProducerEntry> notReached;
   private final Map<Long, RunningTransaction> running = new HashMap<>();
@@ -61,15 +63,18 @@ public final class TransactionPass {
   private long absentUntil;
 
   private long damagedAt = -1;
-  private final InterruptionScan interruptions =
-      new InterruptionScan(
-          (after, before) -> absentUntil > after + 1, (after, before) -> damagedAt > after);
+  private final InterruptionScan interruptions;
 
   /** The transaction with which the last stable offset began to be held back. */
   private RunningTransaction firstHolder;
 
   public TransactionPass(Replica replica) {
     this.replica = replica;
+    interruptions =
+        new InterruptionScan(
+            replica.logStartOffset(),
+            (after, before) -> absentUntil > after + 1,
+            (after, before) -> damagedAt > after);
     inherited = InheritedTransactions.of(replica);
     notReached = new ArrayDeque<>(inherited.producers());
   }
@@ -82,12 +87,12 @@ public final class TransactionPass {
   public static TransactionPass over(Replica replica, LongConsumer bytesRead) throws IOException {
     TransactionPass pass = new TransactionPass(replica);
     SegmentCursor batch = new SegmentCursor();
-    MarkerReader markers = new MarkerReader();
+
     for (Segment segment : replica.segments()) {
       batch.open(segment.log(), segment.baseOffset());
       for (SpanKind kind = batch.next(); kind != null; kind = batch.next()) {
         if (kind == SpanKind.BATCH) {
-          pass.batch(batch, ProducerEvents.kindOf(batch, markers));
+          pass.batch(batch, ProducerEvents.kindOf(batch, pass.markers));
         } else if (kind != SpanKind.PREALLOCATED) {
           pass.unreadable();
         }
@@ -110,13 +115,7 @@ public final class TransactionPass {
     noteGaps(batch);
     interruptions.leaderEpoch(batch.baseOffset(), batch.partitionLeaderEpoch());
     if (batch.isTransactional() && batch.producerId() >= 0) {
-      interruptions.batch(
-          kind,
-          batch.producerId(),
-          batch.producerEpoch(),
-          batch.baseOffset(),
-          batch.lastOffset(),
-          batch.maxTimestamp());
+      interruptions.batch(ProducerEvents.eventOf(batch, markers));
     }
     if (batch.lastOffset() < replica.logStartOffset()) {
       if (kind.isEnd()) {
@@ -389,7 +388,12 @@ public final class TransactionPass {
         open.last(),
         before,
         Set.copyOf(open.signs),
-        pending);
+        pending,
+        interruptions.lastBatchesOf(open.producerId));
+  }
+
+  List<ProducerBatch> lastBatchesOf(long producerId) {
+    return interruptions.lastBatchesOf(producerId);
   }
 
   /** Whether the pass has met a transaction that may have lost its marker in a change of leader. */

@@ -3,8 +3,12 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.Replica;
@@ -14,22 +18,41 @@ import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.transaction.EventsByProducer;
 import org.logdiff.analysis.transaction.ProducerEvent;
 
-/** Finds the {@link InterruptedData} in the batches that a comparison has collected. */
-public final class ComparedInterruptions {
-  private ComparedInterruptions() {}
+/**
+ * Finds the {@link InterruptedData} in the batches that a comparison has collected. A marker counts
+ * on any replica, even in a diverged tail. Data counts only in the shared log.
+ *
+ * @param firstBatchOffset above the log start offset, if compaction has removed the first batches
+ * @param nobody the later offsets at which no replica has a batch
+ */
+public record ComparedInterruptions(
+    List<Replica> replicas,
+    List<ReplicaRange> ranges,
+    EventsByProducer events,
+    long firstBatchOffset,
+    OffsetRanges nobody) {
 
-  /**
-   * A marker counts on any replica, even in a diverged tail. Data counts only in the shared log.
-   *
-   * @param firstBatchOffset above the log start offset, if compaction has removed the first batches
-   * @param nobody the later offsets at which no replica has a batch
-   */
-  public static List<InterruptedData> of(
-      List<Replica> replicas,
-      List<ReplicaRange> ranges,
-      EventsByProducer events,
-      long firstBatchOffset,
-      OffsetRanges nobody)
+  /** A healthy log needs only the transactions that were open at a change of leader. */
+  public List<InterruptedData> find(LeaderHistory history) throws IOException {
+    boolean needsAll =
+        history.showsSkips()
+            && (history.hasCutOffLeader()
+                || firstBatchOffset > 0
+                || nobody.intersects(0, Long.MAX_VALUE));
+    Set<Long> suspects =
+        LostOnAllJudge.suspects(
+                scan((scan, visitor) -> events.forEachOpenAt(scan::nextChangeAbove, visitor)),
+                history)
+            .stream()
+            .map(InterruptedData::producerId)
+            .collect(Collectors.toSet());
+    return needsAll || !suspects.isEmpty()
+        ? scan(
+            (scan, visitor) -> events.forEachOf(id -> needsAll || suspects.contains(id), visitor))
+        : List.of();
+  }
+
+  private List<InterruptedData> scan(BiConsumer<InterruptionScan, Consumer<ProducerEvent>> batches)
       throws IOException {
     Replica longest =
         replicas.get(
@@ -44,6 +67,7 @@ public final class ComparedInterruptions {
             firstBatchOffset, ranges.stream().mapToLong(ReplicaRange::start).min().orElseThrow());
     InterruptionScan scan =
         new InterruptionScan(
+            longest.logStartOffset(),
             (after, before) ->
                 after + 1 < before
                     && (after + 1 < start || nobody.intersects(after + 1, before - 1)),
@@ -55,17 +79,11 @@ public final class ComparedInterruptions {
     } else {
       addLeaderEpochs(replicas, ranges, longest, scan);
     }
-    events.forEachOpenAt(
-        scan::nextChangeAbove,
+    batches.accept(
+        scan,
         event -> {
           if (event.kind() != ProducerEvent.Kind.DATA || isInSharedLog(event, ranges)) {
-            scan.batch(
-                event.kind(),
-                event.producerId(),
-                event.producerEpoch(),
-                event.firstOffset(),
-                event.lastOffset(),
-                event.lastTimestamp());
+            scan.batch(event);
           }
         });
     return scan.finish(longest);

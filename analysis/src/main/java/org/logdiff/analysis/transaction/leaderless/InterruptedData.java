@@ -3,6 +3,7 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
 
 /**
  * Transactional data of one producer epoch that was open when the leader changed, or that is open
@@ -14,8 +15,9 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param isEpochRaised whether the producer's next batch has an epoch that the data's own marker
  *     cannot have
  * @param showsProtocol2 whether the markers around the data show transaction.version=2
- * @param isLogWholeBefore whether no marker can have been removed between the marker before, or
- *     else offset 0, and the data
+ * @param isEndedBySameLeader whether the next marker came before the change of leader, as the last
+ *     one of the producer
+ * @param batches the producer's batches around the data
  */
 public record InterruptedData(
     long producerId,
@@ -25,7 +27,18 @@ public record InterruptedData(
     Marker nextMarker,
     boolean isEpochRaised,
     boolean showsProtocol2,
-    boolean isLogWholeBefore) {
+    boolean isEndedBySameLeader,
+    Remains remains,
+    List<ProducerBatch> batches) {
+
+  /** What is left of the data. */
+  public enum Remains {
+    BATCHES,
+    /** The batches are below the log start, so their leader epoch is unknown. */
+    PRODUCER_STATE,
+    /** The only stretch is a gap in which the producer may have had data. */
+    NOTHING
+  }
 
   /** A COMMIT or an ABORT. */
   public record Marker(long offset, short epoch, long timestampMs, boolean isCommit) {}
@@ -47,10 +60,34 @@ public record InterruptedData(
       int laterLeaderEpoch,
       boolean skipsLeaderEpoch,
       boolean isAtLogEnd,
-      boolean hasGapAfter) {}
+      boolean hasGapAfter) {
+
+    /**
+     * A leader that is cut off from the controller can take the next transaction's data before it
+     * steps down.
+     */
+    Stretch before(Stretch next) {
+      return next.leaderEpoch != leaderEpoch || hasGapAfter
+          ? this
+          : new Stretch(
+              previousOffset,
+              offsets,
+              lastTimestampMs,
+              leaderEpoch,
+              next.laterLeaderEpoch,
+              next.skipsLeaderEpoch,
+              false,
+              false);
+    }
+  }
 
   public boolean isOpen() {
     return nextMarker == null;
+  }
+
+  /** Whether the producer goes on at a higher epoch after a stretch, without a marker. */
+  boolean endsEpochWith(Stretch stretch) {
+    return isEpochRaised && stretch.equals(last());
   }
 
   Stretch last() {
@@ -82,6 +119,8 @@ public record InterruptedData(
         nextMarker,
         isEpochRaised,
         showsProtocol2,
-        isLogWholeBefore);
+        isEndedBySameLeader,
+        remains,
+        batches);
   }
 }

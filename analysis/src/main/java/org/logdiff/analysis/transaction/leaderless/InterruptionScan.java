@@ -6,19 +6,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.InheritedTransactions;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Marker;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData.Remains;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
+import org.logdiff.format.snapshot.ProducerEntry;
 
 /**
  * Collects the {@link InterruptedData} of a log from the batches that another pass reads anyway.
  * Each producer's batches must come in order, after the leader epochs in which they lie.
  */
 public final class InterruptionScan {
+  private final long logStartOffset;
   private final Offsets gaps;
   private final Offsets unreadable;
   private final NavigableMap<Long, Integer> leaderEpochs = new TreeMap<>();
@@ -37,15 +41,31 @@ public final class InterruptionScan {
     /** The open data, by producer epoch. */
     final List<Run> open = new ArrayList<>(1);
 
+    final RecentBatches recent;
     Marker marker;
+
+    /** The last transaction, if one leader has written all of it; otherwise null. */
+    Ended ended;
 
     /** How far that marker's epoch is above the epoch of its data; -1 if it had no data. */
     int bump = -1;
+
+    long openFromOffset;
+
+    Producer(Offsets hidden) {
+      recent = new RecentBatches(hidden);
+    }
 
     Run latest() {
       return open.isEmpty() ? null : open.get(open.size() - 1);
     }
   }
+
+  /**
+   * @param marker null at the log end
+   * @param bumpBefore see {@link Producer#bump}
+   */
+  private record Ended(List<Run> runs, Marker markerBefore, int bumpBefore, Marker marker) {}
 
   /** The offsets are those of the latest stretch. */
   private static final class Run {
@@ -55,14 +75,20 @@ public final class InterruptionScan {
     long firstOffset;
     long lastOffset;
     long lastTimestampMs;
-    boolean isLogWholeBefore;
+
     boolean mayHideMarker;
+    boolean hasGapBeforeMarker;
+
+    OffsetRange offsets() {
+      return new OffsetRange(Math.min(firstOffset, lastOffset), lastOffset);
+    }
   }
 
   /**
    * @param gaps the offsets without a batch, from offset 0 on
    */
-  public InterruptionScan(Offsets gaps, Offsets unreadable) {
+  public InterruptionScan(long logStartOffset, Offsets gaps, Offsets unreadable) {
+    this.logStartOffset = logStartOffset;
     this.gaps = gaps;
     this.unreadable = unreadable;
   }
@@ -84,34 +110,140 @@ public final class InterruptionScan {
   }
 
   /** Takes a transactional batch. */
-  public void batch(
-      ProducerEvent.Kind kind,
-      long producerId,
-      short epoch,
-      long first,
-      long last,
-      long timestampMs) {
-    Producer producer = producers.computeIfAbsent(producerId, any -> new Producer());
-    if (kind == ProducerEvent.Kind.DATA) {
-      Run run = runFor(producer, epoch, first);
-      run.lastOffset = Math.max(run.lastOffset, last);
-      run.lastTimestampMs = timestampMs;
-    } else if (kind.isEnd()) {
+  public void batch(ProducerEvent event) {
+    long producerId = event.producerId();
+    long first = event.firstOffset();
+    Producer producer = producers.get(producerId);
+    if (producer == null) {
+      producer = new Producer(this::isHidden);
+      producers.put(producerId, producer);
+    }
+    if (producer.recent.lastOffset() < latestChangeOffset) {
+      collectAtChange(producerId, producer, first, event.kind().isEnd());
+    }
+    producer.recent.add(event, leaderEpochAt(first));
+    if (event.kind() == ProducerEvent.Kind.DATA) {
+      Run run = runFor(producer, event.producerEpoch(), first);
+      run.lastOffset = Math.max(run.lastOffset, event.lastOffset());
+      run.lastTimestampMs = event.lastTimestamp();
+    } else if (event.kind().isEnd()) {
       end(
           producerId,
           producer,
-          new Marker(first, epoch, timestampMs, kind == ProducerEvent.Kind.COMMIT));
+          new Marker(
+              first,
+              event.producerEpoch(),
+              event.lastTimestamp(),
+              event.kind() == ProducerEvent.Kind.COMMIT));
     } else if (producer.marker == null || producer.marker.offset() != first) {
-      producers.remove(producerId); // a marker was written here, and its type is unknown
+      // A marker was written here, and its type is unknown.
+      producer.open.clear();
+      producer.marker = null;
+      producer.bump = -1;
     }
+  }
+
+  private boolean isHidden(long after, long before) {
+    return after + 1 < before
+        && (gaps.areBetween(after, before) || unreadable.areBetween(after, before));
+  }
+
+  /** -1 below the first batch. */
+  private int leaderEpochAt(long offset) {
+    if (offset >= latestChangeOffset) {
+      return latestLeaderEpoch;
+    }
+    Map.Entry<Long, Integer> entry = leaderEpochs.floorEntry(offset);
+    return entry == null ? -1 : entry.getValue();
   }
 
   /** Lets a producer's open data go on up to an offset of the same leader epoch. */
   public void extend(long producerId, long lastOffset, long timestampMs) {
     Producer producer = producers.get(producerId);
-    if (producer != null && producer.latest() != null) {
-      producer.latest().lastOffset = lastOffset;
-      producer.latest().lastTimestampMs = timestampMs;
+    if (producer != null
+        && producer.latest() != null
+        && lastOffset > producer.latest().lastOffset) {
+      batch(
+          new ProducerEvent(
+              0,
+              ProducerEvent.Kind.DATA,
+              producerId,
+              producer.latest().epoch,
+              lastOffset,
+              lastOffset,
+              timestampMs,
+              -1,
+              1));
+    }
+  }
+
+  private void collectAtChange(
+      long producerId, Producer producer, long nextOffset, boolean isMarkerNext) {
+    long changeOffset = nextChangeAbove(producer.recent.lastOffset());
+    if (changeOffset > nextOffset) {
+      return;
+    }
+    Ended ended = producer.ended;
+    producer.ended = null;
+    int laterEpoch = leaderEpochAt(changeOffset);
+    if (ended != null && laterEpoch > leaderEpochAt(ended.marker().offset()) + 1) {
+      Run last = ended.runs().get(ended.runs().size() - 1);
+      last.stretches.add(
+          new Stretch(
+              last.previousOffset,
+              last.offsets(),
+              last.lastTimestampMs,
+              leaderEpochAt(last.lastOffset),
+              laterEpoch,
+              true,
+              false,
+              last.hasGapBeforeMarker));
+      collect(producerId, producer, ended, true);
+    }
+    if (producer.open.isEmpty()) {
+      collectGap(producerId, producer, nextOffset, isMarkerNext);
+    }
+  }
+
+  /**
+   * Notes a gap before a leader epoch without batches, since the producer's last marker. Data that
+   * was open there may be compacted away or deleted by now.
+   *
+   * @param isMarkerNext then the data may also lie below the log's first batch
+   */
+  private void collectGap(
+      long producerId, Producer producer, long nextOffset, boolean isMarkerNext) {
+    long after = producer.recent.lastOffset();
+
+    int firstEpoch =
+        after >= 0
+            ? leaderEpochAt(after)
+            : isMarkerNext || logStartOffset == 0 ? 0 : leaderEpochs.firstEntry().getValue();
+    int epoch = firstEpoch;
+    long until = -1;
+    for (Map.Entry<Long, Integer> later :
+        leaderEpochs.subMap(after, false, nextOffset, true).entrySet()) {
+      until = later.getValue() > epoch + 1 ? later.getKey() : until;
+      epoch = later.getValue();
+    }
+    if (after + 1 < until
+        && gaps.areBetween(after, until)
+        && !unreadable.areBetween(after, nextOffset)) {
+      Stretch gap =
+          new Stretch(
+              -1, new OffsetRange(after + 1, until - 1), -1, firstEpoch, epoch, true, false, true);
+      found.add(
+          new InterruptedData(
+              producerId,
+              (short) -1,
+              List.of(gap),
+              producer.marker,
+              null,
+              false,
+              false,
+              false,
+              Remains.NOTHING,
+              producer.recent.around()));
     }
   }
 
@@ -132,17 +264,14 @@ public final class InterruptionScan {
     run.epoch = epoch;
     run.previousOffset = latest == null ? -1 : latest.lastOffset;
     run.firstOffset = offset;
-    run.isLogWholeBefore =
-        !gaps.areBetween(producer.marker == null ? -1 : producer.marker.offset(), offset);
+    producer.openFromOffset = latest == null ? offset : producer.openFromOffset;
+
     producer.open.add(run);
     return run;
   }
 
   private void endStretch(Run run, long nextOffset, boolean isAtLogEnd) {
-    int epoch =
-        Optional.ofNullable(leaderEpochs.floorEntry(run.lastOffset))
-            .map(Map.Entry::getValue)
-            .orElse(-1);
+    int epoch = leaderEpochAt(run.lastOffset);
     NavigableMap<Long, Integer> later =
         leaderEpochs.subMap(run.lastOffset, false, Math.max(run.lastOffset, nextOffset), true);
     int laterEpoch = later.isEmpty() ? epoch : later.lastEntry().getValue();
@@ -153,7 +282,7 @@ public final class InterruptionScan {
     run.stretches.add(
         new Stretch(
             run.previousOffset,
-            new OffsetRange(Math.min(run.firstOffset, run.lastOffset), run.lastOffset),
+            run.offsets(),
             run.lastTimestampMs,
             epoch,
             laterEpoch,
@@ -164,48 +293,102 @@ public final class InterruptionScan {
 
   private void end(long producerId, Producer producer, Marker marker) {
     Run latest = producer.latest();
-    if (latest != null
-        && (producer.open.size() > 1
-            || !latest.stretches.isEmpty()
-            || nextChangeAbove(latest.lastOffset) <= marker.offset())) {
-      endStretch(latest, marker.offset(), false);
-      collect(producerId, producer, marker);
+    if (latest != null) {
+      Ended ended = new Ended(List.copyOf(producer.open), producer.marker, producer.bump, marker);
+      if (nextChangeAbove(producer.openFromOffset) <= marker.offset()) {
+        endStretch(latest, marker.offset(), false);
+        collect(producerId, producer, ended, false);
+      } else {
+        latest.hasGapBeforeMarker = isHidden(latest.lastOffset, marker.offset());
+        producer.ended = ended;
+      }
     }
     producer.open.clear();
     producer.bump = latest == null ? -1 : marker.epoch() - latest.epoch;
     producer.marker = marker;
   }
 
-  /**
-   * @param marker null at the log end
-   */
-  private void collect(long producerId, Producer producer, Marker marker) {
-    int bump = marker == null ? -1 : marker.epoch() - producer.latest().epoch;
-    for (Run run : producer.open) {
-      boolean isLatest = run == producer.latest();
+  private void collect(long producerId, Producer producer, Ended ended, boolean isBySameLeader) {
+    Marker marker = ended.marker();
+    Marker before = ended.markerBefore();
+    List<Run> runs = ended.runs();
+    Run latest = runs.get(runs.size() - 1);
+    int bump = marker == null ? -1 : marker.epoch() - latest.epoch;
+    for (int later = runs.size() - 1; later > 0; later--) {
+      List<Stretch> earlier = runs.get(later - 1).stretches;
+      earlier.add(earlier.remove(earlier.size() - 1).before(runs.get(later).stretches.get(0)));
+    }
+    for (Run run : runs) {
+      boolean isLatest = run == latest;
       boolean showsProtocol2 =
-          (producer.bump == 1
-                  && (producer.marker.isCommit() || producer.marker.epoch() == run.epoch)
+          (ended.bumpBefore() == 1
+                  && (before.isCommit() || before.epoch() == run.epoch)
                   && bump != 0)
-              || (bump == 1 && marker.isCommit() && (isLatest || producer.bump != 0));
+              || (bump == 1 && marker.isCommit() && (isLatest || ended.bumpBefore() != 0));
       boolean hasOwnMarker = isLatest && bump == 1 && showsProtocol2;
-      boolean isFenced = producer.marker != null && producer.marker.epoch() > run.epoch;
+      boolean isFenced = before != null && before.epoch() > run.epoch;
       if (!hasOwnMarker && !isFenced && !run.mayHideMarker) {
         found.add(
             new InterruptedData(
                 producerId,
                 run.epoch,
                 List.copyOf(run.stretches),
-                producer.marker,
+                before,
                 marker,
                 // Brokers of Kafka 4.0.0 fenced with an ABORT two epochs above (KAFKA-19367).
                 isLatest
                     ? marker != null && bump > (marker.isCommit() ? 1 : 2)
-                    : producer.latest().epoch > run.epoch,
+                    : latest.epoch > run.epoch,
                 showsProtocol2,
-                run.isLogWholeBefore));
+                isBySameLeader,
+                Remains.BATCHES,
+                producer.recent.around()));
       }
     }
+  }
+
+  /** A transaction stays open when its batches are deleted. */
+  private void collectDeleted(Replica replica) {
+    InheritedTransactions inherited = InheritedTransactions.of(replica);
+    for (ProducerEntry entry : inherited.producers()) {
+      Producer producer = producers.get(entry.producerId());
+      long first = entry.currentTxnFirstOffset();
+      OffsetRange offsets = new OffsetRange(first, Math.max(first, entry.lastOffset()));
+      if (offsets.last() < replica.logStartOffset()
+          && (producer == null || producer.recent.lastOffset() < first)
+          && !InheritedTransactions.mayBeOutdated(replica)) {
+        Stretch stretch =
+            new Stretch(
+                -1,
+                offsets,
+                entry.timestamp(),
+                0,
+                latestLeaderEpoch,
+                latestLeaderEpoch > 1,
+                true,
+                gaps.areBetween(offsets.last(), replica.logEndOffset()));
+        found.add(
+            new InterruptedData(
+                entry.producerId(),
+                entry.epoch(),
+                List.of(stretch),
+                null,
+                null,
+                false,
+                false,
+                false,
+                Remains.PRODUCER_STATE,
+                List.of(
+                    ProducerBatch.alone(
+                        entry.epoch(), offsets, entry.timestamp(), entry.timestamp()))));
+      }
+    }
+  }
+
+  /** A producer's last batches, once the whole log is scanned. */
+  public List<ProducerBatch> lastBatchesOf(long producerId) {
+    Producer producer = producers.get(producerId);
+    return producer == null ? List.of() : producer.recent.finish();
   }
 
   /** Whether any interrupted data has got a marker so far. */
@@ -220,13 +403,20 @@ public final class InterruptionScan {
         .forEach(entry -> leaderEpoch(entry.startOffset(), entry.epoch()));
     producers.forEach(
         (producerId, producer) -> {
+          collectAtChange(producerId, producer, replica.logEndOffset(), false);
           if (producer.latest() != null) {
             endStretch(producer.latest(), replica.logEndOffset(), true);
-            collect(producerId, producer, null);
+            collect(
+                producerId,
+                producer,
+                new Ended(producer.open, producer.marker, producer.bump, null),
+                false);
           }
+          producer.recent.settle();
         });
+    collectDeleted(replica.untilNextStart());
     return found.stream()
-        .filter(data -> data.last().offsets().last() >= replica.logStartOffset())
+        .filter(data -> data.isOpen() || data.last().offsets().last() >= replica.logStartOffset())
         .sorted(Comparator.comparingLong(data -> data.last().offsets().last()))
         .toList();
   }

@@ -3,14 +3,18 @@ package org.logdiff.analysis.transaction.leaderless;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.fetched.FetchManifest;
 import org.logdiff.analysis.invariant.LogWitnesses;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.ReplicaSource;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Stretch;
+import org.logdiff.analysis.witness.BrokerEvent;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.alignment.LeaderChanges;
+import org.logdiff.analysis.witness.alignment.LoggedTransaction;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -26,16 +30,18 @@ import org.logdiff.format.TopicPartition;
  * @param maySkipMarkers false if the brokers are known to run a release without that bug
  * @param presentEpoch the leader epoch in which an in-sync replica was fetched; -1 without one
  * @param skips the lines in which a coordinator has skipped a marker of the partition
+ * @param controllerChanges the offsets in the metadata log at which another controller took over
+ * @param brokerEvents by node id
  */
 public record LeaderHistory(
     List<PartitionEvent> events,
     long untilMs,
     boolean maySkipMarkers,
     int presentEpoch,
-    List<LogLine> skips) {
-
-  /** A match by time assumes that the clocks of the brokers and the controller are this close. */
-  public static final long TOLERANCE_MS = 1000;
+    List<LogLine> skips,
+    List<Long> controllerChanges,
+    IntFunction<List<BrokerEvent>> brokerEvents)
+    implements LeaderChanges {
 
   /** The highest metadata.version of Kafka 4.3, which a broker registers. */
   private static final int METADATA_VERSION_OF_4_3 = 30;
@@ -91,7 +97,9 @@ public record LeaderHistory(
         metadata.lastRecordMs(),
         !isOnZooKeeper && maySkipMarkers(metadata),
         presentEpoch,
-        List.of());
+        List.of(),
+        metadata.controllerChanges(),
+        metadata::brokerEvents);
   }
 
   /** Any broker can be a coordinator. False if all have last registered with an older release. */
@@ -105,7 +113,8 @@ public record LeaderHistory(
   }
 
   public LeaderHistory withSkips(List<LogLine> lines) {
-    return new LeaderHistory(events, untilMs, maySkipMarkers, presentEpoch, lines);
+    return new LeaderHistory(
+        events, untilMs, maySkipMarkers, presentEpoch, lines, controllerChanges, brokerEvents);
   }
 
   /** Whether any change of leader in a log can have cost a marker. */
@@ -120,23 +129,90 @@ public record LeaderHistory(
 
   /** Whether the leader has changed after some data in a way that can cost a marker. */
   boolean mayLoseMarkerAfter(Stretch data) {
-    boolean isKnown =
-        !events.isEmpty()
-            && events.get(0).leaderEpoch() <= data.leaderEpoch()
-            && events.get(events.size() - 1).leaderEpoch() >= data.laterLeaderEpoch();
-    return !outagesAfter(data).isEmpty() || (!isKnown && data.skipsLeaderEpoch());
+    return !outagesAfter(data).isEmpty()
+        || (!isKnown(data.leaderEpoch(), data.laterLeaderEpoch()) && data.skipsLeaderEpoch());
+  }
+
+  private boolean isKnown(int fromEpoch, int toEpoch) {
+    return !events.isEmpty()
+        && events.get(0).leaderEpoch() <= fromEpoch
+        && events.get(events.size() - 1).leaderEpoch() >= toEpoch;
+  }
+
+  /** Whether a log shows a time at which coordinators skipped the partition's markers. */
+  boolean showsSkips() {
+    return !skips.isEmpty()
+        || (maySkipMarkers && events.stream().anyMatch(event -> event.leader() < 0));
+  }
+
+  @Override
+  public boolean mayLoseMarkers(int fromEpoch, int toEpoch) {
+    return !isKnown(fromEpoch, toEpoch) || !outagesBetween(fromEpoch, toEpoch).isEmpty();
+  }
+
+  @Override
+  public long outageEndMs(int fromEpoch, int toEpoch) {
+    return outagesBetween(fromEpoch, toEpoch).stream()
+        .filter(any -> isKnown(fromEpoch, toEpoch))
+        .mapToLong(each -> each.isUnclean() ? Long.MAX_VALUE : each.untilMs())
+        .max()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  boolean hasCutOffLeader() {
+    return events.stream()
+        .anyMatch(event -> event.leader() < 0 && hasOutlivedFencing(event.leaderEpoch() - 1));
+  }
+
+  /** A broker that was restarted registers again, and one that was only cut off does not. */
+  @Override
+  public boolean hasOutlivedFencing(int epoch) {
+    return outagesBetween(epoch, epoch + 1).stream()
+        .anyMatch(
+            outage ->
+                brokerEvents.apply(outage.lastLeader()).stream()
+                    .filter(event -> event.at().offset() > outage.from().at().offset())
+                    .map(BrokerEvent::kind)
+                    .filter(
+                        kind ->
+                            kind == BrokerEvent.Kind.REGISTERED
+                                || kind == BrokerEvent.Kind.UNFENCED)
+                    .limit(1)
+                    .anyMatch(BrokerEvent.Kind.UNFENCED::equals));
+  }
+
+  /** Only one controller's clock measures a duration. */
+  @Override
+  public long leaderlessMs(int fromEpoch, int toEpoch) {
+    return outagesBetween(fromEpoch, toEpoch).stream()
+        .filter(
+            each ->
+                fromEpoch >= 0
+                    && each.election() != null
+                    && controllerChanges.stream()
+                        .noneMatch(
+                            offset ->
+                                each.from().at().offset() < offset
+                                    && offset <= each.election().at().offset()))
+        .mapToLong(each -> each.untilMs() - each.fromMs())
+        .sum();
   }
 
   /** The outages between some data and its producer's next batch. */
   List<Outage> outagesAfter(Stretch data) {
+    return outagesBetween(
+        data.leaderEpoch(), data.isAtLogEnd() ? Integer.MAX_VALUE : data.laterLeaderEpoch());
+  }
+
+  private List<Outage> outagesBetween(int fromEpoch, int toEpoch) {
     List<Outage> outages = new ArrayList<>();
     PartitionEvent from = null;
     int leader = -1;
     for (PartitionEvent event : events) {
-      if (!data.isAtLogEnd() && event.leaderEpoch() > data.laterLeaderEpoch()) {
+      if (event.leaderEpoch() > toEpoch) {
         break;
       }
-      boolean isLater = event.leaderEpoch() > data.leaderEpoch();
+      boolean isLater = event.leaderEpoch() > fromEpoch;
       if (event.leader() >= 0) {
         if (from != null || (isLater && event.isUnclean() && event.leader() != leader)) {
           outages.add(new Outage(leader, from == null ? event : from, event));
@@ -173,6 +249,25 @@ public record LeaderHistory(
         .filter(event -> event.kind() != PartitionEvent.Kind.SNAPSHOT)
         .map(PartitionEvent::timestampMs)
         .orElse(-1L);
+  }
+
+  /** Whether a partition took no marker from a transaction's decision to its completion. */
+  boolean isSkippedIn(Outage outage, long decidedMs, long completedMs, long marginMs) {
+    return maySkipMarkers
+        && completedMs + marginMs <= untilMs
+        && refusesMarkersFromMs(outage) + marginMs <= decidedMs
+        && outage.hadNoLeaderAt(completedMs, -marginMs);
+  }
+
+  /**
+   * A coordinator's line and its entries have the same clock, but a layout may leave out the
+   * milliseconds.
+   */
+  Optional<LogLine> skipOf(LoggedTransaction transaction) {
+    long decidedMs = transaction.decidedMs();
+    long secondMs = decidedMs - decidedMs % 1000;
+    return skipBetween(decidedMs, transaction.completedMs())
+        .or(() -> skipBetween(secondMs, secondMs));
   }
 
   Optional<LogLine> skipBetween(long fromMs, long toMs) {

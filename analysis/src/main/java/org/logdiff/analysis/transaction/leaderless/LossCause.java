@@ -1,31 +1,34 @@
 package org.logdiff.analysis.transaction.leaderless;
 
-import static org.logdiff.analysis.transaction.leaderless.LeaderHistory.TOLERANCE_MS;
-
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory.Outage;
 import org.logdiff.analysis.witness.PartitionEvent;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
 
 /**
  * Why no replica has a marker.
  *
  * @param sentence says no more than the evidence that is left
  */
-record LossCause(LifeEvent event, String sentence, List<Exhibit> exhibits) {
+record LossCause(
+    LifeEvent event, String sentence, List<Exhibit> exhibits, List<Detail.Citation> citations) {
 
   /**
    * @param completedMs when the coordinator completed the transaction; null if unknown
+   * @param skewMs how far the controller's clock is ahead of the coordinator's
    * @param line in which a coordinator has skipped a marker of the partition at that time
    */
   static LossCause of(
       LeaderHistory history,
       InterruptedData.Stretch data,
       Long completedMs,
+      long skewMs,
       Optional<LogLine> line) {
     List<Outage> outages = history.outagesAfter(data);
     Optional<Outage> unclean = outages.stream().filter(Outage::isUnclean).findFirst();
@@ -36,7 +39,8 @@ record LossCause(LifeEvent event, String sentence, List<Exhibit> exhibits) {
                 each ->
                     completedMs == null
                         ? unclean.isEmpty()
-                        : each.hadNoLeaderAt(completedMs, unclean.isEmpty() ? TOLERANCE_MS : 0))
+                        : each.hadNoLeaderAt(
+                            completedMs + skewMs, unclean.isEmpty() ? ClockSkew.ASSUMED_MS : 0))
             .findFirst();
     if (leaderless.isPresent() || line.isPresent()) {
       return skipped(completedMs, leaderless, line);
@@ -47,7 +51,8 @@ record LossCause(LifeEvent event, String sentence, List<Exhibit> exhibits) {
           LifeEvent.TAIL_CUT_OFF,
           "The unclean election at %s lost the marker, and perhaps the transaction's last records."
               .formatted(UtcTime.of(election.timestampMs())),
-          List.of(election.at().exhibit("the unclean election")));
+          List.of(election.at().exhibit("the unclean election")),
+          List.of());
     }
     return new LossCause(
         LifeEvent.UNKNOWN,
@@ -55,6 +60,7 @@ record LossCause(LifeEvent event, String sentence, List<Exhibit> exhibits) {
             + (history.maySkipMarkers()
                 ? "Either the coordinator skipped the marker while the partition had no leader (KAFKA-20734), or the new leader lacked the marker."
                 : "The new leader lacked the marker, as after an unclean election or a power failure."),
+        List.of(),
         List.of());
   }
 
@@ -78,6 +84,15 @@ record LossCause(LifeEvent event, String sentence, List<Exhibit> exhibits) {
             + line.map(any -> ", as its broker has logged").orElse("")
             + ".",
         outage.map(each -> each.from().at().exhibit("the partition loses its leader")).stream()
+            .toList(),
+        line
+            .map(
+                each ->
+                    new Detail.Citation(
+                        each.file(),
+                        each.number(),
+                        "a coordinator skips a marker of the partition"))
+            .stream()
             .toList());
   }
 }

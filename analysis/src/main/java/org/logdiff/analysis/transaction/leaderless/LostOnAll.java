@@ -1,12 +1,15 @@
 package org.logdiff.analysis.transaction.leaderless;
 
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.Outcomes;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * A transaction whose marker is in no replica's log, because the coordinator has skipped it or a
@@ -15,9 +18,11 @@ import org.logdiff.analysis.transaction.Outcomes;
  * @param transactionalId null if unknown
  * @param previousOffset the last offset of the producer's open data before; -1 if there is none
  * @param offsets from the transaction's first record to its last
+ * @param isDataGone whether no batch is left, so that the offsets only bound the records
  * @param isCommit the transaction's true outcome; null if unknown
  * @param completedMs when the coordinator completed the transaction; null if unknown
- * @param nextMarker the later marker that has decided the records; null while they are open
+ * @param nextMarker the later marker that has decided the records; null while they are open. Its
+ *     offset is -1 if it is compacted away too
  * @param cause a sentence
  */
 public record LostOnAll(
@@ -25,6 +30,7 @@ public record LostOnAll(
     String transactionalId,
     long previousOffset,
     OffsetRange offsets,
+    boolean isDataGone,
     Boolean isCommit,
     Long completedMs,
     InterruptedData.Marker nextMarker,
@@ -33,7 +39,7 @@ public record LostOnAll(
     String cause,
     Proof proof) {
 
-  /** What remains to be shown of open data. {@code OutlookJudge} has the evidence for that. */
+  /** What remains to be shown. Of open data, {@code OutlookJudge} may have the evidence. */
   public enum Doubt {
     NONE,
     /** The marker may lie beyond the end of the copy. */
@@ -43,7 +49,11 @@ public record LostOnAll(
     /** The entries are gone that would distinguish the loss from an older client's late data. */
     MAY_BE_LATE_DATA,
     /** The marker is lost only if the coordinator's log shows that one was due. */
-    NO_SIGN_OF_LOSS
+    NO_SIGN_OF_LOSS,
+    /** The next marker may be the transaction's own, or its own may be compacted away. */
+    MAY_HAVE_HAD_MARKER,
+    /** The transaction may have added the partition, and written nothing. */
+    MAY_HAVE_HAD_NO_DATA
   }
 
   /**
@@ -68,6 +78,7 @@ public record LostOnAll(
         transactionalId,
         previousOffset,
         offsets,
+        isDataGone,
         outcome,
         completedMs,
         nextMarker,
@@ -102,11 +113,22 @@ public record LostOnAll(
   public String summary() {
     return "all replicas lack the %s marker for %s, producer %d"
         .formatted(
-            isCommit == null ? "COMMIT or ABORT" : type(isCommit), offsetsInWords(), producerId);
+            isCommit == null ? "COMMIT or ABORT" : type(isCommit),
+            (isDataGone ? "records that are gone from " : "") + offsetsInWords(),
+            producerId);
   }
 
   /** What read_committed consumers get, as a clause. */
   public String effect() {
+    if (isDataGone) {
+      return "a later %s%s %s its records within %s, and they are gone from the log by now"
+          .formatted(
+              type(nextMarker.isCommit()),
+              nextMarker.offset() < 0 ? "" : " at offset " + nextMarker.offset(),
+              nextMarker.isCommit() ? "exposed" : "hid",
+              offsetsInWords());
+    }
+
     String records =
         "the "
             + (isCommit == null ? "" : isCommit ? "committed " : "aborted ")
@@ -126,6 +148,39 @@ public record LostOnAll(
             isCommit == null ? ", which may be the wrong type," : "",
             nextMarker.isCommit() ? "gives consumers" : "hides",
             records);
+  }
+
+  /**
+   * Present if a later marker may have given the records the wrong outcome, and the files cannot
+   * show that.
+   */
+  public Optional<NotExamined> question(String partition) {
+    if (isOpen() || isProven()) {
+      return Optional.empty();
+    }
+    String harm =
+        nextMarker.isCommit()
+            ? "aborted records may have been served"
+            : "committed records may have been hidden";
+    String why =
+        switch (doubt) {
+          case MAY_BE_LATE_DATA ->
+              "its producer epoch ended without a marker in a change of leader, so %s. Give the log dirs of all brokers, with __transaction_state and the metadata log";
+          case MAY_HAVE_HAD_NO_DATA ->
+              "an ABORT was due while the partition had no leader (KAFKA-20734), so %s. The records are gone, so ask the application's team to check for duplicates";
+          default ->
+              "a transaction ended at about the time when the partition had no leader (KAFKA-20734), so %s. "
+                  + (isDataGone
+                      ? "The records are gone. Compare with the coordinator's server.log in --broker-logs, which shows a skip"
+                      : "Export those offsets with --isolation read_uncommitted, and ask the application's team which records were committed");
+        };
+    return Optional.of(
+        new NotExamined(
+            null,
+            "whether %s lost a transaction marker of producer %d for %s"
+                .formatted(Shown.partition(partition), producerId, offsetsInWords()),
+            why.formatted(harm),
+            true));
   }
 
   private String offsetsInWords() {

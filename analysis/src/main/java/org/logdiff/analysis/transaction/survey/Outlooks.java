@@ -2,6 +2,7 @@ package org.logdiff.analysis.transaction.survey;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,8 @@ public final class Outlooks {
   private final Siblings siblings;
   private final RunningBrokers running;
   private final BrokerNames names;
+  private final Set<NotExamined> questions =
+      new ConcurrentSkipListSet<>(Comparator.comparing(NotExamined::what));
 
   /** The partitions of the coordinators' logs that a running cluster should have served. */
   private final Set<Integer> unserved = new TreeSet<>();
@@ -103,8 +106,16 @@ public final class Outlooks {
       LeaderHistory history,
       List<InterruptedData> interrupted,
       List<ReplicaEnd> ends) {
-    return new LostOnAllJudge(partition, history, ends, coordinator, siblings.wordFor(partition))
-        .judge(LostOnAllJudge.suspects(interrupted, history));
+    List<LostOnAll> losses =
+        new LostOnAllJudge(partition, history, ends, coordinator, siblings.wordFor(partition))
+            .judge(LostOnAllJudge.suspects(interrupted, history));
+    losses.forEach(loss -> loss.question(partition.toString()).ifPresent(questions::add));
+    return losses;
+  }
+
+  /** The markers that may be lost, among those that were asked about. */
+  public List<NotExamined> questions() {
+    return List.copyOf(questions);
   }
 
   /** An outlook, and what the coordinator and another partition have contributed to it. */
@@ -254,6 +265,7 @@ public final class Outlooks {
   public List<NotExamined> notes() {
     List<NotExamined> notes = new ArrayList<>(coordinator.notes());
     notes.addAll(siblings.notes());
+    notes.addAll(questions);
     if (!misplaced.isEmpty()) {
       notes.add(
           new NotExamined(

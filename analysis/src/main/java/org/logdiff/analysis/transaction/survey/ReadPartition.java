@@ -18,7 +18,6 @@ import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.transaction.leaderless.LostOnAll;
-import org.logdiff.analysis.transaction.leaderless.LostOnAllJudge;
 import org.logdiff.analysis.transaction.leaderless.ReplicaEnd;
 import org.logdiff.analysis.witness.ClusterMetadataLog;
 
@@ -36,7 +35,7 @@ record ReadPartition(
   /** The producers that may have lost a marker on all replicas. */
   Stream<Long> suspects() {
     return replicas.stream()
-        .flatMap(each -> LostOnAllJudge.suspects(each.facts().interrupted(), history).stream())
+        .flatMap(each -> each.facts().interrupted().stream())
         .map(InterruptedData::producerId);
   }
 

@@ -18,6 +18,7 @@ import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.transaction.health.ReplicaFacts;
 import org.logdiff.analysis.transaction.health.TransactionPass;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory;
 import org.logdiff.format.privacy.Shown;
 
 /** One replica of a partition, read. */
@@ -73,8 +74,8 @@ record ReadReplica(ReplicaSource source, Broker broker, ReplicaFacts facts) {
     }
   }
 
-  ReadReplica onlyOpen() {
-    return new ReadReplica(source, broker, facts.onlyOpen());
+  ReadReplica onlyOpen(LeaderHistory history) {
+    return new ReadReplica(source, broker, facts.onlyOpen(history));
   }
 
   /** By more than two copies of running brokers differ. */

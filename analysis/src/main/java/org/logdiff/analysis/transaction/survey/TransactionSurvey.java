@@ -264,14 +264,15 @@ public final class TransactionSurvey {
         }
       }
     }
+    LeaderHistory history = LeaderHistory.of(metadata, job.partition, job.sources);
     job.read =
         new ReadPartition(
             placement,
             shortIsr,
-            LeaderHistory.of(metadata, job.partition, job.sources),
+            history,
             replicas.stream()
                 .sorted(leaderFirst.thenComparing(longestFirst))
-                .map(ReadReplica::onlyOpen)
+                .map(each -> each.onlyOpen(history))
                 .toList());
   }
 

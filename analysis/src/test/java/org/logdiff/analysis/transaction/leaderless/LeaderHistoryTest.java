@@ -33,7 +33,8 @@ class LeaderHistoryTest {
   }
 
   private static long refusesMarkersFromMs(PartitionEvent... events) {
-    LeaderHistory history = new LeaderHistory(List.of(events), 5000, true, -1, List.of());
+    LeaderHistory history =
+        new LeaderHistory(List.of(events), 5000, true, -1, List.of(), List.of(), node -> List.of());
     InterruptedData.Stretch openData =
         new InterruptedData.Stretch(-1, new OffsetRange(0, 0), 0, 0, 0, false, true, false);
     return history.refusesMarkersFromMs(history.outagesAfter(openData).get(0));

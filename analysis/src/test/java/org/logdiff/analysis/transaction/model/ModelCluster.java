@@ -342,7 +342,7 @@ final class ModelCluster {
     boolean isCommit = id.status == PREPARE_COMMIT;
     for (ModelLog log : List.copyOf(id.awaitingMarker)) {
       if (log.isOnline()) {
-        appendMarker(log, id.producerId, id.epoch, isCommit);
+        appendMarker(log, id.producerId, id.epoch, id.log.leaderEpoch, isCommit);
         id.awaitingMarker.remove(log);
       } else if (skipsMarkers) {
         tell("the marker of " + id.name + " for " + log.name + " is SKIPPED");
@@ -358,11 +358,12 @@ final class ModelCluster {
     }
   }
 
-  private void appendMarker(ModelLog log, long producerId, int epoch, boolean isCommit) {
+  private void appendMarker(
+      ModelLog log, long producerId, int epoch, int coordinatorEpoch, boolean isCommit) {
     now += 2 + random.nextInt(20);
     Kind kind = isCommit ? Kind.COMMIT : Kind.ABORT;
     tell(log.name + "@" + log.endOffset + " " + kind + " " + producerId);
-    log.append(now, clockOf(log.leader), kind, producerId, epoch, null, null);
+    log.appendMarker(now, clockOf(log.leader), kind, producerId, epoch, coordinatorEpoch);
   }
 
   /** Coordinators write their markers at once, and abort each transaction at its timeout. */
@@ -513,7 +514,17 @@ final class ModelCluster {
             (producerId, batches) -> {
               if (batches.get(0).offset() == startOffset && log.isOnline()) {
                 tell("the operator writes a marker");
-                appendMarker(log, producerId, batches.get(batches.size() - 1).epoch(), isCommit);
+                int coordinatorEpoch =
+                    log.batches.stream()
+                        .filter(each -> each.producerId() == producerId)
+                        .mapToInt(Batch::coordinatorEpoch)
+                        .reduce(0, Math::max);
+                appendMarker(
+                    log,
+                    producerId,
+                    batches.get(batches.size() - 1).epoch(),
+                    coordinatorEpoch,
+                    isCommit);
               }
             });
   }

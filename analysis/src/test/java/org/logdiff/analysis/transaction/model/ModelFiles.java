@@ -117,7 +117,9 @@ record ModelFiles(ModelCluster cluster, Path root) {
                       0,
                       batch.producerId(),
                       (short) batch.epoch(),
-                      new EndTransactionMarker(ControlRecordType.valueOf(batch.kind().name()), 0)));
+                      new EndTransactionMarker(
+                          ControlRecordType.valueOf(batch.kind().name()),
+                          batch.coordinatorEpoch())));
         };
     // The partition leader epoch lies outside the checksum.
     ByteBuffer.wrap(bytes).putInt(12, batch.leaderEpoch());

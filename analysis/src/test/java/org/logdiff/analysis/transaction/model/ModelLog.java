@@ -47,8 +47,10 @@ final class ModelLog {
       Kind kind,
       long producerId,
       int epoch,
+      int coordinatorEpoch,
       Transaction transaction,
       TransactionLogRecord state) {
+
     boolean isMarker() {
       return kind == Kind.COMMIT || kind == Kind.ABORT;
     }
@@ -138,8 +140,25 @@ final class ModelLog {
             kind,
             producerId,
             epoch,
+            -1,
             transaction,
             state));
+  }
+
+  void appendMarker(
+      long at, long timestampMs, Kind kind, long producerId, int epoch, int coordinatorEpoch) {
+    batches.add(
+        new Batch(
+            endOffset++,
+            leaderEpoch,
+            at,
+            timestampMs,
+            kind,
+            producerId,
+            epoch,
+            coordinatorEpoch,
+            null,
+            null));
   }
 
   /** A leader refuses a batch of a lower epoch than the producer's last one. */

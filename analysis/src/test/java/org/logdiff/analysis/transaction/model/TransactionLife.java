@@ -433,6 +433,17 @@ public final class TransactionLife {
    */
   private List<Batch> judgeLoss(String partition, long producerId, OffsetRange offsets, Lack lack) {
     cluster.story.add("    all replicas of " + partition + " lack " + lack + " for " + offsets);
+    if (offsets == null) {
+      count(
+          Count.WRONG_LOST_ON_ALL,
+          cluster.log(partition).batches.stream()
+              .noneMatch(
+                  each ->
+                      each.producerId() == producerId
+                          && cluster.skipped.contains(each)
+                          && isCommitted(each) == (lack == Lack.COMMIT)));
+      return List.of();
+    }
     List<Batch> data =
         cluster.log(partition).batches.stream()
             .filter(each -> each.producerId() == producerId && offsets.contains(each.offset()))
@@ -589,7 +600,7 @@ public final class TransactionLife {
                             judgeLoss(
                                 target.partition(),
                                 each.producerId(),
-                                LossDetail.recordsOf(each).orElseThrow(),
+                                LossDetail.recordsOf(each).orElse(null),
                                 KindTable.of(each).lack())));
     List<ActionType> types = plan.actions().stream().map(Action::type).toList();
     count(

@@ -37,11 +37,11 @@ class TransactionLifeTest {
   }
 
   /**
-   * Skipped markers: before a leader epoch without records, of an older client whose entries are
-   * compacted away, and before a transaction that still runs.
+   * Skipped markers: before a leader epoch without records, and before a transaction that still
+   * runs.
    */
   @ParameterizedTest
-  @ValueSource(ints = {-44, -50, -56, -200})
+  @ValueSource(ints = {-44, -56, -200})
   void skippedMarkersAreNamedAndNeverAbortedWrongly(int seed) throws IOException {
     TransactionLife life = TransactionLife.of(seed, work);
     assertEquals(List.of(), life.wrongs(), life.story());
@@ -50,11 +50,11 @@ class TransactionLifeTest {
 
   /**
    * Open data on both sides of an outage (twice), a copy that ends before the outage, an urgent
-   * abort beside an ordinary one, and a broker that stops just before the marker while the clocks
-   * are 20 seconds apart.
+   * abort beside an ordinary one, a broker that stops just before the marker while the clocks are
+   * 20 seconds apart, and entries that are compacted away.
    */
   @ParameterizedTest
-  @ValueSource(ints = {-301, -357, -310, -320, -348})
+  @ValueSource(ints = {-301, -357, -310, -320, -348, -50})
   void outagesOfOlderClientsMisleadNoPlan(int seed) throws IOException {
     TransactionLife life = TransactionLife.of(seed, work);
     assertEquals(List.of(), life.wrongs(), life.story());

@@ -488,8 +488,13 @@ class TransactionSurveyTest {
             .newLeader()
             .goesOn(100)
             .coordinatorGoesOn(200);
-    assertEquals(Reason.MAY_BE_COMMITTED, survey(broker).blocked().get(0).worst().reason());
-    assertEquals(List.of(Note.FIND_OUTCOME), steps(Comparison.resultOf(compare(broker)).plan()));
+    Outlook outlook = survey(broker).blocked().get(0).worst();
+    assertEquals(Reason.MARKER_LOST_ON_ALL_REPLICAS, outlook.reason());
+    assertEquals(true, outlook.isCommitted());
+    assertEquals(
+        List.of(
+            Note.HOLD_PRODUCER, Note.KEEP_COMMITTED_TRANSACTION, ClusterAction.COMMIT_TRANSACTION),
+        steps(Comparison.resultOf(compare(broker)).plan()));
   }
 
   @Test
@@ -527,7 +532,7 @@ class TransactionSurveyTest {
   }
 
   @Test
-  void theCommitOfALaterTransactionProvesNoOutcome() throws IOException {
+  void theCommitOfALaterTransactionIsNotTheOutcome() throws IOException {
     WrittenBroker broker =
         begun(0)
             .decided(false, 0, 12)
@@ -536,8 +541,7 @@ class TransactionSurveyTest {
             .gap()
             .goesOn(HOUR)
             .coordinatorGoesOn(HOUR);
-    assertNull(
-        assertOutlook(Reason.FINISHED, List.of(Note.FIND_OUTCOME), broker, broker).isCommitted());
+    assertEquals(false, assertOutlook(Reason.FINISHED, ASK, broker, broker).isCommitted());
   }
 
   @Test

@@ -130,7 +130,7 @@ public final class LossWords {
 
   private String place() {
     if (isOnAllReplicas()) {
-      return ", after offset " + loss.records().orElseThrow().last();
+      return loss.records().map(records -> ", after offset " + records.last()).orElse("");
     }
     if (loss.offsets().isEmpty()) {
       return ", at an unknown offset";

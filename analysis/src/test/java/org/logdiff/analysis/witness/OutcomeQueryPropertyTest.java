@@ -19,7 +19,7 @@ import org.logdiff.samples.Effort;
  * may be silent, but what it says is true.
  */
 @Tag(Effort.SLOW)
-class OutcomeJudgePropertyTest {
+class OutcomeQueryPropertyTest {
   private static final int HISTORIES = 25_000;
   private static final List<String> PARTITIONS = List.of("foo-0", "foo-1", "bar-0");
 
@@ -207,6 +207,6 @@ class OutcomeJudgePropertyTest {
 
   private static Optional<CoordinatorOutcome> ask(
       ProducerHistory history, short epoch, long firstMs, long lastMs, TopicPartition partition) {
-    return new OutcomeJudge(history, -1, epoch, firstMs, lastMs, partition, () -> false).judge();
+    return new OutcomeQuery(history, -1, epoch, firstMs, lastMs, partition, () -> false).answer();
   }
 }

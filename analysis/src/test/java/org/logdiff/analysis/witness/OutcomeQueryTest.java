@@ -13,7 +13,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.CoordinatorOutcome.Basis;
 import org.logdiff.format.TopicPartition;
 
-class OutcomeJudgeTest {
+class OutcomeQueryTest {
   private static final long ID = Coordinator.FIRST_PRODUCER_ID;
   private static final TopicPartition FOO = new TopicPartition("foo", 0);
   private static final long T0 = 1_000_000;
@@ -21,7 +21,7 @@ class OutcomeJudgeTest {
   /** Asks about data at times counted from the start of the history; -1 for no times. */
   private static Optional<CoordinatorOutcome> ask(
       ProducerHistory history, int dataEpoch, long firstMs, long lastMs) {
-    return new OutcomeJudge(
+    return new OutcomeQuery(
             history,
             -1,
             (short) dataEpoch,
@@ -29,7 +29,7 @@ class OutcomeJudgeTest {
             lastMs < 0 ? -1 : T0 + lastMs,
             FOO,
             () -> false)
-        .judge();
+        .answer();
   }
 
   private static Optional<CoordinatorOutcome> ask(ProducerHistory history, int dataEpoch) {
@@ -173,7 +173,7 @@ class OutcomeJudgeTest {
     assertOutcome(
         false,
         Basis.EPOCH_BUMP,
-        new OutcomeJudge(last(coordinator), -1, (short) 0, -1, -1, FOO, () -> true).judge());
+        new OutcomeQuery(last(coordinator), -1, (short) 0, -1, -1, FOO, () -> true).answer());
     coordinator.after(5).begin("foo-0");
     assertOutcome(false, Basis.EPOCH_BUMP, ask(without(coordinator, List.of(0, 1, 2), true), 0));
   }
@@ -265,7 +265,7 @@ class OutcomeJudgeTest {
 
   @Test
   void whatOtherTransactionalIdsWroteIsNoGapIfItWasRead() {
-    Coordinator coordinator = older().begin("foo-0").others(3).after(9).commit();
+    Coordinator coordinator = older().others(3).begin("foo-0").after(9).commit();
     List<OffsetRange> all = List.of(new OffsetRange(0, 6));
     assertOutcome(
         true,
@@ -318,9 +318,9 @@ class OutcomeJudgeTest {
     Coordinator coordinator = protocol2().atEpoch(Short.MAX_VALUE - 1).begin("foo-0").commit();
     assertOutcome(
         true,
-        Basis.ONLY_TRANSACTION,
-        ask(without(coordinator, List.of(0), true), Short.MAX_VALUE - 1, 100, 100)
-            .or(() -> ask(whole(coordinator), Short.MAX_VALUE - 1)));
+        Basis.EPOCH_BUMP,
+        ask(without(coordinator, List.of(0), true), Short.MAX_VALUE - 1, 100, 100));
+    assertOutcome(true, Basis.ONLY_TRANSACTION, ask(whole(coordinator), Short.MAX_VALUE - 1));
     assertEquals(
         List.of((short) (Short.MAX_VALUE - 1), Short.MAX_VALUE),
         last(coordinator).transactions().get(0).dataEpochs());
@@ -383,6 +383,7 @@ class OutcomeJudgeTest {
 
   private static Optional<CoordinatorOutcome> askAfter(
       ProducerHistory history, long markerMs, long dataMs) {
-    return new OutcomeJudge(history, markerMs, (short) 0, dataMs, dataMs, FOO, () -> false).judge();
+    return new OutcomeQuery(history, markerMs, (short) 0, dataMs, dataMs, FOO, () -> false)
+        .answer();
   }
 }

@@ -1,0 +1,124 @@
+package org.logdiff.analysis.transaction.health;
+
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.witness.CoordinatorEntry;
+import org.logdiff.analysis.witness.TransactionCoordinatorLog;
+import org.logdiff.analysis.witness.alignment.LeaderChanges;
+import org.logdiff.analysis.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.witness.alignment.Match;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.witness.alignment.TransactionAlignment;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * What the {@link TransactionAlignment} says of open data. A transaction that is simply running
+ * needs no alignment, so it is made at the first question.
+ */
+final class OpenDataOwners {
+  private final TransactionCoordinatorLog log;
+  private final OpenData data;
+  private final Supplier<Match> aligner;
+  private Match match;
+
+  /**
+   * @param isLogNewer whether the copy of the coordinator's log is newer than the data
+   */
+  OpenDataOwners(
+      TransactionCoordinatorLog log, TopicPartition partition, OpenData data, boolean isLogNewer) {
+    this.log = log;
+    this.data = data;
+    OffsetRange offsets =
+        new OffsetRange(data.firstOffset(), Math.max(data.firstOffset(), data.lastOffset()));
+    aligner =
+        () ->
+            new TransactionAlignment(
+                    log.sequenceOf(data.producerId(), partition),
+                    batchesWith(offsets),
+                    LeaderChanges.UNKNOWN,
+                    isLogNewer ? offsets.last() : -1)
+                .of(offsets, () -> false);
+  }
+
+  /** Only a producer snapshot may show the data. */
+  private List<ProducerBatch> batchesWith(OffsetRange offsets) {
+    long lastMs = data.last().timestampMs();
+    return data.batches().stream().anyMatch(each -> each.isDataIn(offsets))
+        ? data.batches()
+        : Stream.concat(
+                data.batches().stream().filter(each -> each.lastOffset() < offsets.first()),
+                Stream.of(ProducerBatch.alone(data.epoch(), offsets, lastMs, lastMs)))
+            .toList();
+  }
+
+  Match match() {
+    if (match == null) {
+      match = aligner.get();
+    }
+    return match;
+  }
+
+  /** Whether no transaction that the coordinator has ended can have had the data. */
+  boolean areNone() {
+    return match().owners().stream().noneMatch(this::hasEnded);
+  }
+
+  /** The entries that follow an Ongoing one may be gone. */
+  private boolean hasEnded(LoggedTransaction owner) {
+    if (!owner.hasEntries()) {
+      return owner.kind() == LoggedTransaction.Kind.REMOVED;
+    }
+    return owner.isCommit() != null
+        || log.presentEntryOf(data.producerId()).filter(entriesOf(owner)::contains).isEmpty();
+  }
+
+  private List<CoordinatorEntry> entriesOf(LoggedTransaction owner) {
+    return log.transactionsOf(data.producerId()).get(owner.index()).entries();
+  }
+
+  /**
+   * When all of them had their markers written, by the coordinator's clock; -1 if there is none.
+   */
+  long completedMs() {
+    return match().owners().stream()
+        .filter(this::hasEnded)
+        .mapToLong(
+            each ->
+                each.isCommit() != null
+                    ? each.times().isComplete() ? each.completedMs() : each.decidedMs()
+                    : Math.min(each.completedMs(), log.currentAsOfMs(data.producerId())))
+        .max()
+        .orElse(-1);
+  }
+
+  /** Whether the data belongs to a decided transaction in every alignment. */
+  boolean isMarkerDue() {
+    return match().isLogged() && !match().mayBeLate() && match().owners().get(0).isCommit() != null;
+  }
+
+  /**
+   * The same, or equal clocks would put the end of one after the producer's last marker. This
+   * proves nothing.
+   */
+  boolean isMarkerLikelyDue() {
+    long afterMs =
+        Math.max(
+            data.markerBefore() == null ? -1 : data.markerBefore().timestampMs(),
+            data.first().brokerBeforeMs() - OutlookJudge.CLOCKS_APART_MS);
+    return isMarkerDue()
+        || match().lastDecided().filter(last -> afterMs < last.decidedMs()).isPresent();
+  }
+
+  boolean mayBeCommitted() {
+    return !log.of(data.producerId()).isEmpty()
+        && match().owners().stream()
+            .anyMatch(each -> hasEnded(each) && !Boolean.FALSE.equals(each.isCommit()));
+  }
+
+  /** The entries of the last decided one. */
+  List<CoordinatorEntry> entries() {
+    return match().lastDecided().map(this::entriesOf).orElse(List.of());
+  }
+}

@@ -1,0 +1,25 @@
+package org.logdiff.analysis.transaction.leaderless;
+
+import java.util.Optional;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
+
+/** The next leader has written the transaction's marker, for the coordinator or for an operator. */
+final class OwnMarkerFollows implements OtherCause {
+  @Override
+  public Verdict judge(UnmarkedData suspect) {
+    InterruptedData data = suspect.data();
+    if (data.isOpen() || suspect.endsEpoch()) {
+      return Verdict.RULED_OUT;
+    }
+    if (!suspect.hasEnded()) {
+      return suspect.mayHaveWrongOutcome()
+          ? Verdict.leaves(Doubt.MAY_HAVE_HAD_MARKER)
+          : Verdict.EXPLAINS;
+    }
+    boolean isAsGoodAsOwn =
+        suspect.last().equals(data.last())
+            && suspect.match().isCommit().equals(Optional.of(data.nextMarker().isCommit()));
+    return isAsGoodAsOwn ? Verdict.EXPLAINS : Verdict.RULED_OUT;
+  }
+}

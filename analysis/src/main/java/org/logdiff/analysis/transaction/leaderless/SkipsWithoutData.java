@@ -1,0 +1,141 @@
+package org.logdiff.analysis.transaction.leaderless;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.logdiff.analysis.assess.Invariant;
+import org.logdiff.analysis.brokerlog.LogLine;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Step;
+import org.logdiff.analysis.transaction.leaderless.InterruptedData.Marker;
+import org.logdiff.analysis.transaction.leaderless.LeaderHistory.Outage;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
+import org.logdiff.analysis.witness.CoordinatorEntry;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
+import org.logdiff.analysis.witness.alignment.LoggedTransaction;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.witness.alignment.TransactionAlignment;
+
+/**
+ * Finds the skipped markers of transactions whose data is compacted away or deleted. Compaction
+ * leaves the same gap of a sound transaction, so only the time of the completion shows the skip.
+ *
+ * @param gap in which the producer may have had data before a time without a leader
+ */
+record SkipsWithoutData(
+    LostOnAllJudge evidence, InterruptedData gap, TransactionAlignment alignment) {
+
+  List<LostOnAll> find() {
+    List<LostOnAll> losses = new ArrayList<>();
+    // Of the transactions that end in one outage, only the first can have written to the partition.
+    LoggedTransaction skipped = null;
+    for (LoggedTransaction each : alignment.vanishedAt(gap.last().offsets().first())) {
+      if (each.kind() != LoggedTransaction.Kind.REGISTERED || !each.times().isComplete()) {
+        skipped = null;
+      } else if (isSkipped(each, 0)) {
+        skipped = skipped == null && mayHaveWritten(each) ? each : skipped;
+      } else if (skipped != null) {
+        loss(skipped, new Marker(-1, (short) each.markerEpoch(), each.decidedMs(), each.isCommit()))
+            .ifPresent(losses::add);
+        skipped = null;
+      }
+    }
+    if (skipped != null && nextMarker().isPresent()) {
+      loss(skipped, nextMarker().get()).ifPresent(losses::add);
+    }
+    // The losses of one gap have one fingerprint.
+    return losses.stream().max(Comparator.comparing(LostOnAll::isProven)).stream().toList();
+  }
+
+  private List<Outage> outages() {
+    return evidence.history().outagesAfter(gap.last());
+  }
+
+  private boolean isSkipped(LoggedTransaction transaction, long marginMs) {
+    LeaderHistory history = evidence.history();
+    return history.skipOf(transaction).isPresent()
+        || outages().stream()
+            .anyMatch(
+                each ->
+                    history.isSkippedIn(
+                        each, transaction.decidedMs(), transaction.completedMs(), marginMs));
+  }
+
+  private boolean mayHaveWritten(LoggedTransaction transaction) {
+    return transaction.isCommit()
+        || outages().stream()
+            .noneMatch(each -> each.hadNoLeaderAt(transaction.times().startMs(), 0));
+  }
+
+  private Optional<Marker> nextMarker() {
+    return gap.batches().stream()
+        .filter(each -> !each.isData() && each.firstOffset() > gap.last().offsets().last())
+        .findFirst()
+        .filter(each -> each.type() != ProducerBatch.Type.EMPTY_MARKER)
+        .map(
+            each ->
+                new Marker(
+                    each.firstOffset(),
+                    each.epoch(),
+                    each.lastMs(),
+                    each.type() == ProducerBatch.Type.COMMIT));
+  }
+
+  /**
+   * A producer commits only when all of its records are written, but an aborted transaction may
+   * have written none.
+   */
+  private Optional<LostOnAll> loss(LoggedTransaction skipped, Marker next) {
+    if (skipped.isCommit() == next.isCommit()) {
+      return Optional.empty();
+    }
+    Doubt doubt =
+        !skipped.isCommit()
+            ? Doubt.MAY_HAVE_HAD_NO_DATA
+            : isSkipped(skipped, Invariant.CLOCKS_APART_MS)
+                ? Doubt.NONE
+                : Doubt.MAY_HAVE_HAD_MARKER;
+    Optional<LogLine> line = evidence.history().skipOf(skipped);
+    LossCause cause = LossCause.of(evidence.history(), gap.last(), skipped.completedMs(), 0, line);
+    List<CoordinatorEntry> entries = evidence.entriesOf(gap.producerId(), skipped);
+    LostOnAll.Proof proof =
+        new LostOnAll.Proof(
+            List.of(
+                new Step(
+                    Confidence.OBSERVED,
+                    entries.get(entries.size() - 1).statement()
+                        + ", and that transaction had added this partition",
+                    null),
+                new Step(
+                    Confidence.DERIVED,
+                    "none of the producer's records and markers in the log can be of that transaction",
+                    null)),
+            List.of(
+                TransactionAlignment.COMMITS_HAVE_RECORDS,
+                line.isPresent()
+                    ? "the logged skip is of this transaction"
+                    : ClockSkew.WITHIN_MARGIN),
+            false,
+            Stream.concat(
+                    cause.exhibits().stream(),
+                    entries.stream().flatMap(each -> each.exhibits().stream()))
+                .toList(),
+            cause.citations());
+    return Optional.of(
+        new LostOnAll(
+            gap.producerId(),
+            evidence.transactionalIdOf(gap.producerId()),
+            -1,
+            gap.last().offsets(),
+            true,
+            skipped.isCommit(),
+            skipped.completedMs(),
+            next,
+            doubt,
+            cause.event(),
+            cause.sentence(),
+            proof));
+  }
+}

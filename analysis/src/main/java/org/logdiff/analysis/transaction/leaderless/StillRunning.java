@@ -1,0 +1,27 @@
+package org.logdiff.analysis.transaction.leaderless;
+
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.transaction.leaderless.LostOnAll.Doubt;
+import org.logdiff.analysis.witness.alignment.Match;
+
+/** The transaction has survived the change of leader, and its marker is not due yet. */
+final class StillRunning implements OtherCause {
+  @Override
+  public Verdict judge(UnmarkedData suspect) {
+    Match match = suspect.match();
+    if (match.isLogged()) {
+      return match.isComplete() || (suspect.hasEnded() && !match.isByEpoch())
+          ? Verdict.RULED_OUT
+          : Verdict.EXPLAINS;
+    }
+    if (!suspect.data().isOpen() || suspect.endsEpoch() || suspect.interrupted().isAtLogEnd()) {
+      return Verdict.RULED_OUT;
+    }
+    // Without the entries, open data on both sides of an outage can be one transaction or two.
+    return !suspect.data().showsProtocol2()
+            && suspect.history().maySkipMarkers()
+            && !suspect.interrupted().hasGapAfter()
+        ? Verdict.leaves(Doubt.MAY_HAVE_GONE_ON)
+        : Verdict.EXPLAINS;
+  }
+}

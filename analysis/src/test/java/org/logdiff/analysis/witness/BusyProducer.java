@@ -1,0 +1,153 @@
+package org.logdiff.analysis.witness;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.transaction.ProducerEvent;
+import org.logdiff.analysis.transaction.leaderless.RecentBatches;
+import org.logdiff.analysis.witness.alignment.LeaderChanges;
+import org.logdiff.analysis.witness.alignment.Match;
+import org.logdiff.analysis.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.witness.alignment.TransactionAlignment;
+import org.logdiff.format.TopicPartition;
+
+/**
+ * A random life of a producer in one partition, with the outcomes that the producer was told. Its
+ * partition loses its leader at times, and each leader has another clock.
+ */
+final class BusyProducer {
+  private static final TopicPartition FOO = new TopicPartition("foo", 0);
+  private static final long ID = Coordinator.FIRST_PRODUCER_ID;
+
+  /** A batch of the partition, and the truth about its transaction. */
+  record Written(ProducerEvent event, int leaderEpoch, boolean isCommit, boolean hasMarker) {}
+
+  private final Random random;
+  private final Coordinator coordinator;
+  private final boolean isOfProtocol2;
+  private final int periodMs;
+  private final int jitterMs;
+  private final int mostSkewMs;
+  private final int abortPercent;
+  private final List<Written> log = new ArrayList<>();
+  private int leaderEpoch;
+  private long skewMs;
+  private int epoch;
+
+  /** Whether both logs have everything. */
+  final boolean isWhole;
+
+  BusyProducer(long seed) {
+    random = new Random(seed * 0x9E3779B97F4A7C15L);
+    isOfProtocol2 = random.nextInt(8) == 0;
+    coordinator = new Coordinator(isOfProtocol2 ? 2 : 0).onNewBrokers().after(1_000_000_000).init();
+    periodMs = pick(5, 100, 300, 60_000);
+    jitterMs = pick(0, 10, 40, periodMs);
+    mostSkewMs = pick(0, 300, 8000, 120_000, 7_200_000);
+    abortPercent = pick(0, 2, 40);
+    isWhole = random.nextBoolean();
+    for (int outages = 1 + random.nextInt(3); outages > 0; outages--) {
+      lead();
+      transaction(true, random.nextBoolean(), false);
+      if (random.nextBoolean()) {
+        transaction(false, false, false);
+      }
+      coordinator.after(random.nextInt(30_000));
+      leaderEpoch += 2;
+    }
+    if (random.nextBoolean()) {
+      lead();
+    }
+  }
+
+  private int pick(int... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+
+  private void lead() {
+    skewMs = random.nextInt(2 * mostSkewMs + 1) - mostSkewMs;
+    for (int count = random.nextInt(pick(4, 30, 150)); count > 0; count--) {
+      transaction(random.nextInt(30) > 0, random.nextInt(100) >= abortPercent, true);
+    }
+  }
+
+  private void transaction(boolean writes, boolean isCommit, boolean hasMarker) {
+    coordinator.begin("foo-0");
+    if (writes) {
+      append(ProducerEvent.Kind.DATA, random.nextInt(Integer.MAX_VALUE), isCommit, hasMarker);
+    }
+    int bump = isOfProtocol2 || (!isCommit && random.nextInt(hasMarker ? 20 : 2) == 0) ? 1 : 0;
+    epoch += bump;
+    coordinator.after(periodMs + random.nextInt(jitterMs + 1)).decide(isCommit, bump);
+    for (int copies = !hasMarker ? 0 : random.nextInt(40) == 0 ? 2 : 1; copies > 0; copies--) {
+      append(
+          isCommit ? ProducerEvent.Kind.COMMIT : ProducerEvent.Kind.ABORT,
+          coordinator.nowMs() + skewMs + (20 - random.nextInt(10)) / copies,
+          isCommit,
+          true);
+    }
+    coordinator.complete(isCommit);
+  }
+
+  private void append(
+      ProducerEvent.Kind kind, long timestampMs, boolean isCommit, boolean hasMarker) {
+    log.add(
+        new Written(
+            new ProducerEvent(
+                1,
+                kind,
+                ID,
+                (short) epoch,
+                log.size(),
+                log.size(),
+                timestampMs,
+                kind.isEnd() ? 0 : -1,
+                1),
+            leaderEpoch,
+            isCommit,
+            hasMarker));
+  }
+
+  /** Compacts and cuts both logs, and aligns what is left of the producer's last batches. */
+  Map<Written, Match> matches() {
+    int start = isWhole || random.nextBoolean() ? 0 : random.nextInt(log.size());
+    int cleanedTo = isWhole || random.nextBoolean() ? 0 : random.nextInt(log.size());
+    int end = random.nextBoolean() ? log.size() : start + 1 + random.nextInt(log.size() - start);
+    List<Written> left =
+        log.subList(start, end).stream()
+            .filter(each -> each.event().firstOffset() >= cleanedTo || random.nextInt(3) > 0)
+            .toList();
+    RecentBatches recent = new RecentBatches((after, before) -> after + 1 < before);
+    left.forEach(each -> recent.add(each.event(), each.leaderEpoch()));
+    List<ProducerBatch> batches = recent.finish();
+    List<Coordinator.Written> entries = coordinator.written();
+    int from = isWhole || random.nextBoolean() ? 0 : random.nextInt(entries.size());
+    int to =
+        isWhole || random.nextInt(3) > 0
+            ? entries.size()
+            : from + 1 + random.nextInt(entries.size() - from);
+    ProducerHistory history =
+        Coordinator.history(
+            ID,
+            entries.subList(from, to),
+            ReadableOffsets.of(List.of(new OffsetRange(from, to - 1))),
+            true);
+    TransactionAlignment alignment =
+        new TransactionAlignment(
+            history.sequenceIn(FOO),
+            batches,
+            LeaderChanges.UNKNOWN,
+            to == entries.size() ? Long.MAX_VALUE : -1);
+    Map<Written, Match> matches = new LinkedHashMap<>();
+    for (Written each : left) {
+      long offset = each.event().firstOffset();
+      if (!each.event().kind().isEnd() && offset >= batches.get(0).firstOffset()) {
+        matches.put(each, alignment.of(new OffsetRange(offset, offset), () -> false));
+      }
+    }
+    return matches;
+  }
+}
