@@ -8,12 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.fetched.FetchedReplica;
 import org.logdiff.analysis.replica.LeaderEpochs;
 import org.logdiff.analysis.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.witness.coverage.StateCoverage;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordCursor;
@@ -42,7 +45,7 @@ final class StateLogCopy implements RecordVisitor {
   private final int entryLimit;
   private final List<NotExamined> notes;
   private final OffsetRanges readable = OffsetRanges.firstOf(RANGE_LIMIT);
-  private final PackedEntries.Builder entries = new PackedEntries.Builder();
+  private PackedEntries.Builder entries = new PackedEntries.Builder();
   private OptionalLong highWatermark = OptionalLong.empty();
   private LogLineage lineage = new LogLineage(LeaderEpochs.NONE, 0);
   private long logEndOffset;
@@ -51,11 +54,15 @@ final class StateLogCopy implements RecordVisitor {
   private Optional<StateCoverage.Checkpoint> checkpoint = Optional.empty();
   private int noted;
 
+  /** Up to this offset, only the last entry of each transactional id is kept. */
+  private long thinnedUpToOffset = -1;
+
   /** By each transactional id that has an entry here, the offset of its last record of any kind. */
   private final Map<String, Long> lastOffsets = new HashMap<>();
 
   /**
-   * @param entryLimit how many entries are kept; those beyond count as unreadable
+   * @param entryLimit how many entries are kept; the older ones make room, as if they were
+   *     compacted away
    */
   StateLogCopy(
       TopicPartition partition,
@@ -132,7 +139,7 @@ final class StateLogCopy implements RecordVisitor {
       observer.accept(state);
     }
     if (decoded instanceof TransactionLogRecord.State state && concerns(state)) {
-      if (entries.size() == entryLimit) {
+      if (entries.size() == entryLimit && !dropOlderEntries()) {
         note(at(batch), "more than " + entryLimit + " entries; this one was skipped");
         return;
       }
@@ -153,6 +160,34 @@ final class StateLogCopy implements RecordVisitor {
       return;
     }
     readable.add(record.offset(), record.offset());
+  }
+
+  /** False if there are too many transactional ids for that to make room. */
+  private boolean dropOlderEntries() {
+    if (lastOffsets.size() > entryLimit / 4) {
+      return false;
+    }
+    if (thinnedUpToOffset < 0) {
+      notes.add(
+          new NotExamined(
+              null,
+              "the older entries of " + Shown.partition(partition),
+              "a replica has more than "
+                  + entryLimit
+                  + ", so the outcomes of older transactions may be unknown",
+              false));
+    }
+    PackedEntries all = entries.build();
+    Map<String, Long> lastEntries = new HashMap<>();
+    all.forEach(entry -> lastEntries.put(entry.transactionalId(), entry.offset()));
+    Set<Long> kept = Set.copyOf(lastEntries.values());
+    thinnedUpToOffset = all.offset(all.size() / 2);
+    entries = new PackedEntries.Builder();
+    IntStream.range(0, all.size())
+        .filter(i -> all.offset(i) > thinnedUpToOffset || kept.contains(all.offset(i)))
+        .mapToObj(all::get)
+        .forEach(entries::add);
+    return true;
   }
 
   private boolean concerns(TransactionLogRecord.State state) {
@@ -218,7 +253,9 @@ final class StateLogCopy implements RecordVisitor {
 
   /** The offsets at which a record was read, or that belong to a control batch. */
   OffsetRanges readable() {
-    return readable;
+    return thinnedUpToOffset < 0
+        ? readable
+        : readable.without(OffsetRanges.of(List.of(new OffsetRange(0, thinnedUpToOffset))));
   }
 
   LogLineage lineage() {

@@ -211,6 +211,6 @@ final class StateTopic {
   }
 
   List<NotExamined> notes() {
-    return List.copyOf(notes);
+    return notes.stream().distinct().toList();
   }
 }

@@ -11,11 +11,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.coordinator.transaction.TransactionLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.witness.CoordinatorOutcome.Basis;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.internal.TransactionStatus;
+import org.logdiff.samples.Effort;
 
 class TransactionCoordinatorLogTest {
   private static final long ID = Coordinator.FIRST_PRODUCER_ID;
@@ -80,6 +82,22 @@ class TransactionCoordinatorLogTest {
     assertEquals(Optional.of(true), isCommit(witness, 1));
     assertEquals(List.of(), witness.notes());
     assertEquals(2, witness.transactionsOf(ID).size());
+  }
+
+  @Test
+  @Tag(Effort.SLOW)
+  void aLogBeyondTheLimitStillProvesItsNewestOutcomes() {
+    Coordinator busy = new Coordinator(0).init().after(9).begin("foo-0").abort();
+    for (int i = 0; i < 70_000; i++) {
+      busy.begin("foo-0").commit();
+    }
+    busy.init().after(9).begin("foo-0").abort().init();
+    new InternalLog().states(busy.written()).writeTo(broker(1), PARTITION);
+    TransactionCoordinatorLog witness = read(1);
+    assertEquals(Optional.empty(), isCommit(witness, 0));
+    assertEquals(Optional.of(false), isCommit(witness, 1));
+    assertTrue(witness.of(ID).size() < 200_000);
+    assertEquals("the older entries of " + PARTITION, witness.notes().get(0).what());
   }
 
   @Test
