@@ -250,6 +250,64 @@ class SkippedMarkersTest {
     assertTrue(ids("compare", brokers, "foo-3").contains(ID));
   }
 
+  /**
+   * The edit removes what the cleaner takes for aborted: the committed offsets 2 and 3, and offset
+   * 4.
+   */
+  @Test
+  void aSkippedCommitIsReportedAfterItsRecordsAreCompactedAway() throws IOException {
+    List<Path> brokers = without("table-0/.*\\.(time)?index");
+    for (Path broker : brokers) {
+      keepBatches(broker.resolve("table-0"), offset -> offset < 2 || offset > 4);
+    }
+    for (String command : List.of("compare", "check", "txns")) {
+      assertSays(
+          text(command, brokers, "-p", "table-0"),
+          "whether table-0 lost a transaction marker of producer 4",
+          "--broker-logs");
+    }
+    assertSays(
+        text(
+            "compare",
+            brokers,
+            "-p",
+            "table-0",
+            "--plan",
+            "--broker-logs",
+            SAMPLE.directory().resolve("stages/logs"),
+            "--report",
+            folder.resolve("page.html"),
+            "--incident",
+            folder.resolve("incident.json"),
+            "--keys",
+            folder.resolve("keys")),
+        "table-0: INCONSISTENT",
+        "the COMMIT marker of transaction \"accounts\"",
+        "hid its records within offsets 2-3",
+        "send the lost records again");
+  }
+
+  /** The edit is a DeleteRecords up to offset 4, which releases no consumer. */
+  @Test
+  void aSkippedMarkerIsPlannedAfterItsRecordsAreDeleted() throws IOException {
+    List<Path> brokers = without("log-start-offset-checkpoint");
+    for (Path broker : brokers) {
+      Files.writeString(broker.resolve("log-start-offset-checkpoint"), "0\n1\nfoo 2 4\n");
+    }
+    for (String command : List.of("compare", "check", "txns")) {
+      assertSays(text(command, brokers, "-p", "foo-2"), "Write the lost COMMIT marker in foo-2");
+    }
+  }
+
+  @Test
+  void theRecordsAreSavedBeforeAnAbort() {
+    String plan = text("compare", SAMPLE.brokers(), "-p", "foo-1", "--plan");
+    assertTrue(
+        plan.matches(
+            ".*logdiff export .*--offsets 2\\.\\. .*open.jsonl.* abort .*--start-offset 2.*"),
+        plan);
+  }
+
   private static void keepBatches(Path partition, LongPredicate byBaseOffset) throws IOException {
     Path segment = partition.resolve(SEGMENT);
     ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(segment));

@@ -116,6 +116,12 @@ class OutcomeQueryTest {
   }
 
   @Test
+  void aRepeatedPrepareIsNoSecondTransaction() {
+    ProducerHistory history = whole(older().begin("foo-0").decide(true, 0).after(10_000).commit());
+    assertOutcome(true, Basis.ONLY_TRANSACTION, ask(history, 0));
+  }
+
+  @Test
   void anOpenTransactionHasNoOutcome() {
     assertEquals(Optional.empty(), ask(whole(protocol2().begin("foo-0")), 0));
     assertEquals(Optional.empty(), ask(whole(older().begin("foo-0")), 0, 100, 100));

@@ -128,6 +128,16 @@ public record OpenData(
     OUTDATED_SNAPSHOT
   }
 
+  /** Then a marker may be lost between two of its batches. */
+  boolean hasSeveralLeaders() {
+    return batches.stream()
+            .filter(each -> each.lastOffset() >= firstOffset)
+            .map(ProducerBatch::leaderEpoch)
+            .distinct()
+            .count()
+        > 1;
+  }
+
   public boolean has(Sign sign) {
     return signs.contains(sign);
   }

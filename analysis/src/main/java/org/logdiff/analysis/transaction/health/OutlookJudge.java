@@ -340,7 +340,10 @@ public final class OutlookJudge {
 
   /** Whether the open data cannot include a committed transaction whose marker was lost. */
   private boolean hasOnlyRunningTransaction() {
-    boolean mayLackMarker = data.has(Sign.COMPACTED_AFTER) || data.has(Sign.MARKER_MAY_BE_LOST);
+    boolean mayLackMarker =
+        data.has(Sign.COMPACTED_AFTER)
+            || data.has(Sign.MARKER_MAY_BE_LOST)
+            || data.hasSeveralLeaders();
     return entry.timeoutAtMs() != Long.MAX_VALUE
         && !data.has(Sign.DAMAGE)
         && data.firstEpoch() == data.epoch()
@@ -367,7 +370,8 @@ public final class OutlookJudge {
     if (owners.areNone()) {
       return outsideAnyTransaction();
     }
-    boolean mayBeLost = data.has(Sign.MARKER_MAY_BE_LOST) || !suspected.isEmpty();
+    boolean mayBeLost =
+        data.has(Sign.MARKER_MAY_BE_LOST) || data.hasSeveralLeaders() || !suspected.isEmpty();
     boolean isNewer =
         owners.isMarkerLikelyDue() && !mayBeLost
             ? isSurelyNewerThan(owners.completedMs())
@@ -379,7 +383,12 @@ public final class OutlookJudge {
       // The metadata log may have been copied later than the partition, so it blames no replica.
       return isSurelyNewerThan(owners.completedMs()) ? Reason.FINISHED : Reason.ENDED_AFTER_COPY;
     }
-    return mayBeLost && owners.mayBeCommitted() ? unclear() : outsideAnyTransaction();
+    if (owners.mayBeCommitted() && (mayBeLost || owners.isMarkerLikelyDue())) {
+      return unclear();
+    }
+    return owners.isMarkerLikelyDue() && !isSurelyNewerThan(owners.completedMs())
+        ? Reason.ENDED_AFTER_COPY
+        : outsideAnyTransaction();
   }
 
   /** Row s. Without records or a change of leader, there is nothing that an abort could hide. */
@@ -397,7 +406,10 @@ public final class OutlookJudge {
 
   /** Rows g and h, for data whose marker cannot lie before it. */
   private Reason mayBeBehind() {
-    return evidence.isInUse() && evidence.recheck() == Recheck.NOT_ASKED && !isTooOld()
+    return evidence.isInUse()
+            && evidence.recheck() == Recheck.NOT_ASKED
+            && !isTooOld()
+            && suspected.isEmpty()
         ? Reason.ENDING
         : Reason.ENDED_AFTER_COPY;
   }
@@ -452,7 +464,8 @@ public final class OutlookJudge {
   /** Whether the first data came late, before the running transaction that will end it too. */
   private boolean beganOutsideAnyTransaction() {
     return data.firstEpoch() < data.epoch()
-        || (data.first().latestMs() < entry.startMs() - CLOCKS_APART_MS
+        || (!entry.speaksProtocol2()
+            && data.first().latestMs() < entry.startMs() - CLOCKS_APART_MS
             && afterCoordinator() == outsideAnyTransaction());
   }
 

@@ -8,6 +8,7 @@ import static org.logdiff.format.internal.TransactionStatus.PREPARE_ABORT;
 import static org.logdiff.format.internal.TransactionStatus.PREPARE_COMMIT;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -181,6 +182,43 @@ final class ModelCluster {
     }
   }
 
+  /**
+   * The producers commit at a steady rate while a partition loses its leader. The transaction after
+   * the skipped marker may add that partition, write nothing, and be aborted.
+   */
+  void commitThroughOutages() {
+    int mostErrorMs = pick(List.of(0, 4000, 600_000));
+    Arrays.setAll(clockErrorMs, node -> random.nextInt(2 * mostErrorMs + 1) - mostErrorMs);
+    long periodMs = pick(List.of(0L, 100L, 300L, 30_000L));
+    tell("a commit every " + periodMs + " ms, clocks off by " + mostErrorMs);
+    ModelLog log = data.get(0);
+    for (int outages = 1 + random.nextInt(2); outages > 0; outages--) {
+      for (int rounds = random.nextInt(25); rounds > 0; rounds--) {
+        ids.forEach(id -> send(id, log));
+        pass(periodMs);
+        endAll();
+      }
+      ids.forEach(id -> send(id, log));
+      takeOffline(log);
+      endAll();
+      for (Id id : ids) {
+        if (random.nextBoolean()) {
+          register(id, log);
+          decide(id, false, random.nextBoolean());
+        }
+      }
+      pass(pick(List.of(5_000L, 3 * MINUTE)));
+      elect(log);
+    }
+  }
+
+  private void endAll() {
+    for (Id id : ids) {
+      decide(id, random.nextInt(4) > 0, false);
+      writeMarkers(id);
+    }
+  }
+
   private void event() {
     now += 5 + random.nextInt(300);
     Id id = pick(ids);
@@ -283,16 +321,20 @@ final class ModelCluster {
       if (!id.log.isOnline()) {
         return;
       }
-      if (id.status != ONGOING) {
-        id.transaction = new Transaction(now);
-        id.startMs = clockOf(id.log.leader);
-      }
-      id.partitions.add(log);
-      id.version = id.speaksProtocol2 ? 2 : 0;
-      write(id, ONGOING);
+      register(id, log);
     }
     id.clientEpoch = id.epoch;
     appendData(id, log, id.transaction);
+  }
+
+  private void register(Id id, ModelLog log) {
+    if (id.status != ONGOING) {
+      id.transaction = new Transaction(now);
+      id.startMs = clockOf(id.log.leader);
+    }
+    id.partitions.add(log);
+    id.version = id.speaksProtocol2 ? 2 : 0;
+    write(id, ONGOING);
   }
 
   private void appendData(Id id, ModelLog log, Transaction transaction) {
@@ -457,9 +499,7 @@ final class ModelCluster {
   /** The coordinators are back before the partition's only eligible leader is. */
   private void loseLeader(ModelLog log, Id ending) {
     if (log.isOnline()) {
-      tell(log.name + " loses its leader");
-      changes.add(new Change(now, log, -1, ++log.leaderEpoch, List.of(log.leader)));
-      log.leader = -1;
+      takeOffline(log);
       pass(pick(List.of(5_000L, 3 * MINUTE)));
       if (ending.status == ONGOING && ending.log.isOnline()) {
         decide(ending, random.nextBoolean(), false);
@@ -469,6 +509,12 @@ final class ModelCluster {
       elect(log);
       pass(0);
     }
+  }
+
+  private void takeOffline(ModelLog log) {
+    tell(log.name + " loses its leader");
+    changes.add(new Change(now, log, -1, ++log.leaderEpoch, List.of(log.leader)));
+    log.leader = -1;
   }
 
   void start(int node) {

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
@@ -145,12 +146,30 @@ public final class TransactionLife {
    */
   public static TransactionLife of(long seed, Path work) throws IOException {
     TransactionLife life = new TransactionLife(seed, work);
-    life.run();
+    life.cluster.live(10 + life.random.nextInt(70));
+    life.askAndRepair();
+    return life;
+  }
+
+  /**
+   * A history that begins with quick commits, skipped markers, and clocks that may be minutes
+   * apart.
+   */
+  static TransactionLife ofBusyProducers(long seed, Path work) throws IOException {
+    TransactionLife life = new TransactionLife(-4 * (seed + 1), work);
+    life.cluster.commitThroughOutages();
+    life.cluster.live(life.random.nextInt(8));
+    life.askAndRepair();
     return life;
   }
 
   public Map<Count, Integer> counts() {
     return counts;
+  }
+
+  boolean hasCloseClocks() {
+    return IntStream.range(0, 5)
+        .allMatch(node -> Math.abs(cluster.clockOf(node, 0)) < CLOCKS_APART_MS / 2);
   }
 
   public List<Count> wrongs() {
@@ -169,8 +188,7 @@ public final class TransactionLife {
     }
   }
 
-  private void run() throws IOException {
-    cluster.live(10 + random.nextInt(70));
+  private void askAndRepair() throws IOException {
     Set<Abort> advised = askCopies();
     cluster.live(random.nextInt(6));
     if (!advised.isEmpty()) {
@@ -449,16 +467,27 @@ public final class TransactionLife {
             .filter(each -> each.producerId() == producerId && offsets.contains(each.offset()))
             .toList();
     List<Batch> registered = data.stream().filter(each -> each.transaction() != null).toList();
+    // Late data that joins a transaction without a marker looks like a retried batch of that
+    // transaction.
+    boolean joinsSkipped =
+        lack == Lack.ABORT
+            && cluster
+                .log(partition)
+                .view()
+                .openBelow(offsets.first())
+                .getOrDefault(producerId, List.of())
+                .stream()
+                .anyMatch(cluster.skipped::contains);
     count(
-        lack.isKnownMarker() ? Count.WRONG_LOST_ON_ALL : Count.LATE_DATA_TAKEN_FOR_SKIPPED,
+        lack.isKnownMarker() && !joinsSkipped
+            ? Count.WRONG_OUTCOME
+            : Count.LATE_DATA_TAKEN_FOR_SKIPPED,
         registered.isEmpty());
+    count(Count.WRONG_LOST_ON_ALL, !cluster.skipped.containsAll(registered));
     count(
-        Count.WRONG_LOST_ON_ALL,
-        registered.stream()
-            .anyMatch(
-                each ->
-                    !cluster.skipped.contains(each)
-                        || (lack.isKnownMarker() && isCommitted(each) != (lack == Lack.COMMIT))));
+        Count.WRONG_OUTCOME,
+        lack.isKnownMarker()
+            && registered.stream().anyMatch(each -> isCommitted(each) != (lack == Lack.COMMIT)));
     return data;
   }
 

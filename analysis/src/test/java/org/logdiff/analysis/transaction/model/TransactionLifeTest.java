@@ -51,10 +51,10 @@ class TransactionLifeTest {
   /**
    * Open data on both sides of an outage (twice), a copy that ends before the outage, an urgent
    * abort beside an ordinary one, a broker that stops just before the marker while the clocks are
-   * 20 seconds apart, and entries that are compacted away.
+   * 20 seconds apart, and entries that are compacted away (twice).
    */
   @ParameterizedTest
-  @ValueSource(ints = {-301, -357, -310, -320, -348, -50})
+  @ValueSource(ints = {-301, -357, -310, -320, -348, -50, -163})
   void outagesOfOlderClientsMisleadNoPlan(int seed) throws IOException {
     TransactionLife life = TransactionLife.of(seed, work);
     assertEquals(List.of(), life.wrongs(), life.story());

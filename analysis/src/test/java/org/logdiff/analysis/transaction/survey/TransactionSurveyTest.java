@@ -497,6 +497,29 @@ class TransactionSurveyTest {
         steps(Comparison.resultOf(compare(broker)).plan()));
   }
 
+  /**
+   * As Kafka Streams 3.9.1 leaves it: the new leader takes the retried batch of a transaction that
+   * has timed out.
+   */
+  @Test
+  void aBatchThatIsRetriedAfterASkippedAbortIsNotOfTheCommitBefore() throws IOException {
+    WrittenBroker broker =
+        ended(true)
+            .entry(ONGOING, 0, 13)
+            .data(0, 13)
+            .decided(true, 0, 13.1)
+            .entry(ONGOING, 0, 13.3)
+            .decided(false, 1, 24)
+            .newLeader()
+            .data(0, 13.3)
+            .goesOn(100)
+            .coordinatorGoesOn(200);
+    assertFalse(
+        steps(Comparison.resultOf(compare(broker)).plan())
+            .contains(ClusterAction.ABORT_TRANSACTION));
+    assertNull(survey(broker).blocked().get(0).worst().isCommitted());
+  }
+
   @Test
   void recordsThatTheCleanerHasKeptWereCommitted() throws IOException {
     WrittenBroker broker =

@@ -1,0 +1,51 @@
+package org.logdiff.analysis.transaction.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.analysis.transaction.model.TransactionLife.Count;
+import org.logdiff.samples.Effort;
+
+/**
+ * The commands state no false outcome and plan no wrong marker, at any commit rate and any skew.
+ * The other answers, such as that a copy is newer than a marker, assume clocks that are less than
+ * 45 seconds apart.
+ */
+class BusyProducersLawTest {
+  private static final Set<Count> OF_OUTCOMES =
+      Set.of(Count.WRONG_OUTCOME, Count.WRONG_ABORT, Count.WRONG_COMMIT);
+
+  @TempDir Path work;
+
+  @Test
+  void statedOutcomesAreThoseThatTheProducersWereTold() throws IOException {
+    long first = Long.getLong("logdiff.seed", 0);
+    Map<Long, List<Count>> wrongs = new TreeMap<>();
+    Map<Count, Integer> totals = new EnumMap<>(Count.class);
+    for (long seed = first;
+        seed < first + Integer.getInteger("logdiff.histories", Effort.of(64, 1000));
+        seed++) {
+      TransactionLife life = TransactionLife.ofBusyProducers(seed, work.resolve("seed" + seed));
+      if (life.wrongs().stream()
+          .anyMatch(each -> life.hasCloseClocks() || OF_OUTCOMES.contains(each))) {
+        wrongs.put(seed, life.wrongs());
+        System.out.println("seed " + seed + "\n" + life.story());
+      }
+      life.counts().forEach((count, times) -> totals.merge(count, times, Integer::sum));
+    }
+    System.out.println(totals);
+    assertEquals(Map.of(), wrongs);
+    assertTrue(
+        totals.get(Count.SKIPPED_AND_OPEN_NAMED) > totals.get(Count.SKIPPED_AND_OPEN) / 2,
+        totals.toString());
+  }
+}
