@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.assess.AffectedTransaction;
@@ -28,6 +32,7 @@ import org.logdiff.analysis.assess.MarkerCertainty;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.shell.ShellCommands;
 import org.logdiff.samples.Samples;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -54,6 +59,22 @@ class EveryViewTest {
           "lost-commit-marker-tv2-killed foo-0",
           "stuck-lso-tv2-killed foo-0");
 
+  private static final List<CommandSpec> COMMANDS =
+      CommandTree.names().stream()
+          .map(name -> CommandTree.command(name, TestConsole.pipe().console).getCommandSpec())
+          .filter(
+              each ->
+                  each.findOption("--partition") != null && each.findOption("--verbose") != null)
+          .toList();
+
+  /** Those that show what is at the current offset. */
+  private static final List<String> SHELL_COMMANDS =
+      ShellCommands.own().values().stream()
+          .filter(
+              each -> takes(each, "OFFSET") && each.args().stream().noneMatch(ArgSpec::required))
+          .map(CommandSpec::name)
+          .toList();
+
   static Stream<SamplePartition> partitions() throws IOException {
     List<SamplePartition> all = SamplePartition.all();
     return Boolean.getBoolean("logdiff.remaining") || Boolean.getBoolean("logdiff.thorough")
@@ -63,20 +84,20 @@ class EveryViewTest {
 
   @ParameterizedTest
   @MethodSource("partitions")
-  void noViewStatesAFalseOutcome(SamplePartition partition) {
+  void noViewStatesAFalseOutcome(SamplePartition partition, @TempDir Path folder)
+      throws IOException {
     List<AffectedTransaction> affected = withRecords(partition);
     int claims = 0;
-    for (List<String> view : views(partition, affected)) {
-      String text = partition.run(view.toArray(String[]::new));
+    for (Map.Entry<String, String> view : views(partition, affected, folder).entrySet()) {
       for (Pattern pattern : CLAIMS) {
-        for (Matcher claim = pattern.matcher(text); claim.find(); ) {
+        for (Matcher claim = pattern.matcher(view.getValue()); claim.find(); ) {
           Optional<JsonNode> truth = partition.transactionAt(Long.parseLong(claim.group("offset")));
           if (truth.isPresent()) {
             claims++;
             assertEquals(
                 truth.get().get("outcome").asText(),
                 claim.group("outcome").toUpperCase(Locale.ROOT),
-                view + ": " + claim.group());
+                view.getKey() + ": " + claim.group());
           }
         }
       }
@@ -84,40 +105,61 @@ class EveryViewTest {
     assertTrue(claims > 0 || affected.stream().allMatch(each -> each.isCommitted().isEmpty()));
   }
 
-  /** Every command that explains a partition, in each form that it can print. */
-  private static List<List<String>> views(
-      SamplePartition partition, List<AffectedTransaction> affected) {
-    List<List<String>> views = new ArrayList<>();
-    for (String name : CommandTree.names()) {
-      CommandSpec command = CommandTree.command(name, TestConsole.pipe().console).getCommandSpec();
-      if (command.findOption("--partition") == null || command.findOption("--verbose") == null) {
-        continue;
-      }
-      if (command.positionalParameters().stream()
-          .anyMatch(each -> each.paramLabel().equals("KEY"))) {
+  /** The text and the files of every command that explains a partition, by the view's name. */
+  private static Map<String, String> views(
+      SamplePartition partition, List<AffectedTransaction> affected, Path folder)
+      throws IOException {
+    Map<String, String> views = new LinkedHashMap<>();
+    for (CommandSpec command : COMMANDS) {
+      if (takes(command, "KEY")) {
         affected.stream()
             .flatMap(each -> produced(partition, each))
-            .forEach(record -> views.add(List.of(name, record.get("key").asText())));
-        continue;
+            .map(record -> record.get("key").asText())
+            .forEach(
+                key -> views.put(command.name() + " " + key, partition.run(command.name(), key)));
+      } else {
+        Stream<String> files =
+            command.options().stream()
+                .filter(
+                    each ->
+                        each.paramLabel().equals("FILE")
+                            && String.join(" ", each.description()).matches("(Also w|W)rite.*"))
+                .map(
+                    each ->
+                        each.longestName()
+                            + "="
+                            + folder.resolve(command.name() + each.longestName()));
+        views.put(
+            command.name(),
+            partition.run(
+                Stream.concat(Stream.of(command.name(), "--verbose"), files)
+                    .toArray(String[]::new)));
       }
-      views.add(List.of(name, "--verbose"));
-      command.options().stream()
-          .filter(
-              each ->
-                  each.paramLabel().equals("FILE")
-                      && String.join(" ", each.description()).matches("(Also w|W)rite.*"))
-          .forEach(each -> views.add(List.of(name, each.longestName() + "=-")));
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.toList()) {
+        views.put(
+            file.getFileName().toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
+      }
     }
     for (AffectedTransaction each : affected) {
-      for (String name : ShellCommands.own().keySet()) {
-        views.add(
-            List.of("shell", "-c", "goto " + each.records().orElseThrow().first() + "; " + name));
-      }
+      String atFinding = "finding " + each.finding().fingerprint() + "; ";
+      String atRecord = "goto " + each.records().orElseThrow().first() + "; ";
+      String session = atFinding + atRecord + String.join("; ", SHELL_COMMANDS);
+      views.put(session, partition.run("shell", "-c", session));
+      assertHas(views.get(session), "This transaction");
     }
     assertTrue(
-        views.containsAll(List.of(List.of("compare", "--report=-"), List.of("clean", "--verbose"))),
-        views::toString);
+        views.containsKey("compare--report")
+            && !views.get("txns").isEmpty()
+            && !views.get("risk").isEmpty(),
+        views.keySet()::toString);
     return views;
+  }
+
+  private static boolean takes(CommandSpec command, String parameter) {
+    return command.positionalParameters().stream()
+        .anyMatch(each -> each.paramLabel().equals(parameter));
   }
 
   @ParameterizedTest
