@@ -81,7 +81,14 @@ public final class FailedCommits {
           ongoing.put(entry.producerId(), new Producer(entry.producerId(), entry.producerEpoch()));
         } else if (open != null) {
           outcomes.put(
-              open, state == TransactionState.PREPARE_COMMIT ? Fate.COMMITTED : Fate.ABORTED);
+              open,
+              state == TransactionState.PREPARE_COMMIT || state == TransactionState.COMPLETE_COMMIT
+                  ? Fate.COMMITTED
+                  : Fate.ABORTED);
+          if (state == TransactionState.PREPARE_COMMIT) {
+            // If the append of this entry has timed out, the coordinator can still abort.
+            ongoing.put(entry.producerId(), open);
+          }
         }
       }
     }

@@ -55,6 +55,8 @@ public enum Outcome {
   /** A marker is said to be missing for records that have their own. */
   FALSE_OFFSETS_STATED(true),
   WRONG_RECORDS_COVERED(false),
+  /** There is no finding, but a note names the records, and leaves the verdict open. */
+  WRONG_RECORDS_NAMED_AS_A_QUESTION(false),
   WRONG_RECORDS_MISSED(true),
   /** What would show the loss was withheld, compacted or deleted. */
   WRONG_RECORDS_BEYOND_THE_EVIDENCE(false),

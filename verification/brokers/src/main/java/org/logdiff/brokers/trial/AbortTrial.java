@@ -69,6 +69,8 @@ public final class AbortTrial implements AutoCloseable {
     first = new KraftNode(1, "broker,controller", work, release);
     second = new KraftNode(2, "broker", work, release);
     tools = new KafkaTools(work.resolve("tools"), KafkaRelease.current(), first.address);
+    tools.set("BROKER_LOG_DIR", first.home().toString());
+    tools.set("BACKUP_DIR", Files.createDirectories(work.resolve("backup")).toString());
     KafkaTools.writeScript(
         tools.directory().resolve("logdiff"),
         "exec '" + System.getProperty("logdiff.launcher") + "' \"$@\"\n");

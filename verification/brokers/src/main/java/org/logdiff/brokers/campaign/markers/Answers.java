@@ -36,6 +36,10 @@ record Answers(
         questions.ask(copy + "-" + command + "-" + evidence, words, history, List.of());
     for (Map.Entry<String, TrueLog> log : logs.entrySet()) {
       String partition = log.getKey();
+      if (evidence.withholdsMetadata() && variety.replicas().get(partition).size() == 1) {
+        // The comparison cannot know that this is the only replica, and lists it as not examined.
+        continue;
+      }
       PartitionJudge judge =
           new PartitionJudge(
               log.getValue(),

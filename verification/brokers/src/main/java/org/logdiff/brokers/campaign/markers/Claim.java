@@ -18,6 +18,8 @@ record Claim(Kind kind, long producerId, List<Range> offsets, Ending ending) {
     OPEN,
     /** They are reported in another way, which states no outcome. */
     MENTIONED,
+    /** A note asks whether their marker is missing. */
+    QUESTIONED,
     /** They are in the comparison's list of all transactions. */
     LISTED
   }
@@ -37,6 +39,6 @@ record Claim(Kind kind, long producerId, List<Range> offsets, Ending ending) {
   }
 
   boolean warnsOf(TrueRecord record) {
-    return kind != Kind.HARMLESS && kind != Kind.LISTED && names(record);
+    return kind != Kind.HARMLESS && kind != Kind.LISTED && kind != Kind.QUESTIONED && names(record);
   }
 }

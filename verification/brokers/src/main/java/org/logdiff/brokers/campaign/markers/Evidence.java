@@ -34,6 +34,10 @@ enum Evidence {
     };
   }
 
+  boolean withholdsMetadata() {
+    return this == NO_METADATA_LOG || this == PARTITION_DIRS;
+  }
+
   boolean hasAllCoordinators() {
     return this != ONE_LOG_DIR && this != PARTITION_DIRS;
   }
@@ -44,8 +48,7 @@ enum Evidence {
   List<Object> arguments(Path copy, Path scratch) throws IOException {
     List<Object> words = new ArrayList<>();
     for (Path logDir : logDirs(copy)) {
-      words.add(
-          this == NO_METADATA_LOG || this == PARTITION_DIRS ? reduced(logDir, scratch) : logDir);
+      words.add(withholdsMetadata() ? reduced(logDir, scratch) : logDir);
     }
     if (this == WITH_TEXT_LOGS) {
       words.addAll(List.of("--broker-logs", Copy.textLogs(copy)));

@@ -60,6 +60,7 @@ record MarkerRepair(Answers answers, Copy copy) {
         tools.directory().resolve("logdiff"),
         "exec '" + System.getProperty("logdiff.launcher") + "' \"$@\"\n");
     tools.set("BACKUP_DIR", Files.createDirectories(work.resolve("backup")).toString());
+    tools.set("BROKER_LOG_DIR", nodes.node(Variety.VICTIM).home().toString());
     Running host = tools.hostInOneJvm();
     try {
       for (JsonNode action : plan.actions()) {

@@ -112,6 +112,11 @@ final class Nodes implements AutoCloseable {
     return brokers.stream().map(id -> node(id).address).collect(Collectors.joining(","));
   }
 
+  private void reconnect(List<Integer> brokers) {
+    admin.close(Duration.ZERO);
+    admin = connect(brokers);
+  }
+
   private Admin connect(List<Integer> brokers) {
     return Admin.create(
         Map.of(
@@ -146,9 +151,9 @@ final class Nodes implements AutoCloseable {
 
   /** Waits until the controller has fenced all other brokers, and these are in sync. */
   void awaitOnly(List<Integer> brokers) throws Exception {
-    admin.close(Duration.ZERO);
-    admin = connect(brokers);
+    reconnect(brokers);
     await(
+        brokers,
         "exactly brokers " + brokers + " are in the cluster, and in sync",
         () ->
             ids(admin.describeCluster(new DescribeClusterOptions().timeoutMs(5000)).nodes().get())
@@ -180,13 +185,15 @@ final class Nodes implements AutoCloseable {
             TransactionState.COMPLETE_ABORT,
             TransactionState.COMPLETE_COMMIT);
     await(
+        Cluster.BROKERS,
         "all transactions have ended",
         () ->
             admin.listTransactions().all().get().stream()
                 .allMatch(each -> ended.contains(each.state())));
   }
 
-  private void await(String what, Callable<Boolean> reached) throws Exception {
+  private void await(List<Integer> brokers, String what, Callable<Boolean> reached)
+      throws Exception {
     Waiting.until(
         what,
         Server.WAIT_MS,
@@ -199,6 +206,8 @@ final class Nodes implements AutoCloseable {
             return reached.call();
           } catch (ExecutionException e) {
             note("no answer yet: " + e.getCause());
+            // A client that has chosen a frozen broker keeps waiting for it.
+            reconnect(brokers);
             return false;
           }
         });

@@ -38,7 +38,7 @@ record PartitionJudge(TrueLog log, Shown shown, Said said) {
   private Optional<Outcome> ofClaim(Claim claim) {
     List<TrueRecord> named = log.records().stream().filter(claim::names).toList();
     return switch (claim.kind()) {
-      case MENTIONED -> Optional.empty();
+      case MENTIONED, QUESTIONED -> Optional.empty();
       // Where no loss is reported, the list can only have the outcome that the brokers serve.
       case LISTED ->
           !claim.offsets().isEmpty()
@@ -113,7 +113,10 @@ record PartitionJudge(TrueLog log, Shown shown, Said said) {
 
   private Outcome ofSoundPartition() {
     if (said.errors().isEmpty()) {
-      return said.isUndetermined() ? Outcome.SOUND_BUT_UNDETERMINED : Outcome.SOUND_AND_CONSISTENT;
+      return said.isUndetermined()
+              || said.claims().stream().anyMatch(each -> each.kind() == Claim.Kind.QUESTIONED)
+          ? Outcome.SOUND_BUT_UNDETERMINED
+          : Outcome.SOUND_AND_CONSISTENT;
     }
     return said.claims().stream()
             .filter(claim -> claim.ending() == Ending.UNKNOWN)
@@ -135,9 +138,17 @@ record PartitionJudge(TrueLog log, Shown shown, Said said) {
         && uncovered.stream().noneMatch(each -> shown.offsets().get((int) each.offset()))) {
       return Outcome.WRONG_RECORDS_COVERED;
     }
-    return uncovered.stream().anyMatch(shown::reveals)
+    if (uncovered.stream().allMatch(this::isQuestioned)) {
+      return Outcome.WRONG_RECORDS_NAMED_AS_A_QUESTION;
+    }
+    return uncovered.stream().anyMatch(each -> shown.reveals(each) && !isQuestioned(each))
         ? Outcome.WRONG_RECORDS_MISSED
         : Outcome.WRONG_RECORDS_BEYOND_THE_EVIDENCE;
+  }
+
+  private boolean isQuestioned(TrueRecord record) {
+    return said.claims().stream()
+        .anyMatch(each -> each.kind() == Claim.Kind.QUESTIONED && each.names(record));
   }
 
   private boolean isCovered(TrueRecord record) {

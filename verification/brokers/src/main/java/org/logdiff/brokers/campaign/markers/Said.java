@@ -27,6 +27,9 @@ record Said(
   private static final String HARMLESS = "harmless-marker-loss";
   private static final Pattern TYPE = Pattern.compile("\\b(COMMIT or ABORT|COMMIT|ABORT) marker");
 
+  private static final Pattern QUESTION =
+      Pattern.compile("^whether .* of producer (\\d+)(?: for offsets? (\\d+)(?:-(\\d+))?)?");
+
   /** The reasons and findings which say that the data was never committed. */
   private static final Set<String> NEVER_COMMITTED =
       Set.of("late-data", "not-running", "late-transactional-data");
@@ -41,6 +44,7 @@ record Said(
             new TreeMap<>());
     for (JsonNode report : reports) {
       report.path("findings").forEach(said::addFinding);
+      report.path("notExamined").forEach(said::addNote);
       report
           .path("transactions")
           .forEach(
@@ -51,6 +55,12 @@ record Said(
                       Stream.of(each.path("data")),
                       ending(each.path("outcome").asText())));
     }
+    answer
+        .json()
+        .path("notExamined")
+        .valueStream()
+        .filter(note -> note.path("what").asText().contains(" " + partition + " "))
+        .forEach(said::addNote);
     entries(answer.json().path("blocked"), partition)
         .forEach(each -> each.path("open").forEach(said::addOpen));
     entries(answer.json().path("lostMarkers"), partition).forEach(said::addLostMarker);
@@ -91,6 +101,21 @@ record Said(
     }
   }
 
+  private void addNote(JsonNode note) {
+    Matcher asked = QUESTION.matcher(note.path("what").asText());
+    if (note.path("leavesVerdictOpen").asBoolean() && asked.find()) {
+      String first = asked.group(2);
+      String last = asked.group(3) == null ? first : asked.group(3);
+      List<Claim.Range> offsets =
+          first == null
+              ? List.of()
+              : List.of(new Claim.Range(Long.parseLong(first), Long.parseLong(last)));
+      claims.add(
+          new Claim(
+              Claim.Kind.QUESTIONED, Long.parseLong(asked.group(1)), offsets, Ending.UNKNOWN));
+    }
+  }
+
   private void addOpen(JsonNode open) {
     add(
         Claim.Kind.OPEN,
@@ -107,10 +132,12 @@ record Said(
       errors.add(id);
     }
     add(
-        id.equals(HARMLESS) ? Claim.Kind.HARMLESS : Claim.Kind.MENTIONED,
+        id.equals(HARMLESS) ? Claim.Kind.HARMLESS : Claim.Kind.LOST,
         lost,
         Stream.of(lost.path("data")),
-        Ending.UNKNOWN);
+        lost.at("/certainty/type").asText().equals("proven")
+            ? ending(lost.path("type").asText())
+            : Ending.UNKNOWN);
   }
 
   private void add(Claim.Kind kind, JsonNode source, Stream<JsonNode> ranges, Ending ending) {

@@ -48,6 +48,17 @@ class PartitionJudgeTest {
   }
 
   @Test
+  void aQuestionCountsOnlyForTheOffsetsThatItNames() throws IOException {
+    String json =
+        """
+        {"notExamined": [{"leavesVerdictOpen": true,
+          "what": "whether foo-0 lost a transaction marker of producer 7 for offsets 2-3"}]}
+        """;
+    assertEquals(List.of(Outcome.WRONG_RECORDS_NAMED_AS_A_QUESTION), judge(HIDDEN, json));
+    assertEquals(List.of(Outcome.WRONG_RECORDS_MISSED), judge(HIDDEN, json.replace("2-3", "3-4")));
+  }
+
+  @Test
   void doubtAboutASoundPartitionIsAFalseAlarm() throws IOException {
     assertEquals(
         List.of(Outcome.FALSE_OFFSETS_STATED, Outcome.FALSE_ALARM),
