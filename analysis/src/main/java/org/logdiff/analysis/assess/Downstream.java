@@ -10,22 +10,22 @@ import org.logdiff.analysis.report.NamedText;
  *
  * @param application empty unless the topic is a framework's
  * @param entries the connectors or subjects to which the disputed keys belong
- * @param groups those that have committed an offset in the partition
- * @param streamsGroups those of them that are Streams applications
+ * @param readers the groups that have committed an offset in the partition
+ * @param streamsReaders those of them that are Streams applications
  * @param rewrittenKeys keys that were deleted and written again, while a replica kept the deleted
  *     value
  */
 public record Downstream(
     Optional<Application> application,
     List<NamedText> entries,
-    List<String> groups,
-    List<String> streamsGroups,
+    List<String> readers,
+    List<String> streamsReaders,
     List<KeyEvidence> rewrittenKeys) {
   public static final Downstream UNKNOWN =
       new Downstream(Optional.empty(), List.of(), List.of(), List.of(), List.of());
 
   public Downstream withApplication(Application known, List<NamedText> itsEntries) {
-    return new Downstream(Optional.of(known), itsEntries, groups, streamsGroups, rewrittenKeys);
+    return new Downstream(Optional.of(known), itsEntries, readers, streamsReaders, rewrittenKeys);
   }
 
   public Downstream withGroups(List<String> all, List<String> ofStreams) {
@@ -33,7 +33,7 @@ public record Downstream(
   }
 
   public Downstream withRewrittenKeys(List<KeyEvidence> keys) {
-    return new Downstream(application, entries, groups, streamsGroups, keys);
+    return new Downstream(application, entries, readers, streamsReaders, keys);
   }
 
   public boolean isOf(Application.Framework framework) {

@@ -26,7 +26,7 @@ public enum ApplicationAction implements ActionType {
     Downstream downstream = partition.disputes().downstream();
     if (partition.mayHaveServedDifference()) {
       partition.application().map(ApplicationAction::reloading).ifPresent(needed::add);
-      if (!downstream.streamsGroups().isEmpty()) {
+      if (!downstream.streamsReaders().isEmpty()) {
         needed.add(RESTORE_STREAMS_STORES);
       }
     }

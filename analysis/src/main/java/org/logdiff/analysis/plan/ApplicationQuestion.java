@@ -100,7 +100,7 @@ public record ApplicationQuestion(
                         && each.keyRepair().isPresent()
                         && !each.disputes().keys().isEmpty())
             .filter(
-                each -> each.disputes().downstream().streamsGroups().contains(application.name()))
+                each -> each.disputes().downstream().streamsReaders().contains(application.name()))
             .map(Assessment::topic)
             .distinct()
             .toList();

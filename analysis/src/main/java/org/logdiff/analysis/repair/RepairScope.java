@@ -61,7 +61,7 @@ public record RepairScope(
         partition.allowsRebuild(),
         Proposals.basisOf(plan, partition),
         partition.application().map(Application::inWords),
-        partition.disputes().downstream().streamsGroups());
+        partition.disputes().downstream().streamsReaders());
   }
 
   /**

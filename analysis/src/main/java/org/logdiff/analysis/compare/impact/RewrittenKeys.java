@@ -101,22 +101,45 @@ final class RewrittenKeys {
     isWhole &= LogRecords.read(witness, firstDirtyOffset, witness.logEndOffset(), fresh);
     found.and(fresh.endingWithValue);
     found.andNot(fresh.withTombstone);
-    List<KeyEvidence> keys = new ArrayList<>();
-    isWhole &=
-        LogRecords.read(
-            witness,
-            witness.logStartOffset(),
-            witness.logEndOffset(),
-            (batch, record) -> {
-              int key = index.numberOf(hashOf(record));
-              if (key >= 0 && found.get(key)) {
-                found.clear(key);
-                if (record.offset() >= firstDirtyOffset && keys.size() < MOST_NAMED) {
-                  keys.add(new KeyEvidence(record.key().orElseThrow()));
-                }
-              }
-            });
-    return isWhole ? keys : List.of();
+    Naming naming = new Naming(found, fresh.endingWithValue);
+    isWhole &= LogRecords.read(witness, witness.logStartOffset(), witness.logEndOffset(), naming);
+    return isWhole ? naming.keys : List.of();
+  }
+
+  /**
+   * A running cleaner can be ahead of its checkpoint, so the log itself must show that it has not
+   * seen the new record: that record is in the active segment, or follows one whose key still has
+   * an older record.
+   */
+  private final class Naming implements LogRecords.Visitor {
+    final List<KeyEvidence> keys = new ArrayList<>();
+    private final BitSet candidates;
+    private final BitSet committed;
+    private final BitSet withOlderRecord = new BitSet();
+    private long unseenOffset = witness.segments().get(witness.segments().size() - 1).baseOffset();
+
+    Naming(BitSet candidates, BitSet committed) {
+      this.candidates = candidates;
+      this.committed = committed;
+    }
+
+    @Override
+    public void record(SegmentCursor batch, RecordCursor record) {
+      int key = index.numberOf(hashOf(record));
+      if (key < 0) {
+        return;
+      }
+      if (record.offset() < firstDirtyOffset) {
+        withOlderRecord.set(key);
+      } else if (withOlderRecord.get(key) && committed.get(key)) {
+        unseenOffset = Math.min(unseenOffset, record.offset());
+      } else if (candidates.get(key)
+          && record.offset() >= unseenOffset
+          && keys.size() < MOST_NAMED) {
+        keys.add(new KeyEvidence(record.key().orElseThrow()));
+      }
+      candidates.clear(key);
+    }
   }
 
   private static KeyHash hashOf(RecordCursor record) {

@@ -89,14 +89,14 @@ record ApplicationWords(Subject subject) {
                             .filter(any -> each.isOf(Application.Framework.STREAMS))
                             .map(Application::name)
                             .stream(),
-                        each.streamsGroups().stream()))
+                        each.streamsReaders().stream()))
             .distinct()
             .sorted()
             .toList();
     List<String> inputs =
         subject.targets().stream()
             .map(Target::assessment)
-            .filter(each -> !each.disputes().downstream().streamsGroups().isEmpty())
+            .filter(each -> !each.disputes().downstream().streamsReaders().isEmpty())
             .map(Assessment::topic)
             .distinct()
             .toList();

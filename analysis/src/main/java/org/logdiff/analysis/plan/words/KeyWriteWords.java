@@ -42,7 +42,7 @@ record KeyWriteWords(Subject subject) {
   }
 
   Advice forConsumers() {
-    List<String> streams = groups(Downstream::streamsGroups);
+    List<String> streams = groups(Downstream::streamsReaders);
     String title =
         subject.targets(Provision.WRITES_ONLY_TOMBSTONES).size() < subject.targets().size()
             ? "wrong data, produce the right records"
@@ -67,7 +67,7 @@ record KeyWriteWords(Subject subject) {
 
   /** A restore forwards nothing, so a tombstone for a restored key is subtracted a second time. */
   String stopStreams() {
-    List<String> streams = groups(Downstream::streamsGroups);
+    List<String> streams = groups(Downstream::streamsReaders);
     return "First stop "
         + (streams.isEmpty()
             ? "any Kafka Streams application that reads " + subject.topics()
@@ -96,7 +96,7 @@ record KeyWriteWords(Subject subject) {
   }
 
   private String readers() {
-    List<String> groups = groups(Downstream::groups);
+    List<String> groups = groups(Downstream::readers);
     return groups.isEmpty()
         ? "The evidence shows no group that reads " + subject.topics() + "."
         : (groups.size() == 1 ? "The group " : "The groups ")
