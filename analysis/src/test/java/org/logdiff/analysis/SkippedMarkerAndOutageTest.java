@@ -23,6 +23,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.samples.Effort;
 
 /**
@@ -187,8 +188,7 @@ class SkippedMarkerAndOutageTest {
         report.findings().stream().filter(each -> "kafka2".equals(each.replica())).toList();
     assertFalse(blaming.isEmpty(), () -> ComparedHistory.findings(report).toString());
     for (Finding each : blaming) {
-      assertEquals(
-          assumesClocks, each.assumptions().contains(LeaderlessTimes.CLOCKS_AGREE), each::summary);
+      assertEquals(assumesClocks, each.assumptions().contains(ClockSkew.ASSUMED), each::summary);
       assertEquals(
           assumesShortTail,
           each.assumptions().contains(LeaderlessTimes.CRASH_LOSES_LITTLE),

@@ -276,6 +276,9 @@ class EveryViewTest {
       String answer = partition.run("key", record.get("key").asText());
       if (answer.contains("\n  " + record.get("offset") + "  ")) {
         assertHas(answer, " of " + partition.name() + outcome);
+        if (transaction.isLostOnAllReplicas()) {
+          assertHas(answer, "* As this replica serves it.");
+        }
       }
       if (transaction.isLostOnAllReplicas()) {
         assertHas(keys, "\t" + record.get("key").asText() + "\n");
@@ -323,6 +326,20 @@ class EveryViewTest {
                           + partition.name()),
                   answer);
             });
+  }
+
+  @Test
+  void keyLeadsWithTheLossInThePartitionThatWasAskedFor() {
+    TestConsole test = TestConsole.pipe();
+    Program.run(
+        test.console,
+        "key",
+        "order-2",
+        Samples.named("skipped-markers").directory().toString(),
+        "-p",
+        "foo-0",
+        "--quiet");
+    assertHas(test.out(), "The value at offset 2 of foo-0 was aborted");
   }
 
   @Test

@@ -8,9 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.deletion.KeyDiagnosis;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.report.KeyEvidence;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.console.Detail;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
@@ -63,7 +65,11 @@ public final class KeyHistoryRenderer {
         .render(answers, detail != Detail.SUMMARY);
     for (KeyHistory history : search.histories()) {
       page.blank();
-      history(history, limit, page);
+      history(
+          history,
+          answers.stream().flatMap(each -> each.affectedIn(history.partition()).stream()).toList(),
+          limit,
+          page);
     }
     gaps(search, page);
   }
@@ -101,7 +107,8 @@ public final class KeyHistoryRenderer {
     }
   }
 
-  private void history(KeyHistory history, int limit, Page page) throws IOException {
+  private void history(KeyHistory history, List<AffectedTransaction> affected, int limit, Page page)
+      throws IOException {
     page.heading(
         0,
         Paint.Style.STRONG,
@@ -115,7 +122,11 @@ public final class KeyHistoryRenderer {
     rows.add(row("offset", replicas, KeyHistory.OnReplica::name));
     offsets.forEach(
         offset ->
-            rows.add(row(offset.toString(), replicas, replica -> cell(history, replica, offset))));
+            rows.add(
+                row(
+                    offset.toString(),
+                    replicas,
+                    replica -> cell(history, affected, replica, offset))));
     rows.add(row("latest", replicas, KeyHistoryRenderer::latest));
     for (int i = 0; i < rows.size(); i++) {
       boolean isRecord = i > 0 && i <= offsets.size();
@@ -141,6 +152,9 @@ public final class KeyHistoryRenderer {
           "Only the last "
               + Phrases.count(offsets.size(), "offset is", "offsets are")
               + " shown: see --limit.");
+    }
+    if (rows.stream().skip(1).flatMap(List::stream).anyMatch(cell -> cell.endsWith("*"))) {
+      page.paragraph(2, "* As this replica serves it. It lacks the marker with the true outcome.");
     }
     if (replicas.size() > 1) {
       page.paragraph(
@@ -190,7 +204,11 @@ public final class KeyHistoryRenderer {
     return history.replicas().stream().flatMap(replica -> replica.at(offset).stream()).toList();
   }
 
-  private static String cell(KeyHistory history, KeyHistory.OnReplica replica, long offset) {
+  private static String cell(
+      KeyHistory history,
+      List<AffectedTransaction> affected,
+      KeyHistory.OnReplica replica,
+      long offset) {
     Version version = replica.at(offset).orElse(null);
     if (version == null) {
       return replica.extent().covers(offset)
@@ -204,9 +222,15 @@ public final class KeyHistoryRenderer {
             .filter(first -> !version.value().equals(Optional.of(first)))
             .isPresent();
     String kind = version.value().isEmpty() ? "tombstone" : isOther ? "other value" : "value";
+    boolean lacksMarker =
+        affected.stream()
+            .anyMatch(
+                each ->
+                    each.servedBy(replica.name()).isPresent()
+                        && each.hasRecordIn(version.producerId(), new OffsetRange(offset, offset)));
     return version.outcome() == Explained.Outcome.NONE
         ? kind
-        : kind + ", " + Phrases.name(version.outcome());
+        : kind + ", " + Phrases.name(version.outcome()) + (lacksMarker ? "*" : "");
   }
 
   private static String latest(KeyHistory.OnReplica replica) {

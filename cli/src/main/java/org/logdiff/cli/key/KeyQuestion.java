@@ -150,7 +150,9 @@ final class KeyQuestion {
             history ->
                 assessment(history.partition())
                     .ifPresent(
-                        partition -> ComparisonWords.addOtherTo(answer, history, partition)));
+                        partition ->
+                            ComparisonWords.addOtherTo(
+                                answer, history, partition, search.histories().size() == 1)));
     return answer;
   }
 

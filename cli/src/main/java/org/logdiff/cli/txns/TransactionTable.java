@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.transaction.health.Abort;
+import org.logdiff.analysis.transaction.health.Fates;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.cli.console.Detail;
@@ -41,8 +42,8 @@ final class TransactionTable {
   private final ToLongFunction<ListedTransaction> timeMs;
   private final String day;
 
-  TransactionTable(
-      Page page, List<ListedTransaction> transactions, List<Abort> aborts, Detail detail) {
+  TransactionTable(Page page, List<ListedTransaction> transactions, Fates fates, Detail detail) {
+    List<Abort> aborts = fates.aborts();
     this.page = page;
     this.transactions =
         transactions.stream()
@@ -60,7 +61,7 @@ final class TransactionTable {
             .map(abort -> abort.data().marker().offset())
             .collect(Collectors.toSet());
     column(
-        "outcome",
+        fates.lostMarkers().isEmpty() ? "outcome" : "served as",
         9,
         t ->
             t.end().filter(end -> timeouts.contains(end.offset())).isPresent()
@@ -151,7 +152,8 @@ final class TransactionTable {
   }
 
   private boolean isText(int column) {
-    return Set.of("outcome", "aborted by", "read_committed").contains(columns.get(column).name());
+    return Set.of("outcome", "served as", "aborted by", "read_committed")
+        .contains(columns.get(column).name());
   }
 
   private Style style(int line) {

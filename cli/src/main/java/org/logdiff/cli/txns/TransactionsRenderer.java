@@ -191,8 +191,7 @@ public final class TransactionsRenderer {
       page.paragraph(INDENT, "No transactions" + which + ".");
     }
     if (!all.isEmpty()) {
-      new TransactionTable(page, all.subList(skipped, all.size()), report.fates().aborts(), detail)
-          .render();
+      new TransactionTable(page, all.subList(skipped, all.size()), report.fates(), detail).render();
     }
     if (notListed > 0) {
       page.paragraph(

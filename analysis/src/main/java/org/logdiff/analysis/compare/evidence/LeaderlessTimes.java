@@ -42,9 +42,6 @@ public final class LeaderlessTimes {
 
   public static final String CRASH_LOSES_LITTLE = "a crash loses at most 60 seconds of writes";
 
-  public static final String CLOCKS_AGREE =
-      "the clocks of the brokers and the controller differ by less than a second";
-
   private final PartitionTransactions transactions;
   private final int replicaCount;
   private final List<Long> afterLostAborts;
@@ -271,8 +268,8 @@ public final class LeaderlessTimes {
         .flatMap(
             offset ->
                 afterCrashes.contains(offset)
-                    ? Stream.of(CLOCKS_AGREE, CRASH_LOSES_LITTLE)
-                    : Stream.of(CLOCKS_AGREE));
+                    ? Stream.of(ClockSkew.ASSUMED, CRASH_LOSES_LITTLE)
+                    : Stream.of(ClockSkew.ASSUMED));
   }
 
   private boolean mayAnyHaveMissed(long fromOffset, Outages outages) {

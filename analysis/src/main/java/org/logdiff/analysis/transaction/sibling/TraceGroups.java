@@ -100,7 +100,10 @@ final class TraceGroups {
 
     boolean mayEndWith(LostMarker loss, Trace trace) {
       Long offset = offsets.get(trace.partition());
-      return loss.isCommit().orElse(marker.isCommit()) == marker.isCommit()
+      // Timestamps must not choose an outcome that the alignment has left open.
+      return loss.isCommit()
+              .map(isCommit -> isCommit == marker.isCommit())
+              .orElse(!loss.isOnAllReplicas())
           && (offset == null || (loss.offsets() != null && loss.offsets().contains(offset)));
     }
 

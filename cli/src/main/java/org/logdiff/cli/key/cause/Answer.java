@@ -1,8 +1,11 @@
 package org.logdiff.cli.key.cause;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.logdiff.analysis.assess.AffectedTransaction;
 import org.logdiff.analysis.deletion.KeyAnswer;
 import org.logdiff.analysis.plan.words.Command;
 
@@ -12,6 +15,7 @@ public final class Answer {
   private final Optional<KeyAnswer> facts;
   private final List<String> details = new ArrayList<>();
   private final List<Step> advice = new ArrayList<>();
+  private final Map<String, List<AffectedTransaction>> affected = new HashMap<>();
   private String summary = "";
   private Optional<ByteDifference> difference = Optional.empty();
 
@@ -63,6 +67,15 @@ public final class Answer {
   Answer advise(String sentences, Command command) {
     advice.add(new Step(sentences, Optional.of(command)));
     return this;
+  }
+
+  void concerns(String partition, List<AffectedTransaction> transactions) {
+    affected.computeIfAbsent(partition, any -> new ArrayList<>()).addAll(transactions);
+  }
+
+  /** The transactions of the key's records in a partition whose marker is lost. */
+  public List<AffectedTransaction> affectedIn(String partition) {
+    return affected.getOrDefault(partition, List.of());
   }
 
   void show(ByteDifference bytes) {

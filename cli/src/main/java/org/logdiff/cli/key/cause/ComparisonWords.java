@@ -76,6 +76,7 @@ public final class ComparisonWords {
         AffectedTransaction.among(
             partition.findings(),
             each -> versions.stream().anyMatch(version -> isIn(each, version)));
+    answer.concerns(history.partition(), affected);
     // A later record decides the key only if it counts on every replica.
     long decidedFrom =
         history.replicas().stream()
@@ -94,17 +95,31 @@ public final class ComparisonWords {
       }
     }
     addLossesOnSome(answer, history, partition, keys);
-    if (!affected.isEmpty()) {
-      answer.detail("The history below has the outcome that each replica serves.");
-    }
   }
 
-  /** For the same key in another partition, or with other bytes. */
-  public static void addOtherTo(Answer answer, KeyHistory history, Assessment partition) {
-    for (KeyHistory.Version latest : versionsOf(history).stream().limit(1).toList()) {
-      AffectedTransaction.among(partition.findings(), each -> isIn(each, latest))
-          .forEach(each -> answer.detail(outcome(history, latest, each)));
-    }
+  /**
+   * For the same key in another partition, or with other bytes.
+   *
+   * @param leads whether the answer is so far about a partition that the user has not asked for
+   */
+  public static void addOtherTo(
+      Answer answer, KeyHistory history, Assessment partition, boolean leads) {
+    List<KeyHistory.Version> versions = versionsOf(history);
+    List<AffectedTransaction> affected =
+        AffectedTransaction.among(
+            partition.findings(),
+            each -> versions.stream().anyMatch(version -> isIn(each, version)));
+    answer.concerns(history.partition(), affected);
+    affected.stream()
+        .filter(each -> isIn(each, versions.get(0)))
+        .forEach(
+            each -> {
+              if (leads) {
+                addOutcome(answer, history, versions.get(0), each, true);
+              } else {
+                answer.detail(outcome(history, versions.get(0), each));
+              }
+            });
   }
 
   private static String outcome(

@@ -23,6 +23,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.witness.alignment.ClockSkew;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** The findings of a run, by cause and the most urgent first. */
@@ -379,7 +380,7 @@ public final class Causes {
     return Stream.of(
             assumption(
                 Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, "a broker had no outage if its files show none"),
-            assumption(Fact.ASSUMES_CLOCKS_AGREE, LeaderlessTimes.CLOCKS_AGREE),
+            assumption(Fact.ASSUMES_CLOCKS_AGREE, ClockSkew.ASSUMED),
             assumption(Fact.ASSUMES_CRASH_LOSES_LITTLE, LeaderlessTimes.CRASH_LOSES_LITTLE),
             assumption(
                 Fact.RETENTION_WAS_STATED,
