@@ -51,7 +51,7 @@ final class EditedCluster {
   }
 
   /** Cuts the metadata log before the first change of a partition. */
-  private static void forgetElections(Path directory) throws IOException {
+  static void forgetElections(Path directory) throws IOException {
     Path log = directory.resolve("00000000000000000000.log");
     byte[] kept =
         before(

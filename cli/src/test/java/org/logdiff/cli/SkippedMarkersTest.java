@@ -343,6 +343,26 @@ class SkippedMarkersTest {
   }
 
   @Test
+  void theBrokersBesideAreNotTakenForRunningIfNobodyHasFencedTheStartingOne() throws IOException {
+    Path copies = SAMPLE.copyTo(folder.resolve("copy")).directory().resolve("stages/all-stopped");
+    List<Path> nodes = Stream.of(1, 2, 3, 100).map(id -> copies.resolve("kafka" + id)).toList();
+    for (Path node : nodes) {
+      EditedCluster.forgetElections(node.resolve("__cluster_metadata-0"));
+      Files.deleteIfExists(node.resolve(".kafka_cleanshutdown"));
+    }
+    String all = text("start", nodes);
+    String one =
+        text(
+            "start",
+            nodes.subList(0, 1),
+            "--beside",
+            nodes.get(1).toString(),
+            nodes.get(2).toString());
+    assertSays(all, "start-skips-marker");
+    assertSays(one, "start-skips-marker");
+  }
+
+  @Test
   void noOrderBeginsWithABrokerThatMustNotStart() throws IOException {
     Path copies = SAMPLE.copyTo(folder.resolve("copy")).directory().resolve("stages/all-stopped");
     Files.delete(copies.resolve("kafka3/foo-0/partition.metadata"));

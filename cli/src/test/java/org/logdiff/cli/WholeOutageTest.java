@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No command is green after an outage that has lost committed records, or is about to. */
@@ -92,6 +94,25 @@ class WholeOutageTest {
     withTruncation("2099", 0).assertIs(1, "The committed records at offsets 0-39 are lost");
     withTruncation("2099", 5).assertIs(3);
     withTruncation("2020", 0).assertIs(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, transaction-index-unfounded-entry", "true, torn-tail"})
+  void logRecoveryRemovesTheIndexEntryOfAnUnflushedAbort(boolean isKilled, String id)
+      throws IOException {
+    Files.write(
+        cluster.broker(2).resolve("foo-0/00000000000000000036.txnindex"),
+        ByteBuffer.allocate(34)
+            .putShort((short) 0)
+            .putLong(7)
+            .putLong(40)
+            .putLong(41)
+            .putLong(42)
+            .array());
+    if (isKilled) {
+      cluster.killed(2);
+    }
+    run("check", cluster.broker(2), "-p", "foo-0").assertIs(isKilled ? 0 : 1, id);
   }
 
   private Printed withTruncation(String year, int offset) throws IOException {

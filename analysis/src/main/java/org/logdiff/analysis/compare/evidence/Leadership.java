@@ -148,8 +148,13 @@ public final class Leadership {
         .toList();
   }
 
-  /** For how long the partition had no leader between two of its changes. */
-  public long leaderlessMs(long fromMs, long untilMs) {
+  /**
+   * For how long the partition had no leader during an absence that is over. Nothing is written or
+   * compacted then for a follower to miss.
+   */
+  public long leaderlessMs(ClusterWord.Absence absence) {
+    long fromMs = absence.fromMs();
+    long untilMs = absence.isOver() ? absence.untilMs() : fromMs;
     return IntStream.range(1, events.size())
         .filter(i -> events.get(i - 1).leader() < 0)
         .mapToLong(

@@ -346,7 +346,20 @@ public final class Outages {
     public boolean mayHaveRestartedInTransaction(int replica) {
       return dependsOnRetention(replica)
           && (!mayBeMissedUnseen(replica, lowestOffset, Long.MAX_VALUE)
-              || traces.get(replica).mayHaveStoppedInTransactionAbove(offset));
+              || (traces.get(replica).mayHaveStoppedInTransactionAbove(offset)
+                  && (byTraces(replica) == Presence.AWAY || !wasOnlyRestarted(replica))));
+    }
+
+    /** Whether a leader ran without the replica for no longer than a restart takes. */
+    private boolean wasOnlyRestarted(int replica) {
+      return isr.nodes(List.of(replica)).stream()
+          .flatMap(node -> context.cluster().absences(node).stream())
+          .allMatch(
+              each ->
+                  !each.isMadeAnew()
+                      && each.isShorterThan(
+                          DeleteRetention.LONGEST_RESTART_MS
+                              + context.cluster().leadership().leaderlessMs(each)));
     }
 
     /** Whether something shows an outage. */

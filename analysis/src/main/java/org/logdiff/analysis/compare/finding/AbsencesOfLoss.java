@@ -386,15 +386,9 @@ public final class AbsencesOfLoss {
                 each.isMadeAnew()
                     || retention.isProbablyLong(each)
                     || !(retention.rulesOut(each)
-                        || each.isShorterThan(restartMs + leaderlessMs(each))))
+                        || each.isShorterThan(
+                            restartMs + context.cluster().leadership().leaderlessMs(each))))
         .toList();
-  }
-
-  /** Nothing is written or compacted for a follower to miss while no leader runs. */
-  private long leaderlessMs(ClusterWord.Absence absence) {
-    return absence.isOver()
-        ? context.cluster().leadership().leaderlessMs(absence.fromMs(), absence.untilMs())
-        : 0;
   }
 
   private List<ClusterWord.Absence> possible(Finding finding, int r, List<OffsetRange> offsets) {

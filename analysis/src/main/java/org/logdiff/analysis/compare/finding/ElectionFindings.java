@@ -56,13 +56,16 @@ public record ElectionFindings(
   }
 
   /** Keeps the verdict open where {@code start} refuses a replica that is only behind. */
-  public Optional<NotExamined> uncleanElectionAhead() {
+  public Optional<NotExamined> uncleanElectionAhead(List<Finding> others) {
     List<Integer> stopped = forecast.state().stopped();
     return forecast
         .gravestOf(
             stopped.stream()
                 .flatMap(node -> forecast.electionsAtStartOf(node, stopped).stream())
                 .filter(each -> each.way() == Election.Way.UNCLEAN)
+                .filter(
+                    each ->
+                        forecast.after(each).filter(loss -> isUncommitted(loss, others)).isEmpty())
                 .toList())
         .filter(any -> !forecast.isAfterCrash())
         .map(
@@ -73,6 +76,19 @@ public record ElectionFindings(
                         "unclean.leader.election.enable lets a short log win it. Run logdiff start before any broker starts",
                         true)
                     .withCause(NotExamined.Cause.START_ORDER));
+  }
+
+  private boolean isUncommitted(ElectionForecast.Truncation loss, List<Finding> others) {
+    return loss.holders().stream()
+        .map(this::name)
+        .allMatch(
+            holder ->
+                others.stream()
+                    .anyMatch(
+                        each ->
+                            each.kind() == FindingKind.DIVERGED_TAIL
+                                && holder.equals(each.replica())
+                                && each.offset() <= loss.offsets().first()));
   }
 
   private boolean explains(Finding other, ElectionForecast.Truncation loss) {

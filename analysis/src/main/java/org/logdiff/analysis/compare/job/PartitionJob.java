@@ -304,7 +304,8 @@ public final class PartitionJob {
         compared.addNotes(
             violations.stream().distinct().map(StoppedBrokers.Violation::note).toList());
         compared.addNotes(
-            election.flatMap(ElectionFindings::uncleanElectionAhead).stream().toList());
+            election.flatMap(next -> next.uncleanElectionAhead(compared.findings())).stream()
+                .toList());
       }
       ExaminedPartition examined = comparison.examined();
       compared.setCoverage(coverage);

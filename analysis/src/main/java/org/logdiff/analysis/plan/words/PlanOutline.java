@@ -22,6 +22,12 @@ public final class PlanOutline {
 
   private static final int MOST_STEPS_IN_FULL = 4;
 
+  private static final List<ActionType> LAST_ACTIONS =
+      List.of(
+          ClusterAction.COMPARE,
+          ClusterAction.RESUME_COMPACTION,
+          ClusterAction.RESTORE_PREFERRED_LEADERS);
+
   private PlanOutline() {}
 
   /**
@@ -97,6 +103,9 @@ public final class PlanOutline {
     if (whole.length() + (step.phase() == Phase.MOVE_LEADERSHIP ? DIRECTORY_CHARACTERS : 0)
         <= LINE_CHARACTERS) {
       return whole;
+    }
+    if (step.actions().stream().map(Action::type).toList().equals(LAST_ACTIONS)) {
+      return clause(subject.action()) + ", then undo the pause and the leader move";
     }
     return is(step, subject.action().type())
         ? PlanWords.of(subject).title()

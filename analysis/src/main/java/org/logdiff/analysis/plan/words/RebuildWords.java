@@ -76,8 +76,7 @@ record RebuildWords(Subject subject) {
                 ? " to " + next.get(0).name()
                 : hasSameWrong
                     ? " away from " + Words.and(wrong) + (isKnown ? "" : ", if it is there")
-                    : " away from the wrong replica of each partition"
-                        + (isKnown ? "" : ", if it is there"));
+                    : " away from the wrong replicas" + (isKnown ? "" : ", if it is there"));
     List<Target> elected = subject.targets(Provision.ELECTED_BY_START);
     List<Target> moved =
         subject.targets().stream().filter(each -> !elected.contains(each)).toList();

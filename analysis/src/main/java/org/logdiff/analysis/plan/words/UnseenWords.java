@@ -34,7 +34,7 @@ record UnseenWords(Subject subject) {
             "If "
                 + subject.partitions()
                 + subject.one(" has", " have")
-                + " more replicas than these, compare again with all of them")
+                + " more replicas than these, compare them all")
         .say(
             "No given replica is known to be correct. Another replica may be, and the repair is then a rebuild from that replica. This lists the replicas.",
             KafkaTools.WITH_VARIABLES.describe(subject.topicNames()))

@@ -165,7 +165,10 @@ public final class IncidentAccount {
             .sentences(
                 room == Room.TIGHT ? 1 : MOST_KEY_LINES, sumsUpPartitions() || namesPartitions);
     List<String> points = new ArrayList<>(isBelowRows ? List.of() : cause.provenMarkers());
-    if (!isBelowRows || !doRowsCountAllKeys()) {
+    if (!isBelowRows
+        || (!doRowsCountAllKeys()
+            && (room != Room.TIGHT
+                || !partitions.get(0).findings().stream().allMatch(PlacedFinding::isLoss)))) {
       points.addAll(keys);
     }
     String why = cause.inWords(room, isBelowRows);

@@ -21,27 +21,30 @@ import org.logdiff.brokers.cluster.EvidenceCopy;
  *
  * @param returned the brokers that had come back from an outage when the copy was made
  */
-record AgreementJudge(Path copies, List<Integer> returned, Questions questions, Tally tally) {
+public record AgreementJudge(
+    Path copies, List<Integer> returned, Questions questions, Tally tally) {
 
   /**
    * @param stopped the brokers that did not run when the copy was made
    */
-  void judge(List<Integer> stopped) throws Exception {
+  public void judge(List<Integer> stopped) throws Exception {
     String name = copies.getFileName().toString();
-    List<Integer> nodes =
-        Stream.concat(Cluster.BROKERS.stream(), Stream.of(Cluster.CONTROLLER))
-            .filter(node -> Files.exists(Questions.logDir(copies, node)))
+    List<Path> all =
+        DataFiles.list(copies).stream()
+            .filter(each -> Files.exists(each.resolve("meta.properties")))
             .toList();
-    Questions.Answer whole = questions.ask(name + "-whole", List.of(), copies, nodes);
-    againstCheck(whole, questions.ask(name + "-check", List.of("check"), copies, nodes));
+    Questions.Answer whole = ask(name + "-whole", all.stream());
+    againstCheck(whole, ask(name + "-check", all.stream(), "check"));
     for (int broker : stopped) {
+      Path own = Questions.logDir(copies, broker);
       againstStart(
           whole,
-          questions.ask(
+          ask(
               name + "-start-" + broker,
-              List.of("start", Questions.logDir(copies, broker), "--beside"),
-              copies,
-              nodes.stream().filter(node -> node != broker).toList()));
+              all.stream().filter(each -> !each.equals(own)),
+              "start",
+              own,
+              "--beside"));
     }
     Path bare = partitionDirectories();
     againstLessEvidence(
@@ -50,6 +53,12 @@ record AgreementJudge(Path copies, List<Integer> returned, Questions questions, 
     againstLessEvidence(
         questions.ask(name + "-whole-of-2", List.of(), copies, pair),
         questions.ask(name + "-partitions-of-2", List.of(), bare, pair));
+  }
+
+  private Questions.Answer ask(String name, Stream<Path> logDirs, Object... words)
+      throws Exception {
+    return questions.ask(
+        name, Stream.concat(Stream.of(words), logDirs).toList(), copies, List.of());
   }
 
   private void againstCheck(Questions.Answer comparison, Questions.Answer check)

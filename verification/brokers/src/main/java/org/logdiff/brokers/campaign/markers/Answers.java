@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.brokers.campaign.AgreementJudge;
 import org.logdiff.brokers.campaign.Questions;
 import org.logdiff.brokers.campaign.Tally;
 
@@ -18,6 +19,8 @@ record Answers(
     Path history, Variety variety, Map<String, TrueLog> logs, Questions questions, Tally tally) {
 
   void judgeCopy(Copy copy) throws Exception {
+    new AgreementJudge(copy.in(history), List.of(Variety.VICTIM, Variety.PARTNER), questions, tally)
+        .judge(copy == Copy.OFFLINE ? List.of(Variety.VICTIM) : List.of());
     for (Evidence evidence : Evidence.values()) {
       List<Object> arguments =
           evidence.arguments(copy.in(history), questions.folder().resolve(copy + "-" + evidence));
