@@ -51,7 +51,7 @@ final class EditedCluster {
   }
 
   /** Cuts the metadata log before the first change of a partition. */
-  static void forgetElections(Path directory) throws IOException {
+  private static void forgetElections(Path directory) throws IOException {
     Path log = directory.resolve("00000000000000000000.log");
     byte[] kept =
         before(
@@ -69,7 +69,7 @@ final class EditedCluster {
     Files.write(log, kept);
   }
 
-  private static byte[] before(Path log, Predicate<RecordBatch> isFirstToGo) throws IOException {
+  static byte[] before(Path log, Predicate<RecordBatch> isFirstToGo) throws IOException {
     byte[] bytes = Files.readAllBytes(log);
     int length = 0;
     for (RecordBatch batch : MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)).batches()) {
@@ -209,7 +209,11 @@ final class EditedCluster {
   }
 
   private EditedCluster append(ApiMessage message) throws IOException {
-    Path log = broker(1).resolve("__cluster_metadata-0/00000000000000000000.log");
+    append(broker(1).resolve("__cluster_metadata-0/00000000000000000000.log"), message);
+    return this;
+  }
+
+  static void append(Path log, ApiMessage message) throws IOException {
     RecordBatch last =
         MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(log)))
             .lastBatch()
@@ -227,6 +231,5 @@ final class EditedCluster {
                 new SimpleRecord(last.maxTimestamp() + 1, null, value.array()))
             .buffer();
     Files.write(log, Arrays.copyOf(batch.array(), batch.limit()), StandardOpenOption.APPEND);
-    return this;
   }
 }

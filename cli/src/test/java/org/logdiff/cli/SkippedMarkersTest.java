@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -347,7 +349,15 @@ class SkippedMarkersTest {
     Path copies = SAMPLE.copyTo(folder.resolve("copy")).directory().resolve("stages/all-stopped");
     List<Path> nodes = Stream.of(1, 2, 3, 100).map(id -> copies.resolve("kafka" + id)).toList();
     for (Path node : nodes) {
-      EditedCluster.forgetElections(node.resolve("__cluster_metadata-0"));
+      // The first shutdown is at offset 146. Only broker 3 can then lead foo-0.
+      Path log = node.resolve("__cluster_metadata-0/00000000000000000000.log");
+      Files.write(log, EditedCluster.before(log, batch -> batch.lastOffset() >= 146));
+      EditedCluster.append(
+          log,
+          new PartitionChangeRecord()
+              .setTopicId(Uuid.fromString("MHZ6BlSXT2uabA2yPncGiw"))
+              .setLeader(3)
+              .setIsr(List.of(3)));
       Files.deleteIfExists(node.resolve(".kafka_cleanshutdown"));
     }
     String all = text("start", nodes);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,21 @@ class WholeOutageTest {
       cluster.killed(2);
     }
     run("check", cluster.broker(2), "-p", "foo-0").assertIs(isKilled ? 0 : 1, id);
+  }
+
+  @Test
+  void thePlanForAClusterThatIsDownEndsWithStart() throws IOException {
+    cluster
+        .killed(1, 2, 3)
+        .cut(1, 0)
+        .cut(2, 0)
+        .cut(3, 0)
+        .offline(0, 1, 1)
+        .shortened(3, 1)
+        .offline(1, 3, 2);
+    List<String> steps =
+        JsonRun.of(cluster.broker(1).getParent()).at("/plan/steps").findValuesAsText("type");
+    assertEquals("simulate-all-starts", steps.get(steps.size() - 1), steps::toString);
   }
 
   private Printed withTruncation(String year, int offset) throws IOException {

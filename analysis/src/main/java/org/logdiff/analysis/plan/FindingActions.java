@@ -278,6 +278,7 @@ final class FindingActions {
   private static boolean isOfPartition(ActionType type) {
     return type == SAVE_COPIES
         || type == Note.HOLD_PRODUCER
+        || type == Note.SIMULATE_ALL_STARTS
         || type == COMPARE_FIRST
         || type == ClusterAction.ELECT_COMPLETE_REPLICA
         || type == ABORT_TRANSACTION

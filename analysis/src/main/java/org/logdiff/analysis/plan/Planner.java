@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -35,7 +36,9 @@ public final class Planner {
 
   private Planner(List<Action> ofPartitions, List<Assessment> partitions) {
     questions = ApplicationQuestion.in(ofPartitions, partitions);
-    actions = TailCopies.whereNeeded(merged(ofPartitions.stream().map(this::movedEarly).toList()));
+    actions =
+        untilStartsAreSimulated(
+            TailCopies.whereNeeded(merged(ofPartitions.stream().map(this::movedEarly).toList())));
     starts = new FirstStarts(actions);
   }
 
@@ -98,6 +101,30 @@ public final class Planner {
             .map(action::asking);
   }
 
+  /**
+   * In a cluster that is down, the plan of {@code start} changes what any later step would find.
+   */
+  private static List<Action> untilStartsAreSimulated(List<Action> actions) {
+    Optional<Action> simulation =
+        actions.stream().filter(action -> action.type() == Note.SIMULATE_ALL_STARTS).findFirst();
+    if (simulation.isEmpty()
+        || simulation.get().assessments().stream()
+            .noneMatch(each -> each.placement().isOffline())) {
+      return actions;
+    }
+    List<Action> kept = new ArrayList<>(actions);
+    kept.removeIf(
+        action ->
+            action.type() == Note.SIMULATE_ALL_STARTS
+                || action.phase().compareTo(Phase.COPY_LOG_TAILS) > 0);
+    if (kept.stream().noneMatch(action -> action.phase() == Phase.COPY_LOG_TAILS)) {
+      kept.add(
+          new Action(
+              Note.SIMULATE_ALL_STARTS, Phase.COPY_LOG_TAILS, null, simulation.get().targets()));
+    }
+    return kept;
+  }
+
   private static List<Action> merged(List<Action> actions) {
     Map<String, List<Action>> alike = new LinkedHashMap<>();
     for (Action action : actions) {
@@ -145,6 +172,18 @@ public final class Planner {
           action ->
               action.type() == Note.LIST_TRANSACTIONS
                   ? new Action(action.type(), before, action.broker(), action.targets())
+                  : action);
+    }
+    // No coordinator answers before the brokers run.
+    if (sorted.stream().anyMatch(action -> action.type() == Note.START_LEADERS_FIRST)) {
+      sorted.replaceAll(
+          action ->
+              action.type() == Note.ASK_COORDINATOR
+                  ? new Action(
+                      action.type(),
+                      Note.START_LEADERS_FIRST.phase(),
+                      action.broker(),
+                      action.targets())
                   : action);
     }
     sorted.sort(

@@ -118,20 +118,21 @@ record ComparedReplicas(
    * @param isSettled whether the account shows that a replica lacks only offsets that have expired
    */
   List<NotExamined> notes(BiPredicate<String, ReplicaSummary> isSettled) {
-    return Stream.of(undetermined(isSettled), notGiven(), UnknownEvidence.note(coverage()))
+    return Stream.of(undetermined(isSettled), notGiven(), UnknownEvidence.note(coverage(2)))
         .flatMap(Optional::stream)
         .toList();
   }
 
-  private Stream<Coverage> coverage() {
+  private Stream<Coverage> coverage(int leastReplicas) {
     return partitions.stream()
+        .filter(partition -> partition.replicas().size() >= leastReplicas)
         .filter(partition -> !partition.topic().equals(PartitionStart.METADATA_TOPIC))
         .map(partition -> partition.background().coverage());
   }
 
   private Optional<NotExamined> notGiven() {
-    long count = coverage().mapToLong(Coverage::replicasNotCompared).sum();
-    if (count == 0 && coverage().allMatch(Coverage::hasAllReplicas)) {
+    long count = coverage(0).mapToLong(Coverage::replicasNotCompared).sum();
+    if (count == 0 && coverage(0).allMatch(Coverage::hasAllReplicas)) {
       return Optional.empty();
     }
     return Optional.of(

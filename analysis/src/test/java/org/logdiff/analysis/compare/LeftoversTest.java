@@ -20,8 +20,7 @@ class LeftoversTest {
   @ParameterizedTest
   @CsvSource({"true, missing-segment", "false, lost-tombstone"})
   void aCleanerBeforeKafka28LeavesTheSnapshotsOfMergedSegments(boolean hasTopicIds, String id) {
-    String history =
-        "replicas 2 | k=1 c=1 | roll | a=1 | kill 2 | k=- | clean 1 | back 2 | a=2 | roll | b=1";
+    String history = "k=1 c=1 | roll | a=1 | kill 2 | k=- | clean 1 3 | back 2 | a=2 | roll | b=1";
     PartitionReport report =
         ComparedHistory.report(
             History.history(history).replay(),
@@ -31,6 +30,9 @@ class LeftoversTest {
               byte[] batches = Files.readAllBytes(log);
               Files.write(
                   log, Arrays.copyOf(batches, RecordBatchHeader.read(batches, 0).sizeBytes()));
+              for (String index : List.of(".index", ".timeindex")) {
+                Files.write(replica.resolve("00000000000000000000" + index), new byte[0]);
+              }
               String snapshot = "00000000000000000002.snapshot";
               Files.write(
                   replica.resolve(snapshot),

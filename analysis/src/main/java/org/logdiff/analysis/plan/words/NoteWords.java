@@ -27,7 +27,7 @@ record NoteWords(Subject subject) {
               "It only simulates the start, and prints the steps for the cause that it finds. Give the other nodes' log dirs after --beside.");
       case SIMULATE_ALL_STARTS ->
           new AdviceBuilder(
-                  "Before any broker starts, run logdiff start on all log dirs, and follow its plan")
+                  "Before any broker starts, run logdiff start on all log dirs and follow its plan; then compare again")
               .say(
                   "It only simulates the starts, and plans how to keep the records that some replica still has.",
                   Command.of("logdiff start", Command.DIRS))

@@ -446,6 +446,9 @@ public final class PlanScript {
   /** The script shows the action. It asks only where there is work that it cannot see. */
   private static Call byHand(Action action, ScriptText script) {
     Integer broker = action.broker() == null ? null : action.broker().nodeId();
+    if (action.phase() == Phase.COPY_LOG_TAILS) {
+      return new Call("for_next_round", script.lines(PlanWords.of(action)));
+    }
     if (action.phase() == Phase.APPLICATIONS) {
       return new Call("for_owners", script.lines(PlanWords.of(action)));
     }
@@ -462,7 +465,7 @@ public final class PlanScript {
             // The rebuild checks the ISR, and the comparison at the end finds what is undecided.
             case KEEP_STOPPED, START_IN_ORDER, WIDEN_ISR, COMPLETE_EVIDENCE -> "remark";
             case DECIDE -> "ask_question";
-            case COPY_AGAIN, COPY_LOG_TAILS -> "for_next_round";
+            case COPY_AGAIN -> "for_next_round";
             case SAVE_COPIES -> "save_copies";
             case COMPARE -> "compare";
             case START_BROKER -> broker == null ? function : "start_by_hand " + broker;

@@ -185,7 +185,7 @@ public final class ComparisonSummary {
     ReaderLines.inShort(unwell, causes.room()).map(Paragraph::new).ifPresent(paragraphs::add);
     impacts.ifPresent(paragraphs::add);
     Stream.of(
-            elections.offlinePartitions(),
+            elections.offlinePartitions(causes.room()),
             quorum().filter(any -> causes.room() != Room.TIGHT),
             brokerLogs().filter(any -> causes.room() != Room.TIGHT),
             premises(),

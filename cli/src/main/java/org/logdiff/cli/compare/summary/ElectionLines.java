@@ -15,6 +15,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.cli.output.text.Room;
 
 /** What the first screen says of partitions without a leader, and of the next election. */
 record ElectionLines(ComparisonReport report) {
@@ -38,7 +39,8 @@ record ElectionLines(ComparisonReport report) {
   }
 
   /** The offline partitions, the brokers that they need, and the price of doing without those. */
-  Optional<String> offlinePartitions() {
+  Optional<String> offlinePartitions(Room room) {
+    int most = room == Room.TIGHT ? 1 : MOST_POINTS;
     Map<String, List<String>> byReason =
         offline()
             .sorted(Comparator.comparing(note -> !note.leavesVerdictOpen()))
@@ -49,21 +51,23 @@ record ElectionLines(ComparisonReport report) {
                     Collectors.mapping(NotExamined::what, Collectors.toList())));
     List<String> sentences = new ArrayList<>();
     byReason.entrySet().stream()
-        .limit(MOST_POINTS)
+        .limit(most)
         .forEach(
             each ->
                 sentences.add(
                     "In "
                         + Words.some(
                             each.getValue(),
-                            PARTITIONS_NAMED / Math.min(MOST_POINTS, byReason.size()))
+                            room == Room.TIGHT
+                                ? 1
+                                : PARTITIONS_NAMED / Math.min(MOST_POINTS, byReason.size()))
                         + ", "
                         + each.getKey()
                         + "."));
     if (sentences.isEmpty()) {
       return Optional.empty();
     }
-    if (byReason.size() > MOST_POINTS) {
+    if (byReason.size() > most) {
       sentences.add("--verbose has the others.");
     }
     uncleanElection().ifPresent(sentences::add);

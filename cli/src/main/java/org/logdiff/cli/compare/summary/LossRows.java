@@ -75,7 +75,7 @@ public record LossRows(List<OfReplica> lists, long others, boolean hidesKeys) {
   public Optional<String> rest() {
     return Optional.of(
             "--verbose has "
-                + Phrases.count(others, "more tombstone or marker.", "more tombstones or markers."))
+                + Phrases.count(others, "more missing record.", "more missing records."))
         .filter(any -> others > 0);
   }
 

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -149,7 +150,13 @@ final class FindingsOfKind implements Cause {
     List<PlacedFinding> unlike = firstOfEachInvariant();
     int shown = Math.max(examples, unlike.size());
     List<String> points =
-        Stream.concat(unlike.stream(), findings.stream().filter(each -> !unlike.contains(each)))
+        Stream.concat(
+                unlike.stream(),
+                findings.stream()
+                    .filter(each -> !unlike.contains(each))
+                    .sorted(
+                        Comparator.comparing(
+                            each -> Objects.equals(each.partition(), findings.get(0).partition()))))
             .limit(shown)
             .map(placed -> point(placed, partitions.size() > 1))
             .collect(Collectors.toCollection(ArrayList::new));

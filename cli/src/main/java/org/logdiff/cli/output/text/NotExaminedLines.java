@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -127,6 +128,19 @@ public final class NotExaminedLines {
   /** What a fault could hide behind. */
   public List<String> open() {
     return lines("", open);
+  }
+
+  /** Where a fault could hide, as a sentence without the reasons; empty if nowhere. */
+  Optional<String> openInShort() {
+    List<String> partitions =
+        open.values().stream().flatMap(each -> each.partitions.stream()).distinct().toList();
+    String where =
+        open.values().stream().anyMatch(each -> each.partitions.isEmpty())
+            ? "the input"
+            : partitions.size() == 1 ? partitions.get(0) : partitions.size() + " partitions";
+    return open.isEmpty()
+        ? Optional.empty()
+        : Optional.of("Parts of " + where + " were not examined, so a fault may hide there.");
   }
 
   /** All others, each with its reason. */

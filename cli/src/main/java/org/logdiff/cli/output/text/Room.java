@@ -2,7 +2,8 @@ package org.logdiff.cli.output.text;
 
 /**
  * How much a comparison's first screen says. The first of these that fits a terminal is printed.
- * Each has the verdict, every kind of error, the whole plan, and all that leaves the verdict open.
+ * Each has the verdict, every kind of error, the whole plan, and whether a fault may hide
+ * elsewhere.
  */
 public enum Room {
   AMPLE,

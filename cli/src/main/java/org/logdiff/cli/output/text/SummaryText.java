@@ -119,9 +119,14 @@ public final class SummaryText {
     Causes causes = summary.causes();
     page.blank();
     failures(summary.failures());
-    new NotExaminedSection(page)
-        .renderWhatFits(
-            summary.notExamined(), detail, detail == Detail.PLAN ? Integer.MAX_VALUE : 0);
+    Optional<String> open = summary.notExamined().openInShort();
+    if (causes.room() == Room.TIGHT && causes.errors() > 0 && open.isPresent()) {
+      page.heading(2, Style.WARNING, open.get());
+    } else {
+      new NotExaminedSection(page)
+          .renderWhatFits(
+              summary.notExamined(), detail, detail == Detail.PLAN ? Integer.MAX_VALUE : 0);
+    }
     String rest = causes.rest().map(words -> words + " ").orElse("");
     if (causes.room() != Room.AMPLE) {
       page.paragraph(
