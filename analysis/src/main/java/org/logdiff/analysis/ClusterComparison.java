@@ -35,6 +35,7 @@ import org.logdiff.analysis.compare.job.Sequel;
 import org.logdiff.analysis.compare.job.SingleReplica;
 import org.logdiff.analysis.compare.reader.Readers;
 import org.logdiff.analysis.config.GivenConfig;
+import org.logdiff.analysis.fetched.FetchedCluster;
 import org.logdiff.analysis.plan.PartitionResult;
 import org.logdiff.analysis.plan.Planner;
 import org.logdiff.analysis.plan.words.ReleasedRecords;
@@ -279,11 +280,8 @@ public final class ClusterComparison {
     return uncompared;
   }
 
-  /** A fetch names the replicas that it could not read. */
   private Map<TopicPartition, NotExamined> offline() {
-    if (!resolver.given().fetched().manifests().isEmpty()) {
-      return Map.of();
-    }
+
     return new OfflinePartitions(
             witnesses.metadata(),
             request.config(),
@@ -293,7 +291,14 @@ public final class ClusterComparison {
             resolver
                 .scope()
                 .includes()
-                .and(new PartitionSelection(request.partitions(), request.topicGlobs())::takes));
+                .and(new PartitionSelection(request.partitions(), request.topicGlobs())::takes)
+                .and(this::isAskedFor));
+  }
+
+  /** A fetch leaves out the topics that are not compacted, unless they were named. */
+  private boolean isAskedFor(TopicPartition partition) {
+    FetchedCluster fetched = resolver.given().fetched();
+    return fetched.manifests().isEmpty() || fetched.partitions().containsKey(partition);
   }
 
   private Uncompared lone(TopicPartition partition, ReplicaSource source) {

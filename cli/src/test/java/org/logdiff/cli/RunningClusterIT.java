@@ -166,8 +166,12 @@ class RunningClusterIT {
       while (admin.describeCluster().nodes().get().size() < 2) {
         Thread.sleep(100);
       }
-      admin.createTopics(List.of(new NewTopic("foo", Map.of(0, List.of(2))))).all().get();
-      while (!Files.exists(folder.resolve("kafka2/foo-0"))) {
+      admin
+          .createTopics(List.of(new NewTopic("foo", Map.of(0, List.of(2), 1, List.of(1)))))
+          .all()
+          .get();
+      while (!Files.exists(folder.resolve("kafka2/foo-0"))
+          || !Files.exists(folder.resolve("kafka1/foo-1"))) {
         Thread.sleep(100);
       }
     }
@@ -178,6 +182,10 @@ class RunningClusterIT {
     Answer start = fetch("start", empty.toString());
     assertEquals(1, start.status, start.text);
     assertTrue(start.text.contains("DO NOT START") && start.text.contains("foo-0"), start.text);
+    OldCluster.assertSays(
+        fetch("--topic", "foo").text,
+        "1 partition has no leader",
+        "In foo-0, there is no leader; only broker 2");
   }
 
   @Test

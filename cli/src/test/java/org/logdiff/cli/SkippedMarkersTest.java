@@ -356,9 +356,16 @@ class SkippedMarkersTest {
           log,
           new PartitionChangeRecord()
               .setTopicId(Uuid.fromString("MHZ6BlSXT2uabA2yPncGiw"))
+              .setPartitionId(0)
               .setLeader(3)
               .setIsr(List.of(3)));
       Files.deleteIfExists(node.resolve(".kafka_cleanshutdown"));
+      try (Stream<Path> files = Files.list(log.getParent())) {
+        for (Path file :
+            files.filter(each -> each.toString().matches(".*(index|snapshot)")).toList()) {
+          Files.delete(file);
+        }
+      }
     }
     String all = text("start", nodes);
     String one =

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.ComparedHistory;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.PartitionReport;
@@ -18,8 +18,8 @@ class LeftoversTest {
 
   /** The key a is written again after broker 2's return, and only broker 1 compacts it. */
   @ParameterizedTest
-  @CsvSource({"true, missing-segment", "false, lost-tombstone"})
-  void aCleanerBeforeKafka28LeavesTheSnapshotsOfMergedSegments(boolean hasTopicIds, String id) {
+  @ValueSource(booleans = {true, false})
+  void aCleanerBeforeKafka28LeavesTheSnapshotsOfMergedSegments(boolean hasTopicIds) {
     String history = "k=1 c=1 | roll | a=1 | kill 2 | k=- | clean 1 3 | back 2 | a=2 | roll | b=1";
     PartitionReport report =
         ComparedHistory.report(
@@ -42,6 +42,8 @@ class LeftoversTest {
               }
             });
 
-    assertEquals(List.of(id), report.findings().stream().map(each -> each.kind().id()).toList());
+    assertEquals(
+        hasTopicIds ? List.of("lost-tombstone", "missing-segment") : List.of("lost-tombstone"),
+        report.findings().stream().map(each -> each.kind().id()).toList());
   }
 }

@@ -81,7 +81,7 @@ public final class OfflinePartitions {
     boolean isUnseen = !needed.isEmpty() && Collections.disjoint(needed, givenNodes);
     String why =
         needed.isEmpty()
-            ? "no replica is eligible"
+            ? "no replica is known to be eligible"
             : "only broker "
                 + Words.or(needed.stream().sorted().map(Object::toString).toList())
                 + " is eligible"

@@ -27,7 +27,7 @@ record ElectionLines(ComparisonReport report) {
   }
 
   private Stream<NotExamined> offline() {
-    return report.notExamined().stream().filter(ElectionLines::tells);
+    return report.notExamined().stream().filter(ElectionLines::tells).distinct();
   }
 
   /** A sentence for the first line, with a space before it; empty if all have a leader. */
