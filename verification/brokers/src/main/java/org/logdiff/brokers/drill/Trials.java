@@ -17,6 +17,7 @@ import org.logdiff.brokers.trial.LargeOutageTrial;
 import org.logdiff.brokers.trial.MaintenanceTrial;
 import org.logdiff.brokers.trial.ManyMarkersTrial;
 import org.logdiff.brokers.trial.ManyPartitionsTrial;
+import org.logdiff.brokers.trial.MistakesTrial;
 import org.logdiff.brokers.trial.OversizedBatch;
 import org.logdiff.brokers.trial.PodTrial;
 import org.logdiff.brokers.trial.ProductionTrial;
@@ -61,6 +62,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "repairs in two rounds with SASL_SSL and ACLs, an interruption and a reverting operator",
               SecuredRepairTrial::main),
+          new Trial(
+              "mistaken-answers",
+              "[customers] [later] [raced]",
+              "gives the script an operator's ordinary mistakes, under SASL and ACLs",
+              MistakesTrial::main),
           new Trial(
               "applications",
               "",

@@ -88,7 +88,7 @@ public final class SecuredRepairTrial {
   }
 
   /** A broker whose session expires on a busy machine loses its leaderships, which are compared. */
-  private static ClusterSettings settings(String release) {
+  static ClusterSettings settings(String release) {
     return RepairTrial.settings(release)
         .with(
             release.equals(KafkaRelease.current().version())
