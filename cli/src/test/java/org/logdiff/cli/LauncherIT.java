@@ -194,7 +194,7 @@ class LauncherIT {
       Outcome packed = run(List.of(script, "--release", place), environment, current);
       assertEquals(0, packed.status(), packed.err());
     }
-    assertEquals(3, Files.readAllLines(current.resolve("first/SHA256SUMS")).size());
+    assertEquals(7, Files.readAllLines(current.resolve("first/SHA256SUMS")).size());
     Outcome same =
         run(
             List.of("sha256sum", "-c", "../first/SHA256SUMS"),

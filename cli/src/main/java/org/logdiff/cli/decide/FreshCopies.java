@@ -25,10 +25,14 @@ record FreshCopies(EvidenceView view, Path directory, boolean canBeFetched) {
     private static final long serialVersionUID = 1L;
   }
 
-  Optional<Copies> ifPossible() throws IOException {
+  void require() throws Needed {
     if (directory == null && canBeFetched) {
       throw new Needed();
     }
+  }
+
+  Optional<Copies> ifPossible() throws IOException {
+    require();
     return directory == null ? Optional.empty() : Optional.of(in(view, directory));
   }
 

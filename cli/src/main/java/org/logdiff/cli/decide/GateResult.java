@@ -109,7 +109,7 @@ final class GateResult {
           "%s undecided: %s."
               .formatted(Phrases.count(table.size(), "key is", "keys are"), table.countsByTopic()));
       out.accept(
-          "The owners look in the system that the data comes from, and not in the topic. They give one of these:");
+          "The owners are the teams that produce to these topics. They look in the system that the data comes from, and not in the topic, and give one of these:");
       out.accept(
           "  - The table, with keep or delete in the column \"decision\" of every row, or accept for a proposal. Some rows test the answer, and are never written.");
       out.accept(

@@ -3,14 +3,17 @@ package org.logdiff.cli.decide;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.logdiff.analysis.repair.BadInput;
 import org.logdiff.analysis.repair.RepairScope;
 import org.logdiff.analysis.repair.Route;
 import org.logdiff.analysis.repair.Ruling;
@@ -62,6 +65,32 @@ final class ScopeFile {
       }
     }
     return partitions;
+  }
+
+  /**
+   * Makes the partitions of a saved file those of the run. Each keeps its row of {@code planned},
+   * and a topic keeps the plan's id if the file has none.
+   */
+  static void selectSaved(Path work, Path saved) throws IOException {
+    Map<String, String> planned = new HashMap<>();
+    rows(work.resolve("planned"))
+        .forEach(row -> planned.put(row[0] + " " + row[1], String.join(" ", row)));
+    Map<String, String> plannedIds = new HashMap<>();
+    rows(work.resolve("expected")).forEach(row -> plannedIds.put(row[0], row[1]));
+    List<String> gated = new ArrayList<>();
+    Set<String> topicIds = new TreeSet<>();
+    for (String[] row : rows(work.resolve("saved-partitions"))) {
+      String partition = row[0] + " " + row[1];
+      gated.add(planned.getOrDefault(partition, String.join(" ", partition, row[2], NONE, NONE)));
+      topicIds.add(
+          row[0] + " " + (row[3].equals(NONE) ? plannedIds.getOrDefault(row[0], NONE) : row[3]));
+    }
+    if (gated.isEmpty()) {
+      throw new BadInput(
+          saved + " has no key of an application's topic that this run could write.");
+    }
+    Files.write(work.resolve("gated"), gated);
+    Files.write(work.resolve("expected"), topicIds);
   }
 
   /** None if there is no such file. */

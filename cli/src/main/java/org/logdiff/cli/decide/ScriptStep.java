@@ -47,7 +47,7 @@ public final class ScriptStep extends ConsoleCommand {
   private static final int REFUSED = 1;
   private static final int NEEDS_COPIES = 3;
 
-  @Option(names = OPTION, description = "runtime, check, decide, verify or tombstones.")
+  @Option(names = OPTION, description = "runtime, check, select, decide, verify or tombstones.")
   private String task;
 
   @Option(names = "--saved", description = "The file of --disputed-keys.")
@@ -115,6 +115,10 @@ public final class ScriptStep extends ConsoleCommand {
       switch (task) {
         case "runtime" -> runtime().forEach(console.out()::println);
         case "check" -> check();
+        case "select" -> {
+          check();
+          ScopeFile.selectSaved(work, savedPath);
+        }
         case "verify" -> verify();
         case "decide" -> decide();
         case "tombstones" -> showTombstones();
@@ -192,11 +196,19 @@ public final class ScriptStep extends ConsoleCommand {
 
   /** Nothing is stored before the end, so a refused answer changes nothing. */
   private void decide() throws IOException {
+    boolean isOldScript = writes == null;
+    // An old script does not say whether it can fetch, and stops if it cannot.
+    FreshCopies fresh = new FreshCopies(console.view(), copiesPath, !cannotFetch && !isOldScript);
+    if (!answers.isEmpty()
+        || "all".equals(writes)
+        || (approvedCode != null && !approvedCode.isEmpty())) {
+      fresh.require(); // the gate would ask for them, after several passes over the keys
+    }
     Decisions decisions = decisions();
     String stem = savedPath.toString().replaceFirst("(\\.disputed-values)?\\.jsonl$", "");
     AddedPartitions.checkUnchanged(
         decisions, Path.of(stem + ".partitions"), store.getFileName().toString());
-    boolean isOldScript = writes == null;
+
     RecordDecoder decoder = schemas.decoder(console, List.of());
     List<String> sentences =
         new Answers(decisions, answers, work)
@@ -215,10 +227,9 @@ public final class ScriptStep extends ConsoleCommand {
                 ? Optional.empty()
                 : Optional.of(new PresentLogs(decisions, copies())),
             request);
-    // An old script does not say whether it can fetch, and stops if it cannot.
-    FreshCopies fresh = new FreshCopies(console.view(), copiesPath, !cannotFetch && !isOldScript);
-    if (gate.restsOnLogs() && copiesPath == null && fresh.canBeFetched()) {
-      throw new FreshCopies.Needed();
+
+    if (gate.restsOnLogs()) {
+      fresh.require();
     }
     GateResult result = new GateResult(gate, decisions, stem, request.writesAll());
     result.writeTable(fresh, decoder);

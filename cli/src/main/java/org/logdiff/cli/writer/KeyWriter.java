@@ -29,6 +29,7 @@ import org.apache.kafka.common.TopicPartition;
  *   <li>{@code new-values ROWS PARTITIONS}, where the lines of the second file are {@code TOPIC
  *       PARTITION OFFSET}.
  *   <li>{@code gaps PARTITIONS}, which looks for offsets without a record from those offsets on.
+ *   <li>{@code confirm ROWS LIST PARTITIONS}, which needs no cluster; see {@link Candidates}.
  *   <li>{@code may-write TOPIC...}
  * </ul>
  *
@@ -37,7 +38,9 @@ import org.apache.kafka.common.TopicPartition;
 public final class KeyWriter {
   private static final int FAILED = 1;
 
-  /** The exit status if keys wait for an open transaction, or have new values. */
+  /**
+   * The exit status if keys wait for an open transaction, have new values, or are not confirmed.
+   */
   private static final int KEYS_IN_USE = 3;
 
   private KeyWriter() {}
@@ -107,6 +110,15 @@ public final class KeyWriter {
       case "new-values" -> {
         return new NewValues(session)
             .find(Path.of(operands.get(0)), offsetsIn(Path.of(operands.get(1))));
+      }
+      case "confirm" -> {
+        Optional<String> obstacle =
+            Candidates.confirm(
+                Path.of(operands.get(0)),
+                Path.of(operands.get(1)),
+                offsetsIn(Path.of(operands.get(2))));
+        obstacle.ifPresent(session.out()::println);
+        return obstacle.isPresent() ? 1 : 0;
       }
       case "gaps" -> {
         return countGaps(session, offsetsIn(Path.of(operands.get(0))));

@@ -16,6 +16,7 @@ public final class WriterJar {
       List.of(
           Batch.class,
           BatchWriter.class,
+          Candidates.class,
           Escaped.class,
           Journal.class,
           KafkaLeaders.class,

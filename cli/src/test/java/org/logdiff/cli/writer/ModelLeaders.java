@@ -42,7 +42,7 @@ public final class ModelLeaders implements Leaders {
   /** While a follower is dead and still in the ISR, nothing from this offset on is acknowledged. */
   long highWatermark = Long.MAX_VALUE;
 
-  String topicId = "first";
+  public String topicId = "first";
   private final Map<String, List<Entry>> logs = new HashMap<>();
 
   private List<Entry> log(String topic) {

@@ -46,7 +46,7 @@ final class OtherWays {
       return "only the operator of the cluster can rebuild a replica of Kafka's own topics.";
     }
     if (target.assessment().correct().isEmpty()) {
-      return "no replica is known to be correct. Write the lost tombstones with the script of --remedy-script, and have the owner write the keys of --disputed-keys.";
+      return "no replica is known to be correct. Save the keys with --disputed-keys FILE, and have them decided and written with --write-keys FILE of this script.";
     }
     if (isRepairedByTombstones) {
       return "write the lost tombstones again, with the script of --remedy-script.";

@@ -124,6 +124,7 @@ follow_routes() {
   if [ -e "$work/routes" ] && "$acts" && [ -n "$(only "$work/gated" "$work/rows" | except "$work/routes" -)" ]; then
     stop "the rebuild of $(names "$work/rows") has not passed the check of its keys."
   fi
+  mark_done rebuilding
   mv "$work/rows" "$work/planned"
   noted route | awk -v broker=",$1," -v stopped="${2:-}" '
     !is_row { if ($5 == "decided") { sources[$1, $2] = $3; rebuilt[$1, $2] = "," $4 "," }; next }
@@ -220,18 +221,13 @@ only_write_keys() {
     stop 'this script has no saved values here. Name their file with --write-keys FILE.'
   saved_file=${given_values:-$saved_file}
   [[ $saved_file == /* ]] || saved_file=$PWD/$saved_file
-  check_saved_file ${only_names[@]+"${only_names[@]}"} || stop 'no key is written.'
-  [ -s "$work/saved-partitions" ] || stop "$saved_file has no key of an application's topic."
   key_partitions >"$work/planned"
   if [ "$saved_sum" != "$(cksum <"$saved_file")" ]; then
     saved_sum=$(cksum <"$saved_file") PLAN_ID=none
     : >"$work/planned"
   fi
-  awk 'FILENAME == ARGV[1] { id[$1] = $2; next } { print $1, ($4 == "-" && $1 in id ? id[$1] : $4) }' \
-    "$work/expected" "$work/saved-partitions" | sort -u -o "$work/expected"
+  script_step select "--saved=$saved_file" "--work=$work" ${only_names[@]+"${only_names[@]}"} || stop 'no key is written.'
   check_topics
-  except "$work/planned" "$work/saved-partitions" | awk '{ print $1, $2, $3, "-", "-" }' >"$work/gated"
-  only "$work/saved-partitions" "$work/planned" >>"$work/gated"
   ask_gate ${answers[@]+"${answers[@]}"}
   if [ -s "$work/undecided" ]; then
     say "Then run: $(own_command --write-keys "$saved_file" ${only_names[@]+"${only_names[@]}"} --decisions FILE)"

@@ -35,6 +35,7 @@ back_up() {
   say "Fetching all replicas into $backup."
   run_logdiff collect --whole "${selection[@]}" --to "$backup" || return
   say "$backup" >"$work/backup"
+  cp "$1" "$work/backed-up"
 }
 
 # compare_replicas FILE [OPTION...]: compares the partitions, and has logdiff's exit status.

@@ -46,7 +46,7 @@ look_at_pause() {
 }
 
 delete_keys() {
-  say "  $(awk 'END { print NR }' "$work/rows") keys, which are listed in this script"
+  say "  $(count_lines "$work/rows") keys, which are listed in this script"
   confirm 'Kafka has no conditional write. Are the producers of these keys stopped?'
   if "$acts"; then describe; fi
   check_pause_holds
@@ -90,17 +90,13 @@ save_values() {
   fi
 }
 
-# export_values BROKER PARTITION: makes a backup first, unless this run has one with that replica.
+# export_values BROKER PARTITION: only status 0 proves that the file has every value.
 export_values() {
-  local backup file
-  if [ ! -s "$work/backup" ] || [ ! -d "$(<"$work/backup")/broker-$1/$2" ]; then
-    back_up "$work/rows" || return
-  fi
-  backup=$(<"$work/backup")
-  file=$backup/$2.broker-$1.values.jsonl
+  local file
+  has_backup || back_up "$work/rows" || return
+  file=$(<"$work/backup")/$2.broker-$1.values.jsonl
   say "Exporting the values of $2 on broker $1 to $file."
-  # Only status 0 proves that the file has every value.
-  "$LOGDIFF" export "$backup/broker-$1" -p "$2" --latest --skip-open --out "$file" </dev/null
+  "$LOGDIFF" export "${file%/*}/broker-$1" -p "$2" --latest --skip-open --out "$file" </dev/null
 }
 
 check_copies_saved() {
@@ -280,29 +276,22 @@ read_arguments() {
   acts=false restores=false only_writes=false throttle='' given_values='' writes=needed approval=''
   answers=() put_back=() only_names=()
   while (($#)); do
+    if [[ $1 =~ ^--(decisions|approve|only|write-keys|put-back|throttle)$ ]] && (($# > 1)); then set -- "$1=$2" "${@:3}"; fi
     case $1 in
       --execute) acts=true ;;
       --restore) acts=true restores=true ;;
       --only=*) only_names+=("$1") ;;
-      --decisions | --approve | --only | --write-keys | --put-back)
-        (($# > 1)) || usage
-        case $1 in
-          --decisions) answers+=("--answer=$2") ;;
-          --approve) approval=$2 ;;
-          --only) only_names+=("--only=$2") ;;
-          --write-keys) only_writes=true given_values=$2 ;;
-          *) only_writes=true put_back+=("--put-back=$2") ;;
-        esac
-        shift
-        ;;
-      --throttle)
-        shift
-        [[ ${1:-} =~ ^([1-9][0-9]{0,11})([KMG]?)$ ]] || usage
+      --decisions=*) answers+=("--answer=${1#*=}") ;;
+      --approve=*) approval=${1#*=} ;;
+      --write-keys=*) only_writes=true given_values=${1#*=} ;;
+      --put-back=*) only_writes=true put_back+=("$1") ;;
+      --throttle=*)
+        [[ ${1#*=} =~ ^([1-9][0-9]{0,11})([KMG]?)$ ]] || usage
         case ${BASH_REMATCH[2]} in
           K) throttle=$((BASH_REMATCH[1] << 10)) ;;
           M) throttle=$((BASH_REMATCH[1] << 20)) ;;
           G) throttle=$((BASH_REMATCH[1] << 30)) ;;
-          *) throttle=$1 ;;
+          *) throttle=${1#*=} ;;
         esac
         ;;
       -*) usage ;;

@@ -44,13 +44,13 @@ explain_stopped() {
 # ones. So these stay out of this script, even when their broker is back.
 postpone_for_stopped_brokers() {
   local again='run this script again'
-  awk -v id="$PLAN_ID" '$1 == id && $2 == "postponed" { print $3, $4 }' "$state/done" >"$work/postponed"
+  noted postponed >"$work/postponed"
   if ! is_done compared; then
     partitions_needing_all_brokers | except "$work/postponed" - >"$work/needing"
     find_stopped "$work/needing" "$STARTED_BROKERS"
     [ ! -s "$work/stopped" ] || explain_stopped
     if [ -n "$(repaired_partitions | except "$work/postponed" - | except "$work/stopped" -)" ] && "$acts"; then
-      awk -v id="$PLAN_ID" '{ print id, "postponed", $1, $2 }' "$work/stopped" >>"$state/done"
+      partitions_in "$work/stopped" | note postponed
     fi
     cut -d ' ' -f 1,2 "$work/stopped" >>"$work/postponed"
   fi

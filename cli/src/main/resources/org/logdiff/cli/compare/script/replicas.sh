@@ -74,22 +74,16 @@ reassign() {
   stop 'the cluster refuses reassignments. Assignments and settings are as they were before the repair.'
 }
 
-# Rows: TOPIC PARTITION REPLICAS.
-is_assigned() {
-  local replicas is_moving wanted
+# holds_for_all FILE CONDITION: a test for "await". The condition is awk's, on the rows of $work/present.
+holds_for_all() {
   look "$1"
-  while read -r _ _ _ replicas _ _ is_moving _ wanted; do
-    if "$is_moving" || [ "$replicas" != "$wanted" ]; then is_reached=false; fi
-  done <"$work/present"
+  awk "{ leader = \$3; replicas = \$4; is_moving = \$7 == \"true\" } !($2) { exit 1 }" "$work/present" || is_reached=false
 }
 
-is_led_by_first() {
-  local leader replicas
-  look "$1"
-  while read -r _ _ leader replicas _; do
-    [ "$leader" = "${replicas%%,*}" ] || is_reached=false
-  done <"$work/present"
-}
+# Rows: TOPIC PARTITION REPLICAS.
+is_assigned() { holds_for_all "$1" '!is_moving && replicas "" == $9'; }
+is_led_by_first() { holds_for_all "$1" 'index(replicas ",", leader ",") == 1'; }
+is_at_rest() { holds_for_all "$1" '!is_moving'; }
 
 # Gives the replicas of each row TOPIC PARTITION REPLICAS that order, and elects the first.
 reorder() {
@@ -217,14 +211,6 @@ check_isr_without() {
     stop "without broker $1, $2-$3 has $count in-sync replicas, and min.insync.replicas is $5: producers with acks=all would fail. Bring another replica into the ISR, or lower min.insync.replicas meanwhile."
 }
 
-is_at_rest() {
-  local is_moving
-  look "$1"
-  while read -r _ _ _ _ _ _ is_moving _; do
-    ! "$is_moving" || is_reached=false
-  done <"$work/present"
-}
-
 # is_in_sync BROKER FILE, with rows TOPIC PARTITION [SOURCES]. Until then the broker copies from the leader.
 is_in_sync() {
   local topic partition leader isr is_moving sources
@@ -303,7 +289,7 @@ rebuild_by_reassignment() {
 # rebuild_batch BROKER, for the rows in $work/batch.
 rebuild_batch() {
   local broker=$1 topic partition leader replicas isr min_isr is_moving sources earlier
-  check_values_saved
+  check_values_unchanged
   look "$work/batch"
   check_pause_holds
   : >"$work/fewer"
@@ -366,7 +352,7 @@ rebuild_on_disk() {
   local broker=$1 topic partition isr min_isr
   follow_routes "$broker" stopped
   if ! is_done "$step moved"; then
-    check_values_saved
+    check_values_unchanged
     look "$work/rows"
     check_pause_holds
     while read -r topic partition _ _ isr min_isr _; do

@@ -2,21 +2,14 @@
 # ---- Where no replica is proven correct, a rebuild rests on the saved values and on the owners'
 # answer. $state/values has the rows PLAN_ID CHECKSUM BYTES FILE, of which a plan's last one counts.
 
-# The files of a backup's disputed values and of their keys have the backup's name, and these endings.
+# The file of a backup's disputed values has the backup's name, and this ending.
 VALUES_ENDING=.disputed-values.jsonl
-KEYS_ENDING=.disputed-keys.txt
 
-# Sets "saved_sum" and "saved_file" from the note of this plan; both are empty without a note.
-read_values_note() {
-  local id sum bytes file
-  saved_sum='' saved_file=''
-  while read -r id sum bytes file; do
-    if [ "$id" = "$PLAN_ID" ]; then saved_sum="$sum $bytes" saved_file=$file; fi
-  done <"$state/values"
-}
-
+# Also sets "saved_sum" and "saved_file" from the note of this plan; both are empty without a note.
 are_values_saved() {
-  read_values_note
+  local sum bytes
+  read -r sum bytes saved_file <<<"$(sed -n "s/^$PLAN_ID //p" "$state/values" | tail -n 1)"
+  saved_sum=${sum:+$sum $bytes}
   [ -f "$saved_file" ] && [ "$(cksum <"$saved_file")" = "$saved_sum" ]
 }
 
@@ -32,9 +25,6 @@ shortfall() {
   saved_counts | awk '!is_row { saved[$1, $2] = $3; next }
     saved[$1, $2] + 0 < $3 + 0 { print saved[$1, $2] + 0 " of the " $3 " keys of " $1 "-" $2; exit }' - is_row=1 "$work/rows"
 }
-
-# check_saved_file OPTION...: reads each line of the saved file, and lists its partitions.
-check_saved_file() { script_step check "--saved=$saved_file" "--work=$work" "$@"; }
 
 # Sets the array "schemas" to the options that decode keys: those of the comparison, if their files
 # are on this host, and the cluster's topic _schemas, if this client can read one.
@@ -57,15 +47,18 @@ select_schemas() {
   done
 }
 
-# write_values BACKUP FILE KEYS: fails unless logdiff has written both lists in full. Fetched copies
-# can prove a cause that the plan's evidence left open, and the rebuild must not depend on that.
+# write_values BACKUP FILE: fails unless the file has each value in which the backup's replicas differ.
+# Fetched copies can prove a cause that the plan's evidence left open, and the rebuild must not depend on that.
 write_values() {
-  local selection schemas status=0
+  local selection schemas status=0 keys=$1.disputed-keys.txt
   select_schemas
   select_partitions "$work/rows"
   "$LOGDIFF" compare "$1"/broker-* "${selection[@]}" --quiet --disputed-keys "$2" --also-decided \
-    --keys "$3" ${schemas[@]+"${schemas[@]}"} </dev/null >"$work/out" 2>"$work/err" || status=$?
-  [[ $status == [013] ]] && [ -f "$2" ] && [ -f "$3" ] && ! tool_said 'list may be incomplete'
+    --keys "$keys" ${schemas[@]+"${schemas[@]}"} </dev/null >"$work/out" 2>"$work/err" || status=$?
+  [[ $status == [013] ]] && [ -f "$2" ] && [ -f "$keys" ] && ! tool_said 'list may be incomplete' &&
+    script_step check "--saved=$2" "--work=$work" "--copies=$1" "--keys=$keys" && return
+  show_failure "$work/err"
+  return 1
 }
 
 # Only the earlier backup still has the values of a replica that was rebuilt since. The checksum
@@ -73,7 +66,7 @@ write_values() {
 restore_values() {
   local backup=${saved_file%"$VALUES_ENDING"} file
   [ -d "$backup" ] && has_logdiff || return
-  write_values "$backup" "$work/values" "$work/keys" || return
+  write_values "$backup" "$work/values" || return
   [ "$(cksum <"$work/values")" = "$saved_sum" ] || return
   file=$backup$VALUES_ENDING
   [ ! -e "$file" ] || mv "$file" "$(mktemp "$file.changed.XXXXXX")" || return
@@ -81,26 +74,7 @@ restore_values() {
 }
 
 # Whether this run has made a backup with all partitions of $work/rows.
-has_backup() {
-  local topic partition copies
-  [ -s "$work/backup" ] || return
-  while read -r topic partition _; do
-    copies=("$(<"$work/backup")"/broker-*/"$topic-$partition")
-    [ -d "${copies[0]}" ] || return
-  done <"$work/rows"
-}
-
-# Fails unless the file has each value in which the replicas of the backup differ.
-save_values_of_backup() {
-  local backup
-  backup=$(<"$work/backup")
-  saved_file=$backup$VALUES_ENDING
-  if ! write_values "$backup" "$saved_file" "$backup$KEYS_ENDING"; then
-    show_failure "$work/err"
-    return 1
-  fi
-  check_saved_file "--copies=$backup" "--keys=$backup$KEYS_ENDING"
-}
+has_backup() { [ -s "$work/backup" ] && [ -z "$(except "$work/backed-up" "$work/rows")" ]; }
 
 save_values_by_hand() {
   say 'The script cannot fetch every replica with logdiff. Save the values by hand:'
@@ -112,7 +86,7 @@ save_values_by_hand() {
   [ -z "$(shortfall)" ] ||
     stop "$saved_file has only $(shortfall), so nothing is rebuilt. Write it from the copies that the plan was made from, or compare again for a new script."
   has_script_steps || return 0
-  check_saved_file || stop 'nothing is rebuilt without a whole file of the disputed values.'
+  script_step check "--saved=$saved_file" "--work=$work" || stop 'nothing is rebuilt without a whole file of the disputed values.'
   awk '$4 != "-" { print $1, $4 }' "$work/saved-partitions" | among "$work/rows" - >>"$work/expected"
   describe
 }
@@ -137,7 +111,8 @@ save_disputed_values() {
       say 'The rebuild has begun, so the new file may lack values of the earlier one. The owners need the earlier file.'
   fi
   if has_logdiff && { has_backup || { can_still_back_up && back_up "$work/rows"; }; }; then
-    save_values_of_backup ||
+    saved_file=$(<"$work/backup")$VALUES_ENDING
+    write_values "$(<"$work/backup")" "$saved_file" ||
       stop "logdiff could not write all disputed values to $saved_file, so nothing is rebuilt. Run this again. With LOGDIFF=none, you can save the values by hand."
     if "$acts"; then mkdir -p "${saved_file%.jsonl}.journal"; else rm -rf "$(<"$work/backup")"; fi
     [ ! -e "$work/paused-elsewhere" ] || [ -z "$(shortfall)" ] ||
@@ -155,11 +130,6 @@ save_disputed_values() {
 can_still_back_up() { "$SAVES_DISPUTED_VALUES" || ! "$acts" || { [ ! -e "$work/saved" ] && ! is_done rebuilding; }; }
 
 # Days can pass before the answer, so each rebuild looks at the file again.
-check_values_saved() {
-  check_values_unchanged
-  mark_done rebuilding
-}
-
 check_values_unchanged() {
   are_values_saved || ! "$acts" || { [ -z "$saved_file" ] && ! "$SAVES_DISPUTED_VALUES"; } ||
     stop "$saved_file is gone or has changed, so the rebuild does not begin. Run this again, which saves the disputed values again."

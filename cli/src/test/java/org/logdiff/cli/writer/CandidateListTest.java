@@ -1,13 +1,14 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.cli.writer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,27 +21,14 @@ class CandidateListTest {
   @TempDir Path folder;
 
   private String chosenRows(byte[] list) throws Exception {
-    try (InputStream part = MisdirectedScript.class.getResourceAsStream("misdirected.sh")) {
-      Files.copy(part, folder.resolve("part.sh"));
-    }
-    Files.write(folder.resolve("list"), list);
-    Process bash =
-        new ProcessBuilder(
-                "bash",
-                "-c",
-                """
-                source ./part.sh
-                keys() { printf 'foo\\t0\\t7\\t-\\ta\\nfoo\\t0\\t8\\t-\\tb\\n'; }
-                stop() { echo "$1"; exit 1; }
-                established() { cat rows; }
-                work=. CANDIDATES=list choose_rows
-                """)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .start();
-    String said = new String(bash.getInputStream().readAllBytes(), UTF_8);
-    bash.waitFor();
-    return said;
+    Path rows =
+        Files.writeString(
+            folder.resolve("rows"), "foo\t0\t7\t-\ta\tdelete\nfoo\t0\t8\t-\tb\tdelete\n");
+    return Candidates.confirm(
+            rows,
+            Files.write(folder.resolve("list"), list),
+            Map.of(new TopicPartition("foo", 0), 20L))
+        .orElse(Files.readString(rows));
   }
 
   @ParameterizedTest
@@ -52,13 +40,13 @@ class CandidateListTest {
             + LIST.replaceAll("(?m)^", prefix)
                 .replace("\n", lineEnd.replace("CR", "\r").replace("LF", "\n"));
 
-    assertEquals("foo\t0\t7\t-\ta\n", chosenRows(text.getBytes(charset)));
+    assertEquals("foo\t0\t20\t-\ta\tdelete\n", chosenRows(text.getBytes(charset)));
   }
 
   @Test
   void aLineThatWasChangedIsStillRefused() throws Exception {
     String said = chosenRows(("\uFEFF" + LIST.replace("0 7", "0 9")).getBytes(UTF_8));
 
-    assertTrue(said.startsWith("line 2 of list is not a candidate"), said);
+    assertTrue(said.matches("Line 2 of .* is not a candidate.*"), said);
   }
 }
