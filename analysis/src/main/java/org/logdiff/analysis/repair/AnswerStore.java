@@ -14,7 +14,7 @@ public final class AnswerStore {
   private static final int CHOSEN = 0;
   private static final int RELEASED = 1;
   private static final int MARKS = 2;
-  private static final int COLUMNS = 3;
+  private static final int COLUMNS = 4;
 
   /** The ordinals are stored as bits. */
   enum Mark {
@@ -28,7 +28,9 @@ public final class AnswerStore {
     /** A change has passed the gate that takes the key's values off the replicas. */
     REMOVED,
     /** A change has passed the gate that writes the key. */
-    WRITTEN
+    WRITTEN,
+    /** Some answer has kept the key, even if a later one has replaced it. */
+    ONCE_KEPT
   }
 
   private final int size;
@@ -73,13 +75,21 @@ public final class AnswerStore {
     return stored == 0 ? Optional.empty() : Optional.of(new Decision(stored - BIAS));
   }
 
+  private int indexOf(SavedKey key, Mark mark) {
+    return (MARKS + mark.ordinal() / Byte.SIZE) * size + key.number();
+  }
+
+  private static int bitOf(Mark mark) {
+    return 1 << (mark.ordinal() % Byte.SIZE);
+  }
+
   boolean has(SavedKey key, Mark mark) {
-    return (bytes[MARKS * size + key.number()] & (1 << mark.ordinal())) != 0;
+    return (bytes[indexOf(key, mark)] & bitOf(mark)) != 0;
   }
 
   void set(SavedKey key, Mark mark, boolean holds) {
-    int at = MARKS * size + key.number();
-    int bit = 1 << mark.ordinal();
+    int at = indexOf(key, mark);
+    int bit = bitOf(mark);
     bytes[at] = (byte) (holds ? bytes[at] | bit : bytes[at] & ~bit);
   }
 }

@@ -148,6 +148,9 @@ public final class Decisions {
 
   private void choose(SavedKey key, Optional<Decision> decision, boolean isPutBack) {
     store.choose(key, decision);
+    if (decision.filter(Decision::deletes).isEmpty()) {
+      store.set(key, Mark.ONCE_KEPT, true);
+    }
     store.set(key, Mark.EXISTS, decision.isEmpty());
     store.set(key, Mark.PUT_BACK, isPutBack);
     store.set(key, Mark.LISTED, false);
@@ -160,6 +163,9 @@ public final class Decisions {
    * @param isListed empty if the list leaves that open
    */
   public void takeListed(SavedKey key, Optional<Boolean> isListed, AnswerCheck check) {
+    if (isListed.orElse(false)) {
+      store.set(key, Mark.ONCE_KEPT, true);
+    }
     store.set(key, Mark.LISTED, isListed.orElse(false));
     store.set(key, Mark.UNLISTED, !isListed.orElse(true));
     store.set(key, Mark.LIST_IS_CHECKED, check.isEnough());

@@ -189,7 +189,9 @@ public final class Gate {
       return decisions.ofComparison(key).decision().isPresent()
           ? Concern.AGAINST_PROOF
           : Concern.AGAINST_PROPOSAL;
-    } else if (ruling.isOfOwners() && !store.released(key).orElse(decision).equals(decision)) {
+    } else if (ruling.isOfOwners()
+        && (!store.released(key).orElse(decision).equals(decision)
+            || (decision.deletes() && store.has(key, Mark.ONCE_KEPT)))) {
       return Concern.AGAINST_EARLIER_CHANGE;
     } else if (means == Means.WRITE && request.grownTopics().contains(key.topic())) {
       return Concern.PARTITIONS_ADDED;

@@ -84,32 +84,31 @@ final class Answers {
   /** Returns the sentences that say what each file has decided. */
   List<String> apply(FreshCopies copies, RecordDecoder decoder) throws IOException {
     Decision[] ofTables = new Decision[decisions.saved().size()];
-    boolean isAnyUsed = files.isEmpty();
+    Set<String> listedTopics = new TreeSet<>();
     List<String> sentences = new ArrayList<>();
     for (Given given : files) {
       TextFile file = given.file();
       if (given.tableDelimiter().isPresent()) {
         sentences.addAll(
             FilledTable.read(file, given.tableDelimiter().get(), decisions, ofTables, copies));
-        isAnyUsed = true;
+
         continue;
       }
       Set<String> inRows = ListLayout.topicsIn(file, topics);
       for (String topic :
           given.topic().isEmpty() && !inRows.isEmpty() ? inRows : Set.of(topicOf(given))) {
-        if (topics.contains(topic) && decisions.saved().size() > 0) {
-          List<ListLayout> layouts =
-              ListLayout.of(file, Optional.of(topic).filter(any -> !inRows.isEmpty()));
-          sentences.addAll(new KeyList(topic, decisions, decoder).decide(layouts, copies));
-          isAnyUsed = true;
-        } else {
-          sentences.add(
-              file.path() + " is not used, because no key of " + topic + " is to be decided.");
+        if (!topics.contains(topic) || decisions.saved().size() == 0) {
+          throw new BadInput(
+              "%s cannot be used, because no key of %s is to be decided. Correct the topic, or leave that list out."
+                  .formatted(file.path(), topic));
+        } else if (!listedTopics.add(topic)) {
+          throw new BadInput(
+              "There are two lists of %s. Give only the one that is true today.".formatted(topic));
         }
+        List<ListLayout> layouts =
+            ListLayout.of(file, Optional.of(topic).filter(any -> !inRows.isEmpty()));
+        sentences.addAll(new KeyList(topic, decisions, decoder).decide(layouts, copies));
       }
-    }
-    if (!isAnyUsed) {
-      throw new BadInput(String.join(" ", sentences));
     }
     return sentences;
   }

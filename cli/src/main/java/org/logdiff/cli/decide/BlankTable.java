@@ -8,11 +8,15 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.logdiff.analysis.repair.AnswerCheck;
 import org.logdiff.analysis.repair.ControlKeys;
@@ -93,10 +97,7 @@ final class BlankTable {
   private static void addControls(
       String topic, Part part, List<ControlKeys.Control> all, RecordDecoder decoder) {
     Map<String, Integer> taken = new HashMap<>();
-    for (ControlKeys.Control control :
-        all.stream()
-            .sorted(Comparator.comparingInt(each -> ControlId.hashOf(topic, each.key())))
-            .toList()) {
+    for (ControlKeys.Control control : inOrderOfChoice(topic, all)) {
       String key =
           KnownKey.of(decoder, topic, control.key(), control.headers())
               .readable()
@@ -130,6 +131,32 @@ final class BlankTable {
                 Decision.KEEP_WORD));
       }
     }
+  }
+
+  /**
+   * An export that is cut short or old lacks the keys at its ends, so those come before the random
+   * ones.
+   */
+  private static Set<ControlKeys.Control> inOrderOfChoice(
+      String topic, List<ControlKeys.Control> all) {
+    List<ControlKeys.Control> live = all.stream().filter(ControlKeys.Control::isLive).toList();
+    Comparator<ControlKeys.Control> asText =
+        Comparator.comparing(each -> each.key().toArray(), Arrays::compareUnsigned);
+    Comparator<ControlKeys.Control> asNumber =
+        Comparator.<ControlKeys.Control>comparingInt(each -> each.key().length())
+            .thenComparing(asText);
+    Set<ControlKeys.Control> chosen = new LinkedHashSet<>();
+    Stream.of(
+            live.stream().max(asNumber),
+            live.stream().max(asText),
+            live.stream().min(asNumber),
+            live.stream().reduce((earlier, later) -> later))
+        .flatMap(Optional::stream)
+        .forEach(chosen::add);
+    Map<Integer, ControlKeys.Control> byHash = new TreeMap<>();
+    all.forEach(each -> byHash.put(ControlId.hashOf(topic, each.key()), each));
+    chosen.addAll(byHash.values());
+    return chosen;
   }
 
   void write(Appendable out) throws IOException {

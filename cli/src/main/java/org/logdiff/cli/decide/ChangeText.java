@@ -179,7 +179,7 @@ final class ChangeText {
           "the log cannot show whether the key was deleted meanwhile, so the owners must have looked today";
       case AGAINST_PROOF -> "the answer contradicts what the comparison has proven";
       case AGAINST_PROPOSAL -> "the answer contradicts the likelier history";
-      case AGAINST_EARLIER_CHANGE -> "the answer reverses an earlier change";
+      case AGAINST_EARLIER_CHANGE -> "the answer reverses an earlier answer or change";
       case PARTITIONS_ADDED ->
           "a newer record may be in another partition, because partitions seem to have been added";
       case NO_PROPOSAL -> "the evidence neither supports nor contradicts the answer";
@@ -198,7 +198,7 @@ final class ChangeText {
       case SAMPLE -> "the answer none about a sample";
       case NO_ANSWER -> "nobody has answered";
       case SEVERAL_VALUES -> "a list cannot choose between several values";
-      case OUTDATED -> "the key exists, but its saved value is outdated";
+      case OUTDATED -> "the answer says that the key exists, but its saved value is outdated";
       case LIST_AGAINST_TABLE -> "the list contradicts the table";
       case LIST_AGAINST_COMPARISON -> "the list contradicts what the comparison has proven";
       case BACKUP_AGAINST_PLAN -> "the backup contradicts the plan";

@@ -123,7 +123,7 @@ final class FilledTable {
         file.path() + " answers for " + ChangeText.keys(count) + "." + controls.sentence());
     if (unchecked > 0) {
       sentences.add(
-          "  The answer could not be checked for %s, because too few control rows with such keys say keep or delete."
+          "  The answer could not be checked for %s, because the rows say accept, or too few control rows with such keys are filled in."
               .formatted(ChangeText.keys(unchecked)));
     }
     if (unfit > 0) {
@@ -277,7 +277,7 @@ final class FilledTable {
     ofThisRun[number] = decision.get();
     // A lookup of a key that the spreadsheet has changed fails, even if those of the controls work.
     boolean isIntact = exactKeyCells[number] == 0 || exactKeyCells[number] == hash(shown(key));
-    AnswerCheck check = isIntact ? controls.of(key) : new AnswerCheck();
+    AnswerCheck check = isIntact && !accepted.get(number) ? controls.of(key) : new AnswerCheck();
     decisions.takeRow(
         key, decision.get(), !accepted.get(number) && !words.equals(Decision.KEEP_WORD), check);
     unchecked += check.isEnough() ? 0 : 1;

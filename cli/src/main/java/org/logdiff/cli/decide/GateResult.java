@@ -34,6 +34,7 @@ final class GateResult {
   private final BlankTable table;
   private final ChangeText text = new ChangeText();
   private final Set<String> undecided = new LinkedHashSet<>();
+  private final Set<String> writtenFrameworks = new TreeSet<>();
   private boolean hasOutdated;
 
   /**
@@ -51,6 +52,9 @@ final class GateResult {
   private void add(KeyChange change) {
     text.add(change);
     ScopedPartition partition = decisions.partitionOf(change.key());
+    if (change.means() == KeyChange.Means.WRITE && partition.isOfFramework()) {
+      writtenFrameworks.add(partition.topic());
+    }
     // A framework's keys have one question for the whole application.
     if (change.means() == KeyChange.Means.UNDECIDED && (writesAll || !partition.isOfFramework())) {
       table.add(change.key());
@@ -86,6 +90,11 @@ final class GateResult {
 
   void show(boolean showsRoutes, Consumer<String> out) throws IOException {
     text.show(out);
+    if (!writtenFrameworks.isEmpty()) {
+      out.accept(
+          "This writes to topics of frameworks, which the plan only rebuilds: %s. Use --only to leave them out."
+              .formatted(String.join(", ", writtenFrameworks)));
+    }
     if (text.hasDecisions()) {
       if (showsRoutes) {
         ChangeText.showRoutes(gate.routes(), decisions.scope().values(), writesAll, out);
@@ -101,7 +110,7 @@ final class GateResult {
       String file = stem + ".resend.txt";
       OutputFile.at(file).write(this::writeOutdated, true);
       out.accept(
-          "If a key with an outdated value does exist, its latest record is lost. Have the application send the keys in %s again, and then run this again. To take an old value instead, copy the cell \"decision for value 1\" into the table's column \"decision\"."
+          "First make sure that the keys with outdated values do exist: an export that is old, of another table or with soft-deleted rows has deleted keys too. If they do, their latest records are lost. Then have the application send the keys in %s again, and run this again. To take an old value instead, copy the cell \"decision for value 1\" into the table's column \"decision\"."
               .formatted(file));
     }
     if (table.size() > 0) {

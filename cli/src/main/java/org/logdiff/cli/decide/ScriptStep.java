@@ -182,12 +182,20 @@ public final class ScriptStep extends ConsoleCommand {
                             Objects.requireNonNullElse(key.topicId(), "-")));
           }
         });
-    onlyNames.stream()
-        .filter(
-            name ->
-                !rows.containsKey(name)
-                    && rows.values().stream().noneMatch(row -> row.startsWith(name + " ")))
-        .forEach(name -> say(savedPath + " has no key of " + name + "."));
+    List<String> planned =
+        ScopeFile.rows(work.resolve("expected")).stream().map(row -> row[0]).toList();
+    for (String name : onlyNames) {
+      if (!rows.containsKey(name)
+          && rows.values().stream().noneMatch(row -> row.startsWith(name + " "))) {
+        // Producers may have written all keys of a partition that the plan names.
+        if (!planned.contains(name) && !planned.contains(name.replaceFirst("-\\d+$", ""))) {
+          throw new BadInput(
+              "--only names %s, which is neither in the plan nor in %s."
+                  .formatted(name, savedPath));
+        }
+        say(savedPath + " has no key of " + name + ".");
+      }
+    }
     Files.write(work.resolve("saved-partitions"), rows.values());
     if (copiesPath != null) {
       BackupCheck.check(saved, copies(), keyList);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,28 @@ class GateTest {
     topic.answer(0, filled(blank, LIVE::contains));
     assertFalse(topic.needsApproval());
     assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());
+  }
+
+  @Test
+  void noAnswerIsPassedOverOrSilentlyReversed() throws IOException {
+    save();
+    topic.answer(0, LIST.formatted("one"));
+    String list = folder.resolve("foo.txt").toString();
+    assertSays(topic.step(1, "decide", "--answer=" + list, "--answer=foo=" + list), "two lists");
+    assertSays(topic.step(1, "decide", "--answer=" + list, "--answer=fo=" + list), "no key of fo ");
+    assertSays(topic.step(1, "select", "--only=foo", "--only=fo"), "--only names fo,");
+    assertSays(topic.add(LIST.formatted("")), "reverses an earlier answer");
+    assertTrue(topic.needsApproval());
+  }
+
+  @Test
+  void theHighestKeyIsAControlAndAnAcceptedRowIsNotChecked() throws IOException {
+    List<String> live = IntStream.rangeClosed(10, 120).mapToObj(Integer::toString).toList();
+    topic.save(live, List.of("121"));
+    String blank = topic.blankTable();
+    assertSays(topic.answer(1, filled(blank, live.subList(0, 110)::contains)), "such as 120");
+    topic.answer(0, filled(blank, live::contains).replace(",delete,delete", ",accept,delete"));
+    assertTrue(topic.needsApproval());
   }
 
   @Test

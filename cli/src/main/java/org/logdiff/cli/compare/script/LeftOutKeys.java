@@ -67,6 +67,9 @@ final class LeftOutKeys {
     if (partition.isInternal()) {
       return IS_INTERNAL;
     }
+    if (!partition.mayBeWritten()) {
+      return "a framework's topic is rebuilt, and not written";
+    }
     return finding.detail().has(Detail.Fact.KEY_IN_UNDECIDED_TRANSACTION)
         ? "an open transaction has written a later record, which a tombstone would delete"
         : "the evidence does not rule out a good value, which a tombstone would delete";

@@ -52,7 +52,7 @@ public final class RemedyScript {
       }
       Assessment partition = result.partition(compared.partition()).assessment();
       partitions.add(partition);
-      List<Finding> deleted = partition.isInternal() ? List.of() : partition.deletedKeys();
+      List<Finding> deleted = !partition.mayBeWritten() ? List.of() : partition.deletedKeys();
       tombstones.add(partition, deleted);
       LeftOutKeys leftOut =
           new LeftOutKeys(partition, compared.background().differingKeys(), deleted);

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.FurtherKeys;
@@ -122,6 +123,13 @@ final class ScriptText {
   void identity(
       Collection<Assessment> compared, Collection<Assessment> partitions, List<String> accepted)
       throws IOException {
+    line(
+        "STREAMS_READERS="
+            + word(
+                partitions.stream()
+                    .flatMap(each -> each.disputes().downstream().streamsGroups().stream())
+                    .distinct()
+                    .collect(Collectors.joining(", "))));
     identity(
         compared.stream().map(Assessment::clusterId).filter(Objects::nonNull).findFirst(),
         partitions.stream().map(each -> topicRow(each.topic(), each.topicId())).distinct().toList(),

@@ -58,14 +58,16 @@ ask_gate() {
   fi
 }
 
+# A yes that was waiting in a pipe was meant for another question.
 approve() {
-  local answer
+  local answer word=yes
   [ -s "$work/unapproved" ] || return 0
   approval=$(<"$work/unapproved")
   say "This change needs an approval. Review its file. To approve it in a later run, add: --approve $approval"
   if "$acts"; then
+    ! read -rt 0 <&3 || word=approve
     ask 'Type yes to approve this change:'
-    [ "$answer" = yes ] || stop 'the change is not approved, so nothing is rebuilt or written for it.'
+    [ "$answer" = "$word" ] || [ "$answer" = approve ] || stop 'the change is not approved, so nothing is rebuilt or written for it.'
   fi
   ask_gate
   [ ! -s "$work/unapproved" ] || stop 'the change is no longer the one that was approved. Run this again.'
@@ -152,14 +154,14 @@ finish_keys() {
   write_decided 'Are they stopped, and will they start again only with empty state directories?'
 }
 
-# write_decided [QUESTION_ABOUT_STREAMS_APPLICATIONS]
+# write_decided QUESTION_ABOUT_STREAMS_APPLICATIONS
 write_decided() {
   approve
   if [ ! -s "$work/decided" ]; then
     say 'There is no key to write.'
     return
   fi
-  [ -z "${1:-}" ] || [ ! -s "$work/readers" ] || confirm "These Kafka Streams applications read the keys: $(<"$work/readers"). $1"
+  [ ! -s "$work/readers" ] || confirm "These Kafka Streams applications read the keys: $(<"$work/readers"). $1"
   only "$work/decided" "$work/scope" >"$work/since"
   cp "$work/since" "$work/scope"
   check_all_in_sync "$work/scope"
@@ -233,7 +235,7 @@ only_write_keys() {
     say "Then run: $(own_command --write-keys "$saved_file" ${only_names[@]+"${only_names[@]}"} --decisions FILE)"
     if "$acts"; then leave_out 'the undecided keys.'; fi
   fi
-  write_decided
+  write_decided 'Have they restored their stores since the repair, or are they stopped until they do?'
   if [ -n "${put_back[*]:-}" ] && [[ ! -s $work/decided || -s $work/decided.skipped || -s $work/decided.expired ]]; then
     stop 'the saved value is not put back, because the key has a newer record, or retention has passed it.'
   fi

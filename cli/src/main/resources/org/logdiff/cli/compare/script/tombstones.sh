@@ -44,6 +44,8 @@ partitions_in() { LC_ALL=C awk '!seen[$1 " " $2]++ { print $1, $2 }' "$@"; }
 # Rows: TOPIC PARTITION OFFSET HEADERS KEY delete, separated by tabs.
 write_tombstones() {
   [ -s "$work/rows" ] || return 0
+  [ -z "${STREAMS_READERS:-}" ] ||
+    confirm "These Kafka Streams applications read the topics: $STREAMS_READERS. Are they stopped, and will they start again only with empty state directories?"
   if "$acts"; then back_up_before_tombstones; fi
   select_keys
   partitions_in "$work/rows" "$work/searched" >"$work/since"

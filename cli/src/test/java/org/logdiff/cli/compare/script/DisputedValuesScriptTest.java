@@ -346,7 +346,7 @@ class DisputedValuesScriptTest {
         .ends(0, "It would write 1 value and 2 deletions", "--approve");
     execute(table + "\n").ends(1, "is not approved");
     assertEquals(List.of(), cluster.leaders.sent);
-    execute("yes\n")
+    execute("approve\n")
         .ends(0, "2 deletions written", "serves what was decided for 3 keys", "is carried out");
     assertFalse(cluster.changes.contains(REBUILD));
     assertEquals(before, cluster.state());
@@ -364,7 +364,7 @@ class DisputedValuesScriptTest {
         Files.readString(table)
             .replaceFirst(",,(.*third)", ",keep 3,$1")
             .replace(",,delete", ",accept,delete"));
-    execute(table + "\nyes\n").ends(1, "has failed for 3 of 3 keys", "still paused");
+    execute(table + "\napprove\n").ends(1, "has failed for 3 of 3 keys", "still paused");
   }
 
   @Test
@@ -424,7 +424,7 @@ class DisputedValuesScriptTest {
     execute("none\n").ends(1, "Left out: the repair of bar-0", "the logs grow: bar.");
     assertEquals(1, Collections.frequency(cluster.changes, REBUILD));
     Files.writeString(tools.file("list"), "first\nlast\nEND\n");
-    execute(tools.file("list") + "\nyes\n")
+    execute(tools.file("list") + "\napprove\n")
         .ends(0, "2 deletions written to bar-0", "is carried out");
     assertEquals(1, Collections.frequency(cluster.changes, REBUILD));
     assertEquals(2, cluster.leaders.sent.size());
@@ -452,6 +452,31 @@ class DisputedValuesScriptTest {
     execute("none\n").ends(0, "is carried out");
     assertTrue(cluster.changes.contains(REBUILD));
     assertEquals(0, calls("kafka-run-class"));
+  }
+
+  @Test
+  void aFrameworksTopicHasOneQuestionAndIsWrittenByNoScript() throws Exception {
+    brokers.deleteTopic("foo");
+    ProtocolMock.Topic changelog = brokers.createTopic("shop-balances-changelog", 1);
+    cluster.topic("shop-balances-changelog").id = changelog.id().toString();
+    ProtocolMock.Partition store = changelog.partitions().get(0);
+    store.append("deleted", "value", 2);
+    store.skipOffset();
+    store.append("later", "kept");
+    logdiff(
+        List.of(
+            "--bootstrap-server",
+            SERVER,
+            "--away=2",
+            "--no-unclean-election",
+            "--remedy-script=" + tools.file("remedy")));
+    tools.run("remedy", "", SERVER).ends(1, "is rebuilt, and not written");
+    writeScript();
+    execute("").ends(1, "nobody has accepted").never("filled table");
+    assertFalse(cluster.changes.contains(REBUILD));
+    execute("yes\n").ends(0, "your answer about the application");
+    assertTrue(cluster.changes.contains(REBUILD));
+    assertEquals(List.of(), cluster.leaders.sent);
   }
 
   @Test

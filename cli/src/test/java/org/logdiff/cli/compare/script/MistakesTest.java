@@ -187,10 +187,10 @@ class MistakesTest {
       }
       case TABLE_CORRECTED_AFTERWARDS -> {
         incident
-            .answer(incident.table(incident.servedBy(1)::contains), "yes\n")
+            .answer(incident.table(incident.servedBy(1)::contains), "approve\n")
             .ends(0, "corrected table");
         assertFalse(incident.isRight());
-        incident.answer(table, "").ends(1, "--approve");
+        incident.answer(table, "yes\n").ends(1, "--approve");
         yield finish(table, Outcome.UNDONE);
       }
       case TABLE_OF_EARLIER_RUN, DAYS_LATER -> {
@@ -205,12 +205,12 @@ class MistakesTest {
         saveKeys();
         incident.cluster.topic("foo").settings.keySet().removeIf(name -> name.contains(".lag."));
         incident.deleteAndCompact(liveKey);
-        yield refuses(() -> incident.answer(table, "yes\n"), "was compacted after");
+        yield refuses(() -> incident.answer(table, "approve\n"), "was compacted after");
       }
       case PARTITIONS_ADDED -> {
         saveKeys();
         incident.cluster.edit("kafka-topics", "PartitionCount: 1", "PartitionCount: 3");
-        yield refuses(() -> incident.answer(table, "yes\n"), "has changed from 1 to 3");
+        yield refuses(() -> incident.answer(table, "approve\n"), "has changed from 1 to 3");
       }
       case HANG_UP -> {
         hangUp(table);
@@ -226,7 +226,7 @@ class MistakesTest {
             () ->
                 incident.tools.run(
                     "script",
-                    "yes\n",
+                    "approve\n",
                     "--execute",
                     "--write-keys",
                     copy,
@@ -253,7 +253,7 @@ class MistakesTest {
         () -> {
           throw new KafkaException("hung up");
         });
-    return incident.answer(table, "yes\n").ends(1, "Run this script again soon");
+    return incident.answer(table, "approve\n").ends(1, "Run this script again soon");
   }
 
   private Outcome refuses(Callable<Run> run, String reason) throws Exception {
@@ -264,7 +264,7 @@ class MistakesTest {
   }
 
   private Outcome finish(String table, Outcome outcome) throws Exception {
-    Run run = incident.answer(table, "yes\n").ends(0);
+    Run run = incident.answer(table, "approve\n").ends(0);
     assertTrue(incident.isRight(), run.said());
     return outcome;
   }

@@ -89,7 +89,7 @@ class ReleasedRepairTest {
     tools
         .run(
             "script",
-            "yes\n",
+            "approve\n",
             "--execute",
             "--write-keys",
             saved,

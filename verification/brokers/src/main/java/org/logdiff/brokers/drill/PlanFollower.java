@@ -265,7 +265,7 @@ final class PlanFollower {
         decideKeys(step);
       }
       // The table has no control rows, so the change needs an approval.
-      runOnce("echo yes | " + command, Map.of());
+      runOnce("echo approve | " + command, Map.of());
     } else if (command.contains("${PARTITIONS")) {
       // "Give it as many partitions as it had."
       String topic = command.replaceFirst(".* --topic (\\S+) .*", "$1");

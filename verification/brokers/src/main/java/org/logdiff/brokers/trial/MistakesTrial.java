@@ -146,7 +146,7 @@ public final class MistakesTrial {
         "the keys that the accepted proposals have lost");
     pass("the dry run reads the table, and its code approves the change");
     tools
-        .start("echo yes | bash plan.sh --execute --decisions true.csv")
+        .start("echo approve | bash plan.sh --execute --decisions true.csv")
         .ends(0, "30 values written");
     expect(NONE_WRONG, topics.wrongKeys(topic), "the wrong keys after the correction");
     pass(
@@ -160,14 +160,14 @@ public final class MistakesTrial {
     topics.write(topic, keys, null);
     topics.cleanAway(Set.of(topic), entry -> keys.contains(entry.key()), 1, 2, 3);
     tools
-        .start("echo yes | bash plan.sh --execute --decisions true.csv")
+        .start("echo approve | bash plan.sh --execute --decisions true.csv")
         .ends(1, "was compacted after its keys were saved");
     tools
         .start(
             "\"$LOGDIFF\" --bootstrap-server \"$BOOTSTRAP_SERVER\" --command-config \"$COMMAND_CONFIG\" --quiet -t later --plan-script plan.sh")
         .ends(1, "");
     tools
-        .start("echo yes | bash plan.sh --execute --decisions true.csv")
+        .start("echo approve | bash plan.sh --execute --decisions true.csv")
         .ends(0, "3 keys of the table are no longer disputed");
     expect(NONE_WRONG, topics.wrongKeys(topic), "the wrong keys after the lifted pause");
     pass("after a lifted pause the change is refused, and a new script takes the same table");
@@ -179,7 +179,7 @@ public final class MistakesTrial {
         tools.start(
             "set -m; "
                 + write
-                + "--decisions accept.csv <<<yes & until [ -e raced.journal/batch ]; do kill -0 $!; sleep 0.01; done; kill -HUP -- -$!; wait");
+                + "--decisions accept.csv <<<approve & until [ -e raced.journal/batch ]; do kill -0 $!; sleep 0.01; done; kill -HUP -- -$!; wait");
     hungUp.until("Type yes to approve");
     Path journal = work.resolve("raced.journal");
     Waiting.until("the writer starts", 300_000, () -> Files.exists(journal));
@@ -203,7 +203,7 @@ public final class MistakesTrial {
     String elsewhere = "STATE_DIR=other/state " + write.replace("raced", "other/raced");
     tools.start(elsewhere + "--put-back 2000").ends(1, "the journal of that run is not here");
     tools
-        .start("cp -R raced.journal other; echo yes | " + elsewhere + "--decisions true.csv")
+        .start("cp -R raced.journal other; echo approve | " + elsewhere + "--decisions true.csv")
         .ends(0, "Every replica serves");
     expect(NONE_WRONG, topics.wrongKeys(topic), "the wrong keys on the other host");
     pass("another host stops without the journal, and finishes with it");

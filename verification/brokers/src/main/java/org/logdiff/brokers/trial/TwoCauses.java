@@ -107,6 +107,9 @@ final class TwoCauses {
     cleanAway(topics, entry -> entry.value() == null, 1, 3);
     stage.start(2);
     awaitIsrs(1, 2, 3);
+    for (String topic : topics) {
+      write(topic, List.of("2"), "value");
+    }
     stage.stop(2);
     for (String topic : topics) {
       send(topic, liveDisputed(), "truncated");
@@ -123,6 +126,11 @@ final class TwoCauses {
     stage.start(1);
     stage.start(3);
     awaitIsrs(1, 2, 3);
+    // The truncation has left compacted offsets in the active segments, until these roll.
+    for (String topic : topics) {
+      write(topic, List.of("1"), "replaced");
+    }
+    cleanAway(topics, entry -> "replaced".equals(entry.value()), 1, 2, 3);
     for (String topic : topics) {
       stage.setTopic(topic, "unclean.leader.election.enable", "false");
       stage.setTopic(topic, "delete.retention.ms", "86400000");
