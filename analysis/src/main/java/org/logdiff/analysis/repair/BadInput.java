@@ -2,6 +2,7 @@ package org.logdiff.analysis.repair;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.logdiff.format.privacy.Shown;
 
 /** A file or an answer cannot be used. The message says why, in whole sentences. */
 public class BadInput extends IOException {
@@ -12,6 +13,6 @@ public class BadInput extends IOException {
   }
 
   public BadInput(Path file, long line, String message) {
-    this(file + ", line " + line + ": " + message);
+    this(Shown.path(file) + ", line " + line + ": " + message);
   }
 }

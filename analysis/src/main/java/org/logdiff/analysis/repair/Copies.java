@@ -18,6 +18,7 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectory;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Whole copies of replicas, as {@code logdiff collect --whole} fetches them.
@@ -39,7 +40,7 @@ public record Copies(EvidenceView view, Map<String, Map<Integer, Path>> director
   /** At least one. */
   public List<Integer> brokersOf(String partition) throws BadInput {
     if (!directories.containsKey(partition)) {
-      throw new BadInput("No replica of " + partition + " could be fetched.");
+      throw new BadInput("No replica of " + Shown.partition(partition) + " could be fetched.");
     }
     return directories.get(partition).keySet().stream().sorted().toList();
   }
@@ -58,7 +59,7 @@ public record Copies(EvidenceView view, Map<String, Map<Integer, Path>> director
       Path replica = replica(partition, broker);
       FetchedReplica fetched =
           FetchedReplica.in(PartitionDirectory.listExisting(view, replica))
-              .orElseThrow(() -> new BadInput(replica + " was not fetched whole."));
+              .orElseThrow(() -> new BadInput(Shown.path(replica) + " was not fetched whole."));
       first = Math.max(first, fetched.localStartOffset());
       end = Math.min(end, fetched.highWatermark());
     }

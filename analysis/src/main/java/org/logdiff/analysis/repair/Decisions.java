@@ -1,6 +1,7 @@
 package org.logdiff.analysis.repair;
 
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.repair.AnswerStore.Mark;
@@ -75,6 +76,14 @@ public final class Decisions {
         .acceptance()
         .flatMap(ground -> key.servedBy(partition.sources()).map(each -> Ruling.of(each, ground)))
         .orElse(compared);
+  }
+
+  /** That stays true after the application has sent the key again. */
+  public boolean contradictsEvidence(SavedKey key) {
+    Ruling ruling = of(key);
+    return ruling.isOfOwners()
+        ? proposal(key).filter(each -> !ruling.decision().equals(Optional.of(each))).isPresent()
+        : EnumSet.range(Ground.OUTDATED, Ground.BACKUP_AGAINST_PLAN).contains(ruling.ground());
   }
 
   private boolean contradictsList(SavedKey key, boolean deletes) {

@@ -9,6 +9,7 @@ import org.logdiff.analysis.repair.AnswerStore.Mark;
 import org.logdiff.analysis.repair.KeyChange.Concern;
 import org.logdiff.analysis.repair.KeyChange.Means;
 import org.logdiff.analysis.repair.Ruling.Ground;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Turns the decisions into one change, and says whether that change may be made. A script rebuilds
@@ -263,7 +264,8 @@ public final class Gate {
         && (isBeginning || (mayBeDeleted && !isUndoing))) {
       throw new BadInput(
           "%s was compacted after its keys were saved, so a key that was deleted meanwhile could come back. The keys have to be saved again: compare again with --plan-script, and give the new script the same answer. Keep %s."
-              .formatted(key.partitionName(), decisions.saved().path()));
+              .formatted(
+                  Shown.partition(key.partitionName()), Shown.path(decisions.saved().path())));
     }
   }
 
@@ -273,7 +275,7 @@ public final class Gate {
         && (!present.serves(key, decision) || present.hidesNewerRecord(key))) {
       throw new MissingJournal(
           "The last record of key %s in %s looks like one that an earlier run of the script wrote, but the journal of that run is not here. Only the journal shows which records may be replaced, and which of them hide a producer's record."
-              .formatted(key.readable(), key.partitionName()));
+              .formatted(key.readable(), Shown.partition(key.partitionName())));
     }
   }
 

@@ -87,12 +87,6 @@ final class ChangeText {
     }
   }
 
-  boolean contradictsEvidence() {
-    return concerns.containsKey(Concern.AGAINST_PROOF)
-        || concerns.containsKey(Concern.AGAINST_PROPOSAL)
-        || contradictions.containsKey(Ground.OUTDATED);
-  }
-
   boolean hasDecisions() {
     return kept + deleted > 0;
   }

@@ -36,6 +36,7 @@ final class GateResult {
   private final Set<String> undecided = new LinkedHashSet<>();
   private final Set<String> writtenFrameworks = new TreeSet<>();
   private boolean hasOutdated;
+  private boolean suggestsSecondCause;
 
   /**
    * @param stem with which the paths of the files for people begin
@@ -51,6 +52,7 @@ final class GateResult {
 
   private void add(KeyChange change) {
     text.add(change);
+    suggestsSecondCause |= decisions.contradictsEvidence(change.key());
     ScopedPartition partition = decisions.partitionOf(change.key());
     if (change.means() == KeyChange.Means.WRITE && partition.isOfFramework()) {
       writtenFrameworks.add(partition.topic());
@@ -182,6 +184,6 @@ final class GateResult {
     Files.writeString(work.resolve("unapproved"), isOpen ? "" : gate.code());
     Files.writeString(
         work.resolve("readers"), new Printable(true).text(String.join(", ", readers)));
-    Files.writeString(work.resolve("second-cause"), text.contradictsEvidence() ? "true" : "");
+    Files.writeString(work.resolve("second-cause"), suggestsSecondCause ? "true" : "");
   }
 }

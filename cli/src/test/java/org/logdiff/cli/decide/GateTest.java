@@ -194,6 +194,8 @@ class GateTest {
     assertEquals("foo-0\tone\nfoo-0\ttwo\n", Files.readString(folder.resolve("saved.resend.txt")));
     topic.log.append("two", "sent again");
     topic.fetch();
+    topic.add(row("one", "delete"));
+    assertEquals("true", Files.readString(folder.resolve("second-cause")));
     assertFalse(topic.add(row("one", "keep 1")).contains("undecided"));
     assertEquals(Map.of("one", VALUE), topic.decided());
   }

@@ -127,7 +127,7 @@ final class ScriptText {
         "STREAMS_READERS="
             + word(
                 partitions.stream()
-                    .flatMap(each -> each.disputes().downstream().streamsGroups().stream())
+                    .flatMap(each -> each.disputes().downstream().streamsReaders().stream())
                     .distinct()
                     .collect(Collectors.joining(", "))));
     identity(

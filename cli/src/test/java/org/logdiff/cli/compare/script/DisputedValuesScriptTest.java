@@ -502,7 +502,8 @@ class DisputedValuesScriptTest {
 
   private void writeScript(String evidence) throws IOException {
     Path script = tools.file("script");
-    logdiff(List.of(evidence, "--plan-script", script.toString()));
+    Answer compared = logdiff(List.of(evidence, "--plan-script", script.toString()));
+    assertTrue(Files.exists(script), compared.err());
     foo.id = topic.id().toString();
     cluster.leaders.skipTo("foo", log.endOffset());
   }

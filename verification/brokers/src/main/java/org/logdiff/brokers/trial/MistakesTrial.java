@@ -89,12 +89,12 @@ public final class MistakesTrial {
     tools.set("STATE_DIR", work.resolve(topic + ".state").toString());
     tools
         .start(
-            "\"$LOGDIFF\" --bootstrap-server \"$BOOTSTRAP_SERVER\" --command-config \"$COMMAND_CONFIG\" --quiet -t %s --plan-script plan.sh --decision-table blank.csv --disputed-keys %1$s.jsonl"
+            "\"$LOGDIFF\" --bootstrap-server \"$BOOTSTRAP_SERVER\" --command-config \"$COMMAND_CONFIG\" --quiet -t %s --plan-script plan.sh --decision-table blank.csv --disputed-keys %1$s.jsonl || [[ $? == [13] ]]"
                 .formatted(topic))
-        .ends(1, "");
+        .ends(0, "");
     fill(
         "true.csv", row -> topics.truth(topic).containsKey(row.group(3)) ? row.group(4) : "delete");
-    fill("accept.csv", row -> row.group(2).startsWith(",delete") ? "accept" : "");
+    fill("mistaken.csv", row -> row.group(4).equals("keep") ? "" : "delete");
     switch (topic) {
       case "customers" -> {
         giveBadAnswers();
@@ -135,15 +135,15 @@ public final class MistakesTrial {
   }
 
   private void correctAfterwards() throws Exception {
-    String shown = tools.start("bash plan.sh --decisions accept.csv").ends(0, ".change-");
+    String shown = tools.start("bash plan.sh --decisions mistaken.csv").ends(0, ".change-");
     String approval = shown.replaceFirst("(?s).*(--approve \\w+).*", "$1");
     tools
-        .start("bash plan.sh --execute --decisions accept.csv " + approval)
+        .start("bash plan.sh --execute --decisions mistaken.csv " + approval)
         .ends(0, "corrected table");
     expect(
         Collections.nCopies(3, (long) TwoCauses.LIVE_DISPUTED_KEYS),
         topics.wrongKeys(topic),
-        "the keys that the accepted proposals have lost");
+        "the keys that the mistaken table has lost");
     pass("the dry run reads the table, and its code approves the change");
     tools
         .start("echo approve | bash plan.sh --execute --decisions true.csv")
@@ -164,8 +164,8 @@ public final class MistakesTrial {
         .ends(1, "was compacted after its keys were saved");
     tools
         .start(
-            "\"$LOGDIFF\" --bootstrap-server \"$BOOTSTRAP_SERVER\" --command-config \"$COMMAND_CONFIG\" --quiet -t later --plan-script plan.sh")
-        .ends(1, "");
+            "\"$LOGDIFF\" --bootstrap-server \"$BOOTSTRAP_SERVER\" --command-config \"$COMMAND_CONFIG\" --quiet -t later --plan-script plan.sh || [[ $? == [13] ]]")
+        .ends(0, "");
     tools
         .start("echo approve | bash plan.sh --execute --decisions true.csv")
         .ends(0, "3 keys of the table are no longer disputed");
@@ -179,7 +179,7 @@ public final class MistakesTrial {
         tools.start(
             "set -m; "
                 + write
-                + "--decisions accept.csv <<<approve & until [ -e raced.journal/batch ]; do kill -0 $!; sleep 0.01; done; kill -HUP -- -$!; wait");
+                + "--decisions mistaken.csv <<<approve & until [ -e raced.journal/batch ]; do kill -0 $!; sleep 0.01; done; kill -HUP -- -$!; wait");
     hungUp.until("Type yes to approve");
     Path journal = work.resolve("raced.journal");
     Waiting.until("the writer starts", 300_000, () -> Files.exists(journal));
