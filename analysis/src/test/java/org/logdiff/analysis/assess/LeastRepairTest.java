@@ -113,6 +113,15 @@ class LeastRepairTest {
   }
 
   @Test
+  void anApplicationWhoseChangelogsMayNotBeComparedDoesNotRestoreBlindly() {
+    Plan plan =
+        plan(proven(2).with(Downstream.UNKNOWN.withGroups(List.of("shop"), List.of("shop"))));
+    Action restore = plan.actions().get(plan.actions().size() - 2);
+    assertTrue(PlanWords.of(restore).title().endsWith("once all changelogs are found consistent"));
+    assertTrue(PlanWords.of(restore).toString().contains("has processed wrong records of foo"));
+  }
+
+  @Test
   void anySignOfASecondCauseWithdrawsTheProposal() {
     Map.of(
             Doubt.SOURCE_IS_WRONG_ELSEWHERE,

@@ -107,11 +107,17 @@ record ApplicationWords(Subject subject) {
                     + streamsApplications(names)
                     + " restore "
                     + (names.size() == 1 ? "its" : "their")
-                    + " stores",
+                    + " stores"
+                    + (subject.action().assessments().stream()
+                            .allMatch(each -> each.application().isEmpty())
+                        ? ", once all changelogs are found consistent"
+                        : ""),
             "An instance that restored a store in that time keeps the wrong state on its disk, also through a restart. That includes standby tasks.")
         .sayIf(
             subject.has(APPLICATION_MAY_BE_ONLY_COPY),
             onlyCopy("instance") + " Agree on this step with the application's team.")
+        .say(
+            "The application restores all its stores. So if you have selected topics or partitions, first compare all its changelogs and inputs, and repair those that differ. Otherwise a wrong leader can spoil a store that is right.")
         .sayIf(
             !inputs.isEmpty(),
             "Ask the team whether the application has processed wrong records of "
