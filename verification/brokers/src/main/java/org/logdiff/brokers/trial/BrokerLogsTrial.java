@@ -91,7 +91,7 @@ public final class BrokerLogsTrial {
     }
     keepEvidence();
     keepSample();
-    logdiff(LOG_DIRS, "Have the owners decide");
+    logdiff(LOG_DIRS, "Ask the team");
     logdiff(
         LOG_DIRS + " --broker-logs evidence/logs --plan-script plan.sh",
         "Broker 1 (kafka1) is correct");
