@@ -53,6 +53,8 @@ public record Detail(
   public enum Fact {
     /** The coordinator's log and the other partitions were asked how an open transaction ended. */
     OUTCOME_WAS_SOUGHT,
+    /** The open transaction was read from a running broker, so the user may have no log dir. */
+    FROM_RUNNING_BROKER,
     /** The partition of {@code __transaction_state} that has the producer may not be given. */
     COORDINATOR_LOG_NOT_GIVEN,
     /** The replica's cleaner has removed the records of the transaction whose marker is lost. */

@@ -178,6 +178,9 @@ public enum Provision {
       case FETCH_FROM_CLUSTER -> partition(Assessment::isFetched);
       case EXPORT_FROM_CLUSTER ->
           partition(Assessment::isFetched)
+              .or(
+                  target ->
+                      target.details().anyMatch(each -> each.has(Detail.Fact.FROM_RUNNING_BROKER)))
               .and(target -> target.replicaOrFirst().broker().nodeId() != null)
               .and(target -> !target.assessment().isStopped(target.replicaOrFirst()));
       case SAVE_REPLACED_VALUES ->

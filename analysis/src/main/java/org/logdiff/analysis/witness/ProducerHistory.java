@@ -140,9 +140,9 @@ record ProducerHistory(
       if (before == TransactionStatus.ONGOING) {
         return true;
       }
-      if (before.isPrepare() && status == before) {
-        // Kafka 4.4.0 can write the decision again while the markers are pending.
-        return entry.producerEpoch() == current.get(current.size() - 1).producerEpoch();
+      if (before.isPrepare() && status.isPrepare()) {
+        // If the append of a decision times out, Kafka 4.4.0 writes it again, or aborts instead.
+        return true;
       }
       if (before.isPrepare() && status.isComplete()) {
         isConsistent &= before.isCommit().equals(status.isCommit());

@@ -119,6 +119,8 @@ class OutcomeQueryTest {
   void aRepeatedPrepareIsNoSecondTransaction() {
     ProducerHistory history = whole(older().begin("foo-0").decide(true, 0).after(10_000).commit());
     assertOutcome(true, Basis.ONLY_TRANSACTION, ask(history, 0));
+    ProducerHistory timedOut = whole(protocol2().begin("foo-0").decide(true, 1).atEpoch(0).fence());
+    assertOutcome(false, Basis.ONLY_TRANSACTION, ask(timedOut, 0));
   }
 
   @Test

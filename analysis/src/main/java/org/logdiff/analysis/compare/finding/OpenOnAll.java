@@ -56,7 +56,7 @@ public record OpenOnAll(
   Optional<Finding> finding(List<NotExamined> notes) throws IOException {
     Replica longest =
         Collections.max(context.replicas(), Comparator.comparingLong(Replica::logEndOffset));
-    noteOpenUntilNextStart(context.replicas().indexOf(longest), notes);
+    noteDeleted(context.replicas().indexOf(longest), notes);
     long offset = Arrays.stream(context.lastStableOffsets()).max().orElseThrow();
     List<Integer> holders =
         IntStream.range(0, context.replicas().size())
@@ -104,9 +104,6 @@ public record OpenOnAll(
               .map(context.replicas()::get)
               .allMatch(context.cluster().leadership()::isOutOfSync)) {
         notes.add(needsLeader(data));
-      } else if (outlook.waiting() == Outlook.Waiting.UNKNOWN
-          && data.firstOffset() < longest.logStartOffset()) {
-        notes.add(belowLogStart(data));
       }
       return Optional.empty();
     }
@@ -147,11 +144,21 @@ public record OpenOnAll(
             .build());
   }
 
-  private void noteOpenUntilNextStart(int replica, List<NotExamined> notes) {
-    open.onlyUntilNextStart(replica).stream()
+  /** Of those that are open below the log start, only the oldest can get a finding. */
+  private void noteDeleted(int replica, List<NotExamined> notes) {
+    List<OpenAtLogEnd> all = open.openOn(replica);
+    long oldestProducerId = all.isEmpty() ? -1 : all.get(0).producerId();
+    Stream.concat(
+            open.onlyUntilNextStart(replica).stream(),
+            all.stream()
+                .filter(
+                    each ->
+                        each.firstOffset() < context.replicas().get(replica).logStartOffset()
+                            && open.isOpenOnAll(each)))
         .filter(each -> !isLost(each.producerId(), 0))
         .map(each -> answer(each, List.of(replica)).outlook())
         .filter(each -> each.lostOnAll().isEmpty() && each.waiting() != Outlook.Waiting.HELPS)
+        .filter(each -> !each.isStuck() || each.data().producerId() != oldestProducerId)
         .forEach(each -> notes.add(belowLogStart(each.data())));
   }
 

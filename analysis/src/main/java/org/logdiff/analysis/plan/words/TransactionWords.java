@@ -34,7 +34,7 @@ record TransactionWords(Subject subject) {
                 subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
                     + " If another replica has its marker, or none of its data, abort nothing.")
             .say(
-                "Save the open records first, because the cleaner removes aborted records. If that fails, abort nothing.",
+                "Save the open records first, because the cleaner removes aborted records. If that fails, abort nothing, unless the records are deleted already.",
                 exports());
     if (!others.isEmpty()) {
       advice.say(
@@ -101,7 +101,16 @@ record TransactionWords(Subject subject) {
                     + subject.partitions()
                     + ": it was committed")
             .say(
-                "The evidence shows that it was committed. An ABORT would hide committed records for good.");
+                "The evidence shows that it was committed. An ABORT would hide committed records for good.")
+            .sayIf(
+                subject.targets().stream()
+                    .anyMatch(
+                        each ->
+                            each.assessment().facts().command().open().size()
+                                > each.offsets().size()),
+                "Other transactions are open there too. This one begins at offset "
+                    + firstOffsets()
+                    + ".");
     if (subject.has(Provision.COORDINATOR_WRITES_COMMIT)) {
       advice.say(
           "In "
@@ -206,9 +215,7 @@ record TransactionWords(Subject subject) {
                   + ": commit the transaction if it was committed, and abort it if it was aborted")
           .say(
               "Do this only when you know the outcome, and all replicas have the transaction open. No rebuild helps then. Its first offset is "
-                  + subject.ofEach(
-                      target ->
-                          Words.and(target.startOffsets().stream().map(Object::toString).toList()))
+                  + firstOffsets()
                   + ".")
           .say(
               "Stop the producer first, because the marker would also end a transaction that it is running. This page has both commands.",
@@ -228,6 +235,11 @@ record TransactionWords(Subject subject) {
                         Command.of("logdiff txns", Command.ALL_BROKERS, "-p " + Shell.word(name)))
                 .toList())
         .build();
+  }
+
+  private String firstOffsets() {
+    return subject.ofEach(
+        target -> Words.and(target.startOffsets().stream().map(Object::toString).toList()));
   }
 
   Advice findOutcome() {

@@ -100,6 +100,7 @@ public record OpenData(
     if (Math.max(firstOffset, gapEnd) > (markerBefore == null ? 0 : markerBefore.offset())) {
       signs.add(Sign.EARLIER_MARKER_MAY_BE_GONE);
     }
+    replica.fetched().ifPresent(any -> signs.add(Sign.FETCHED));
     return signs;
   }
 
@@ -122,6 +123,8 @@ public record OpenData(
     CLEANER_KEPT_RECORDS,
     /** The log has its batches, and may have lost its unflushed end in a power failure. */
     END_MAY_BE_LOST,
+    /** The replica was fetched from a running broker. */
+    FETCHED,
     /** Bytes after its beginning are unreadable. */
     DAMAGE,
     /** Only a producer snapshot shows it, and the broker has a newer one. */

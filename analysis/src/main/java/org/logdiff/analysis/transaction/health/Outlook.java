@@ -175,6 +175,7 @@ public record Outlook(
   public Detail detail(boolean doReplicasDiffer, boolean isOnAllReplicas) {
     Detail known =
         Detail.of(Fact.OUTCOME_WAS_SOUGHT)
+            .with(Fact.FROM_RUNNING_BROKER, data.has(OpenData.Sign.FETCHED))
             .with(Fact.COMMITTED, Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS)
             .with(Fact.COORDINATOR_WRITES_MARKER, isMarkerPending)
             .withShortIsrs(shortIsrs);

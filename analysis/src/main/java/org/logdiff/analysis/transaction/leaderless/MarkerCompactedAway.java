@@ -29,7 +29,8 @@ final class MarkerCompactedAway implements OtherCause {
           ? Verdict.ruledOutIf(ClockSkew.ASSUMED, NO_OTHER_REPLICA)
           : Verdict.ruledOutIf(NO_OTHER_REPLICA);
     }
-    return !suspect.outages().isEmpty() && suspect.mayHaveWrongOutcome()
+    return suspect.data().remains() == InterruptedData.Remains.PRODUCER_STATE
+            || (!suspect.outages().isEmpty() && suspect.mayHaveWrongOutcome())
         ? Verdict.leaves(Doubt.MAY_HAVE_HAD_MARKER)
         : Verdict.EXPLAINS;
   }

@@ -57,11 +57,15 @@ final class AlignmentRules {
         mayLoseMarkers[index] = true;
         outageEndMs[index] = Long.MAX_VALUE;
       }
-      isInterrupted = followsData(index) && (isInterrupted || mayLoseMarkers[index]);
+      boolean hasSameLeader = fromEpoch == batch.leaderEpoch();
+      isInterrupted =
+          followsData(index) && (isInterrupted || (mayLoseMarkers[index] && !hasSameLeader));
+      // An operator replaces a marker that an earlier leader has lost, or aborts late data.
       mayBeByHand[index] =
           !batch.isData()
               && followsData(index)
-              && (isInterrupted || batch.type() != ProducerBatch.Type.COMMIT);
+              && (isInterrupted
+                  || (batch.type() != ProducerBatch.Type.COMMIT && !mayLoseMarkers[index]));
     }
     if (usesTimes) {
       narrowByTimes();

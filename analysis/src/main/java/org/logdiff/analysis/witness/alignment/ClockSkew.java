@@ -52,6 +52,16 @@ public record ClockSkew(long leastMs, long mostMs) {
             + ROUNDING_MS);
   }
 
+  /**
+   * The producer's skew, if some data is that of a transaction and its timestamps are the times of
+   * sending.
+   */
+  static ClockSkew ofSender(ProducerBatch data, LoggedTransaction transaction) {
+    return new ClockSkew(
+        data.lastMs() - transaction.decidedMs(),
+        data.firstMs() - transaction.times().previousDecidedMs());
+  }
+
   public static ClockSkew atMost(long mostMs) {
     return new ClockSkew(ANY.leastMs, mostMs);
   }
@@ -86,10 +96,13 @@ public record ClockSkew(long leastMs, long mostMs) {
 
   /**
    * Whether the timestamps suggest that data which began in one transaction went on into a later
-   * one. An application can set the timestamps, so this only ever adds doubt.
+   * one. An application can set the timestamps, so this only ever adds doubt. This skew is the
+   * producer's, and counts if it is narrow.
    */
-  static boolean seemsToReach(
-      ProducerBatch data, LoggedTransaction first, LoggedTransaction later) {
+  boolean seemsToReach(ProducerBatch data, LoggedTransaction first, LoggedTransaction later) {
+    if (leastMs <= mostMs && mostMs - leastMs < UNRELATED_MS / 2) {
+      return data.lastMs() - (leastMs + mostMs) / 2 > later.times().previousDecidedMs();
+    }
     long fromMs = first.times().previousDecidedMs();
     long spanMs = data.lastMs() - data.firstMs();
     boolean isPlausible = fromMs <= data.firstMs() && data.firstMs() <= first.decidedMs();

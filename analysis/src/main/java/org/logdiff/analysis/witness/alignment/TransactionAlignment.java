@@ -208,15 +208,29 @@ public final class TransactionAlignment {
     }
     LoggedTransaction first = rules.sequence.get(owners.length() - 1);
 
+    ClockSkew sender = skewOfSenderBefore(index);
     int end = isLast ? rules.sequence.size() : highestAt(index + 1) + 1;
     for (int later = owners.length();
         later < end
             && rules.mayBelongTo(index, later)
             && rules.sequence.get(later).hasEntries()
-            && (isCutOff || ClockSkew.seemsToReach(data, first, rules.sequence.get(later)));
+            && (isCutOff || sender.seemsToReach(data, first, rules.sequence.get(later)));
         later++) {
       owners.set(later);
     }
+  }
+
+  private ClockSkew skewOfSenderBefore(int index) {
+    return IntStream.range(0, index)
+        .filter(
+            earlier ->
+                states.inside(earlier).cardinality() == 1
+                    && !rules.isLastDataOfLeader(earlier, false))
+        .mapToObj(
+            earlier ->
+                ClockSkew.ofSender(
+                    batches.get(earlier), rules.sequence.get(states.inside(earlier).nextSetBit(0))))
+        .reduce(ClockSkew.ANY, ClockSkew::and);
   }
 
   private int lowestAt(int index) {
