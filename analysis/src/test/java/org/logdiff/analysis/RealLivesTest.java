@@ -109,7 +109,7 @@ class RealLivesTest {
   @ParameterizedTest
   @Tag(Effort.SLOW)
   @CsvSource({
-    "METADATA, 12",
+    "METADATA, 14",
     "NO_METADATA, 47",
     "STATEMENTS, 20",
     "LITERAL_ANSWERS, 20",
