@@ -101,6 +101,9 @@ public record OpenData(
       signs.add(Sign.EARLIER_MARKER_MAY_BE_GONE);
     }
     replica.fetched().ifPresent(any -> signs.add(Sign.FETCHED));
+    if (replica.leaderEpochs().latest().orElse(0) > 0) {
+      signs.add(Sign.LEADER_HAS_CHANGED);
+    }
     return signs;
   }
 
@@ -125,6 +128,8 @@ public record OpenData(
     END_MAY_BE_LOST,
     /** The replica was fetched from a running broker. */
     FETCHED,
+    /** The partition has had several leader epochs, perhaps only before the data. */
+    LEADER_HAS_CHANGED,
     /** Bytes after its beginning are unreadable. */
     DAMAGE,
     /** Only a producer snapshot shows it, and the broker has a newer one. */

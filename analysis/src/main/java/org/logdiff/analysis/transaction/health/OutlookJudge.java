@@ -393,7 +393,7 @@ public final class OutlookJudge {
 
   /** Row s. Without records or a change of leader, there is nothing that an abort could hide. */
   private Reason unclear() {
-    return data.records() > 0 || (!suspected.isEmpty() && owners.mayBeCommitted())
+    return data.records() > 0 || (data.has(Sign.LEADER_HAS_CHANGED) && owners.mayBeCommitted())
         ? Reason.MAY_BE_COMMITTED
         : Reason.NOT_RUNNING;
   }

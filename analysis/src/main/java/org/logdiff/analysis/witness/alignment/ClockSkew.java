@@ -103,11 +103,13 @@ public record ClockSkew(long leastMs, long mostMs) {
     if (leastMs <= mostMs && mostMs - leastMs < UNRELATED_MS / 2) {
       return data.lastMs() - (leastMs + mostMs) / 2 > later.times().previousDecidedMs();
     }
-    long fromMs = first.times().previousDecidedMs();
+    long startMs = first.times().startMs();
     long spanMs = data.lastMs() - data.firstMs();
-    boolean isPlausible = fromMs <= data.firstMs() && data.firstMs() <= first.decidedMs();
-    return (isPlausible ? data.firstMs() : fromMs - ASSUMED_MS) + spanMs
-        > later.times().previousDecidedMs();
+    if (startMs - ASSUMED_MS <= data.firstMs() && data.firstMs() <= first.decidedMs()) {
+      return data.lastMs() > later.times().previousDecidedMs();
+    }
+    // With another clock, only the span counts. The partition may have been added late.
+    return spanMs > ASSUMED_MS && startMs + 2 * spanMs > later.times().previousDecidedMs();
   }
 
   /**
