@@ -77,7 +77,7 @@ class ApplicationsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "carts-items-changelog-0, have the Streams application carts restore its stores",
+    "carts-items-changelog-0, have the Streams application carts-* restore its stores",
     "_schemas-0, restart the Schema Registry instances that use _schemas"
   })
   void withoutTheMetadataLogTheStepStatesItsCondition(String partition, String title)
