@@ -43,6 +43,7 @@ public final class Gate {
   private boolean needsApproval;
   private boolean restsOnLogs;
   private boolean hasNews;
+  private boolean hasNewAnswers;
 
   /**
    * @param logs empty if the replicas were not fetched
@@ -79,8 +80,10 @@ public final class Gate {
     return "%012x".formatted((digest ^ (request.writesAll() ? -1L : 0L)) >>> 16);
   }
 
+  /** The code of another change means that a file was given which nobody has reviewed. */
   public boolean isOpenWith(String approvedCode) {
-    return !needsApproval || code().equals(approvedCode);
+    boolean isCodeGiven = approvedCode != null && !approvedCode.isEmpty();
+    return code().equals(approvedCode) || !(needsApproval || (isCodeGiven && hasNewAnswers));
   }
 
   public void forEach(Listener listener) throws IOException {
@@ -236,6 +239,7 @@ public final class Gate {
           !store.released(key).equals(ruling.decision())
               || (concern == Concern.PARTITIONS_ADDED && !store.has(key, Mark.WRITTEN));
       hasNews |= isNew;
+      hasNewAnswers |= isNew && ruling.isOfOwners();
       needsApproval |=
           mayBeDeleted
               || (isNew && (concern != null || (request.isAttended() && ruling.isOfOwners())));

@@ -75,6 +75,13 @@ class GateTest {
         "contradicts the likelier history");
     topic.step(0, "decide", "--approve=0123456789ab");
     assertTrue(topic.needsApproval());
+    topic.answer(0, blank);
+    topic.step(
+        0,
+        "decide",
+        "--approve=0123456789ab",
+        "--answer=" + Files.writeString(folder.resolve("true.csv"), filled(blank, LIVE::contains)));
+    assertTrue(topic.needsApproval());
     topic.answer(0, filled(blank, LIVE::contains));
     assertFalse(topic.needsApproval());
     assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());

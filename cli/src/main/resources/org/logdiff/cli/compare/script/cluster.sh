@@ -180,7 +180,7 @@ describe() {
       print field("Topic"), field("Partition"), field("Leader"), field("Replicas"), field("Isr"),
         min_isr, ("Adding Replicas" in value ? "true" : "false"),
         ("Elr" in value ? field("Elr") "," field("LastKnownElr") : "unknown")
-    }' "$work/out" >"$work/partitions"
+    }' "$work/out" | tee "$work/today" >"$work/partitions"
   problem=$(awk '
     FILENAME == ARGV[1] { id[$1] = $2; next }
     !($1 in id) {

@@ -45,8 +45,9 @@ ask_gate() {
     return
   fi
   look "$work/gated"
-  awk 'FILENAME == ARGV[1] { count[$1] = $3; next } { print $1, $2, $9, $10, $3, count[$1], $11 }' \
-    "$work/topics" "$work/present" >"$work/scope"
+  # A dry run has foreseen the new leaders, but the change file shows what consumers get today.
+  awk 'FILENAME == ARGV[1] { count[$1] = $3; next } FILENAME == ARGV[2] { leader[$1, $2] = $3; next }
+    { print $1, $2, $9, $10, leader[$1, $2], count[$1], $11 }' "$work"/{topics,today,present} >"$work/scope"
   sed -n "s/^$PLAN_ID //p" "$state/done" >"$work/notes"
   choose_journal
   if has_logdiff; then select_schemas; fi
@@ -62,6 +63,7 @@ ask_gate() {
 approve() {
   local answer word=yes
   [ -s "$work/unapproved" ] || return 0
+  [ -z "$approval" ] || say "The code $approval is that of another change."
   approval=$(<"$work/unapproved")
   say "This change needs an approval. Review its file. To approve it in a later run, add: --approve $approval"
   if "$acts"; then

@@ -173,6 +173,10 @@ class DisputedValuesScriptTest {
         .ends(0, "    foo-0: third", "It would write the keys", "ask for the decisions");
     assertEquals(List.of(), cluster.changes);
     assertEquals(0, calls("logdiff"));
+    Path list = Files.writeString(tools.file("list"), "everywhere\nlater\nEND\n");
+    tools
+        .run("script", "", "--decisions", list.toString(), SERVER)
+        .ends(0, "second: consumers get the value of offset 2 today");
     execute("").ends(1, QUESTION);
   }
 
