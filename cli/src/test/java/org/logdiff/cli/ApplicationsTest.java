@@ -91,7 +91,8 @@ class ApplicationsTest {
   }
 
   @Test
-  void theFirstScreenOfALargeIncidentHasTheOutageTheTopicsAndTheGravestEffect() throws IOException {
+  void theFirstScreenOfALargeIncidentHasTheTopicsAndPlanAddsTheOutageAndTheGravestEffect()
+      throws IOException {
     for (String partition :
         List.of(
             "__cluster_metadata-0", "__consumer_offsets-0", "__transaction_state-0", CHANGELOG)) {
@@ -99,11 +100,12 @@ class ApplicationsTest {
     }
     copy(STREAMS, CHANGELOG, "a-0", "b-0", "b-1", "b-2", "c-0", "d-0");
     String screen = run(TestConsole.screen(), cluster, STATEMENTS);
+    assertHas(screen.replaceAll("\\s+", " "), "transaction markers, such as", " b, ");
+    String[] withPlan =
+        Stream.concat(Stream.of(STATEMENTS), Stream.of("--plan")).toArray(String[]::new);
     assertHas(
-        screen.replaceAll("\\s+", " "),
-        "difference on broker 2 partitions keys topics",
+        run(TestConsole.pipe(), cluster, withPlan),
         "was out of the ISR from 20",
-        " b, ",
         "gets no committed offset for foo-0");
     assertFalse(screen.contains("To mute"), screen);
   }
