@@ -114,7 +114,7 @@ public record AgreementJudge(
 
   private Outcome strength(JsonNode more, JsonNode less) {
     // To know that a lost marker did no harm is to know more.
-    if (has(more, "consistent")
+    if (!has(more, "inconsistent")
         && more.path("findings").findValuesAsText("id").contains("harmless-marker-loss")
         && errors(less).allMatch(each -> each.path("id").asText().contains("marker"))) {
       return Outcome.NO_WEAKER;
