@@ -227,13 +227,16 @@ public final class Gate {
     }
     Concern concern = change.concern().orElse(null);
     boolean mayBeDeleted = concern == Concern.MAY_BE_DELETED_SINCE;
-    digest +=
-        SavedIndex.hash(
-                SavedIndex.name(key.partitionName(), key.key())
-                    + " "
-                    + decision.digest(key)
-                    + mayBeDeleted)
-            .low();
+    // The question about an application comes after the approval, and must not change the code.
+    if (ruling.ground() != Ground.APPLICATION || isWritten) {
+      digest +=
+          SavedIndex.hash(
+                  SavedIndex.name(key.partitionName(), key.key())
+                      + " "
+                      + decision.digest(key)
+                      + mayBeDeleted)
+              .low();
+    }
     if (isWritten || change.means() == Means.REBUILD) {
       boolean isNew =
           !store.released(key).equals(ruling.decision())

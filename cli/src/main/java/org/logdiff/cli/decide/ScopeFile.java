@@ -72,16 +72,20 @@ final class ScopeFile {
    * and a topic keeps the plan's id if the file has none.
    */
   static void selectSaved(Path work, Path saved) throws IOException {
-    Map<String, String> planned = new HashMap<>();
-    rows(work.resolve("planned"))
-        .forEach(row -> planned.put(row[0] + " " + row[1], String.join(" ", row)));
+    Map<String, String[]> planned = new HashMap<>();
+    rows(work.resolve("planned")).forEach(row -> planned.put(row[0] + " " + row[1], row));
     Map<String, String> plannedIds = new HashMap<>();
     rows(work.resolve("expected")).forEach(row -> plannedIds.put(row[0], row[1]));
     List<String> gated = new ArrayList<>();
     Set<String> topicIds = new TreeSet<>();
     for (String[] row : rows(work.resolve("saved-partitions"))) {
       String partition = row[0] + " " + row[1];
-      gated.add(planned.getOrDefault(partition, String.join(" ", partition, row[2], NONE, NONE)));
+      String[] own = planned.get(partition);
+      gated.add(
+          own != null && !own[2].equals(NONE)
+              ? String.join(" ", own)
+              : String.join(
+                  " ", partition, row[2], NONE, own == null ? NONE : withoutProposals(own[4])));
       topicIds.add(
           row[0] + " " + (row[3].equals(NONE) ? plannedIds.getOrDefault(row[0], NONE) : row[3]));
     }
@@ -91,6 +95,22 @@ final class ScopeFile {
     }
     Files.write(work.resolve("gated"), gated);
     Files.write(work.resolve("expected"), topicIds);
+  }
+
+  /**
+   * The topic's application and readers hold for any saved file, and the plan's proposals do not.
+   */
+  private static String withoutProposals(String word) {
+    RepairScope plan = RepairScope.parse(word);
+    return new RepairScope(
+            plan.sources(),
+            plan.eligible(),
+            plan.mustRebuild(),
+            plan.canRebuild(),
+            RepairScope.Basis.PER_KEY,
+            plan.application(),
+            plan.streamsReaders())
+        .word();
   }
 
   /** None if there is no such file. */

@@ -228,7 +228,7 @@ only_write_keys() {
   key_partitions >"$work/planned"
   if [ "$saved_sum" != "$(cksum <"$saved_file")" ]; then
     saved_sum=$(cksum <"$saved_file") PLAN_ID=none
-    : >"$work/planned"
+    key_partitions | awk '{ $3 = $4 = "-"; print }' >"$work/planned"
   fi
   script_step select "--saved=$saved_file" "--work=$work" ${only_names[@]+"${only_names[@]}"} || stop 'no key is written.'
   check_topics

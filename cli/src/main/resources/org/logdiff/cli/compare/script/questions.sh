@@ -86,6 +86,7 @@ ask_about_application() {
     hold "$work/rows" 'nobody has accepted what the replicas have.'
   elif are_values_saved && { "$acts" || [ ! -s "$work/undecided" ]; }; then
     note accepted <"$work/rows"
+    rm -f "$work/shown"
     ask_gate
     take_routes
   fi

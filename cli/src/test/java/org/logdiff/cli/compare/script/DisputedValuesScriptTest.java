@@ -479,6 +479,24 @@ class DisputedValuesScriptTest {
     execute("").ends(1, "nobody has accepted").never("filled table");
     assertFalse(cluster.changes.contains(REBUILD));
     execute("yes\n").ends(0, "your answer about the application");
+    Path table =
+        Files.writeString(
+            tools.file("table"),
+            "id,decision\n"
+                + new ObjectMapper().readTree(savedFile().toFile()).get("id").asText()
+                + ",delete\n");
+    cluster.leaders.skipTo("shop-balances-changelog", store.endOffset());
+    tools.environment.put("STATE_DIR", tools.file("other host").toString());
+    tools
+        .run(
+            "script",
+            "",
+            "--write-keys",
+            savedFile().toString(),
+            "--decisions",
+            table.toString(),
+            SERVER)
+        .ends(0, "This writes to topics of frameworks");
     assertTrue(cluster.changes.contains(REBUILD));
     assertEquals(List.of(), cluster.leaders.sent);
   }
