@@ -211,6 +211,9 @@ final class Coordinator {
     if (open.stream().anyMatch(each -> !each.lostOnAll().isEmpty())) {
       contradictions.remove(source.directory()); // the log is whole, and never had the marker
     }
+    if (inSyncMs >= 0) {
+      ofCluster().askAbout(partition, losses, open);
+    }
     return new LostOnAllCheck.Judged(losses, open);
   }
 

@@ -23,6 +23,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.InheritedLosses;
 import org.logdiff.analysis.transaction.OpenAtLogEnd;
@@ -107,6 +108,9 @@ public record OpenOnAll(
       }
       return Optional.empty();
     }
+    if (outlook.reason() == Outlook.Reason.MAY_BE_COMMITTED) {
+      notes.add(mayHaveLostMarker(data));
+    }
     if (isPassed) {
       open.explainPassed(transaction);
     }
@@ -160,6 +164,14 @@ public record OpenOnAll(
         .filter(each -> each.lostOnAll().isEmpty() && each.waiting() != Outlook.Waiting.HELPS)
         .filter(each -> !each.isStuck() || each.data().producerId() != oldestProducerId)
         .forEach(each -> notes.add(belowLogStart(each.data())));
+  }
+
+  private NotExamined mayHaveLostMarker(OpenData data) {
+    return LostOnAll.question(
+        context.partition(),
+        data.producerId(),
+        new OffsetRange(data.firstOffset(), Math.max(data.firstOffset(), data.lastOffset())),
+        "the data either came after its marker or lost the marker in a change of leader, and only the application's team can know its outcome");
   }
 
   /** Nobody who looks at the records can see such a transaction. */

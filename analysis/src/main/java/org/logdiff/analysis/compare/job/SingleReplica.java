@@ -38,7 +38,10 @@ import org.logdiff.format.message.InternalTopic;
  */
 public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
 
-  /** Empty unless the replica shows such an error. Other faults are left to {@code check}. */
+  /**
+   * Empty unless the replica shows or suggests such an error. Other faults are left to {@code
+   * check}.
+   */
   public Optional<PartitionDraft> examine(GivenBrokers given) {
     return examine(given, (draft, replica) -> {});
   }
@@ -105,9 +108,13 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
             .orElse(null);
     List<Finding> findings =
         new LostOnAllFindings(partition.toString(), topicId, one).of(losses, open);
-    if (findings.stream().noneMatch(each -> each.severity() == Severity.ERROR)) {
+    List<NotExamined> questions =
+        losses.stream().flatMap(each -> each.question(partition.toString()).stream()).toList();
+    if (questions.isEmpty()
+        && findings.stream().noneMatch(each -> each.severity() == Severity.ERROR)) {
       return Optional.empty();
     }
+    notes.addAll(questions);
     long stableOffset = open.isEmpty() ? replica.logEndOffset() : open.get(0).data().stableOffset();
     PartitionDraft draft =
         new PartitionDraft(

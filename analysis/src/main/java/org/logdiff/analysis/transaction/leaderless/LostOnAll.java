@@ -174,16 +174,25 @@ public record LostOnAll(
                       ? "The records are gone. Compare with the coordinator's server.log in --broker-logs, which shows a skip"
                       : "Export those offsets with --isolation read_uncommitted, and ask the application's team which records were committed");
         };
-    return Optional.of(
-        new NotExamined(
-            null,
-            "whether %s lost a transaction marker of producer %d for %s"
-                .formatted(Shown.partition(partition), producerId, offsetsInWords()),
-            why.formatted(harm),
-            true));
+    return Optional.of(question(partition, producerId, offsets, why.formatted(harm)));
+  }
+
+  /** A note that leaves the verdict open. */
+  public static NotExamined question(
+      String partition, long producerId, OffsetRange offsets, String why) {
+    return new NotExamined(
+        null,
+        "whether %s lost a transaction marker of producer %d for %s"
+            .formatted(Shown.partition(partition), producerId, inWords(offsets)),
+        why,
+        true);
   }
 
   private String offsetsInWords() {
+    return inWords(offsets);
+  }
+
+  private static String inWords(OffsetRange offsets) {
     return offsets.count() == 1
         ? "offset " + offsets.first()
         : "offsets " + offsets.first() + "-" + offsets.last();

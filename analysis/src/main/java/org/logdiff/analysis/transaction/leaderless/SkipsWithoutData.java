@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Invariant;
 import org.logdiff.analysis.brokerlog.LogLine;
 import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.transaction.leaderless.InterruptedData.Marker;
 import org.logdiff.analysis.transaction.leaderless.LeaderHistory.Outage;
@@ -29,6 +30,7 @@ record SkipsWithoutData(
 
   List<LostOnAll> find() {
     List<LostOnAll> losses = new ArrayList<>();
+    List<LostOnAll> retried = new ArrayList<>();
     // Of the transactions that end in one outage, only the first can have written to the partition.
     LoggedTransaction skipped = null;
     for (LoggedTransaction each : alignment.vanishedAt(gap.last().offsets().first())) {
@@ -36,17 +38,22 @@ record SkipsWithoutData(
         skipped = null;
       } else if (isSkipped(each, 0)) {
         skipped = skipped == null && mayHaveWritten(each) ? each : skipped;
+        retriedAfter(each).ifPresent(retried::add);
       } else if (skipped != null) {
         loss(skipped, new Marker(-1, (short) each.markerEpoch(), each.decidedMs(), each.isCommit()))
             .ifPresent(losses::add);
         skipped = null;
       }
     }
-    if (skipped != null && nextMarker().isPresent()) {
-      loss(skipped, nextMarker().get()).ifPresent(losses::add);
+    if (skipped != null) {
+      LoggedTransaction last = skipped;
+      nextMarker(last).flatMap(next -> loss(last, next)).ifPresent(losses::add);
     }
     // The losses of one gap have one fingerprint.
-    return losses.stream().max(Comparator.comparing(LostOnAll::isProven)).stream().toList();
+    return Stream.concat(
+            losses.stream().max(Comparator.comparing(LostOnAll::isProven)).stream(),
+            retried.stream())
+        .toList();
   }
 
   private List<Outage> outages() {
@@ -69,18 +76,54 @@ record SkipsWithoutData(
             .noneMatch(each -> each.hadNoLeaderAt(transaction.times().startMs(), 0));
   }
 
-  private Optional<Marker> nextMarker() {
-    return gap.batches().stream()
-        .filter(each -> !each.isData() && each.firstOffset() > gap.last().offsets().last())
+  private Stream<ProducerBatch> laterBatches() {
+    return gap.batches().stream().filter(each -> each.firstOffset() > gap.last().offsets().last());
+  }
+
+  private Optional<Marker> nextMarker(LoggedTransaction skipped) {
+    return laterBatches()
+        .filter(each -> !each.isData())
         .findFirst()
-        .filter(each -> each.type() != ProducerBatch.Type.EMPTY_MARKER)
-        .map(
+        .flatMap(
             each ->
-                new Marker(
-                    each.firstOffset(),
-                    each.epoch(),
-                    each.lastMs(),
-                    each.type() == ProducerBatch.Type.COMMIT));
+                (each.type() == ProducerBatch.Type.EMPTY_MARKER
+                        ? outcomeAfter(skipped)
+                        : Optional.of(each.type() == ProducerBatch.Type.COMMIT))
+                    .map(
+                        isCommit ->
+                            new Marker(each.firstOffset(), each.epoch(), each.lastMs(), isCommit)));
+  }
+
+  /** Of the next transaction that got its marker. */
+  private Optional<Boolean> outcomeAfter(LoggedTransaction skipped) {
+    return evidence.log().sequenceOf(gap.producerId(), evidence.partition()).stream()
+        .dropWhile(each -> !each.equals(skipped))
+        .filter(each -> !each.times().isComplete() || !isSkipped(each, 0))
+        .findFirst()
+        .map(LoggedTransaction::isCommit);
+  }
+
+  /** The next leader takes the retried batches of a producer whose fencing ABORT was skipped. */
+  private Optional<LostOnAll> retriedAfter(LoggedTransaction skipped) {
+    List<ProducerBatch> next = laterBatches().limit(2).toList();
+    if (skipped.isCommit() || next.size() < 2 || !next.stream().allMatch(ProducerBatch::isData)) {
+      return Optional.empty();
+    }
+    ProducerBatch data = next.get(0);
+    boolean isOfSkipped =
+        data.epoch() == skipped.lowestEpoch()
+            && data.epoch() < skipped.markerEpoch()
+            && data.epoch() < next.get(1).epoch()
+            && !next.get(1).followsGap();
+    return nextMarker(skipped)
+        .filter(any -> isOfSkipped)
+        .map(
+            marker ->
+                loss(
+                    skipped,
+                    marker,
+                    Optional.of(new OffsetRange(data.firstOffset(), data.lastOffset())),
+                    Doubt.NONE));
   }
 
   /**
@@ -97,6 +140,14 @@ record SkipsWithoutData(
             : isSkipped(skipped, Invariant.CLOCKS_APART_MS)
                 ? Doubt.NONE
                 : Doubt.MAY_HAVE_HAD_MARKER;
+    return Optional.of(loss(skipped, next, Optional.empty(), doubt));
+  }
+
+  /**
+   * @param retried the only records that are left of the transaction
+   */
+  private LostOnAll loss(
+      LoggedTransaction skipped, Marker next, Optional<OffsetRange> retried, Doubt doubt) {
     Optional<LogLine> line = evidence.history().skipOf(skipped);
     LossCause cause = LossCause.of(evidence.history(), gap.last(), skipped.completedMs(), 0, line);
     List<CoordinatorEntry> entries = evidence.entriesOf(gap.producerId(), skipped);
@@ -110,10 +161,12 @@ record SkipsWithoutData(
                     null),
                 new Step(
                     Confidence.DERIVED,
-                    "none of the producer's records and markers in the log can be of that transaction",
+                    retried.isPresent()
+                        ? "that ABORT ends the producer epoch of the data, and the log goes on at a higher epoch without it"
+                        : "none of the producer's records and markers in the log can be of that transaction",
                     null)),
             List.of(
-                TransactionAlignment.COMMITS_HAVE_RECORDS,
+                retried.isPresent() ? LateData.NOT_LATE : TransactionAlignment.COMMITS_HAVE_RECORDS,
                 line.isPresent()
                     ? "the logged skip is of this transaction"
                     : ClockSkew.WITHIN_MARGIN),
@@ -123,19 +176,18 @@ record SkipsWithoutData(
                     entries.stream().flatMap(each -> each.exhibits().stream()))
                 .toList(),
             cause.citations());
-    return Optional.of(
-        new LostOnAll(
-            gap.producerId(),
-            evidence.transactionalIdOf(gap.producerId()),
-            -1,
-            gap.last().offsets(),
-            true,
-            skipped.isCommit(),
-            skipped.completedMs(),
-            next,
-            doubt,
-            cause.event(),
-            cause.sentence(),
-            proof));
+    return new LostOnAll(
+        gap.producerId(),
+        evidence.transactionalIdOf(gap.producerId()),
+        -1,
+        retried.orElse(gap.last().offsets()),
+        retried.isEmpty(),
+        skipped.isCommit(),
+        skipped.completedMs(),
+        next,
+        doubt,
+        cause.event(),
+        cause.sentence(),
+        proof);
   }
 }

@@ -113,6 +113,28 @@ public final class Outlooks {
     return losses;
   }
 
+  /**
+   * For a command that lists no open transactions, and so would say nothing of an unconfirmed loss.
+   */
+  public void askAbout(TopicPartition partition, List<LostOnAll> losses, List<Outlook> open) {
+    for (LostOnAll loss : losses) {
+      if (loss.isOpen()
+          && loss.completedMs() != null
+          && open.stream()
+              .anyMatch(
+                  each ->
+                      each.data().producerId() == loss.producerId()
+                          && each.reason() == Outlook.Reason.ENDED_AFTER_COPY)) {
+        questions.add(
+            LostOnAll.question(
+                partition.toString(),
+                loss.producerId(),
+                loss.offsets(),
+                "the coordinator has completed the transaction, and the leader has changed. Either this copy is older than the marker, or consumers are stuck. Run logdiff txns --open on all brokers"));
+      }
+    }
+  }
+
   /** The markers that may be lost, among those that were asked about. */
   public List<NotExamined> questions() {
     return List.copyOf(questions);

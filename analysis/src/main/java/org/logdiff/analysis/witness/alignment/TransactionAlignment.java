@@ -235,7 +235,9 @@ public final class TransactionAlignment {
 
   private int lowestAt(int index) {
     return IntStream.concat(
-            states.inside(index).stream(), states.before(index).stream().map(next -> next - 1))
+            states.inside(index).stream(),
+            states.before(index).stream()
+                .map(next -> batches.get(index).isData() ? next : next - 1))
         .min()
         .orElseThrow();
   }
