@@ -163,7 +163,7 @@ public record OpenOnAll(
         .map(each -> answer(each, List.of(replica)).outlook())
         .filter(each -> each.lostOnAll().isEmpty() && each.waiting() != Outlook.Waiting.HELPS)
         .filter(each -> !each.isStuck() || each.data().producerId() != oldestProducerId)
-        .forEach(each -> notes.add(belowLogStart(each.data())));
+        .forEach(each -> notes.add(belowLogStart(each)));
   }
 
   private NotExamined mayHaveLostMarker(OpenData data) {
@@ -174,14 +174,15 @@ public record OpenOnAll(
         "the data either came after its marker or lost the marker in a change of leader, and only the application's team can know its outcome");
   }
 
-  /** Nobody who looks at the records can see such a transaction. */
-  private static NotExamined belowLogStart(OpenData data) {
+  /** Nobody who looks at the records can see such a transaction. But it may simply be running. */
+  private static NotExamined belowLogStart(Outlook outlook) {
+    OpenData data = outlook.data();
     return new NotExamined(
         null,
         "whether the open transaction of producer %d will end".formatted(data.producerId()),
         "it begins at offset %d, below the log start, so read_committed consumers get nothing. Ask the running cluster with logdiff txns --open"
             .formatted(data.firstOffset()),
-        true);
+        outlook.isStuck() || outlook.reason() == Outlook.Reason.ENDED_AFTER_COPY);
   }
 
   /**
