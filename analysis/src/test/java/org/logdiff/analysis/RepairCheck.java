@@ -144,7 +144,7 @@ final class RepairCheck {
     long onlySaved =
         truth.values().stream()
             .filter(operator.givenUp()::contains)
-            .filter(record -> !holds(after, record))
+            .filter(record -> !record.isTombstone() && !holds(after, record))
             .count();
     truth.values().removeAll(operator.givenUp());
     judgeKeys(truth, before, after, problems);
