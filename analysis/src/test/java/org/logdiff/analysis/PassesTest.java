@@ -31,15 +31,16 @@ class PassesTest {
 
   /**
    * The first logs are so large that the start in their plan does not count their records. In the
-   * second, the notes do not fit.
+   * second, the notes do not fit. Up to one pass is the search of {@code RewrittenKeys}, which a
+   * log above 256 MiB does not get.
    */
   @ParameterizedTest
   @CsvSource({
-    "large, 3000, 6000, 64, true, 2.25",
-    "large, 20000, 400, 1, true, 3.3",
-    "broken, 3000, 2000, 64, true, 2.3",
+    "large, 3000, 6000, 64, true, 3.2",
+    "large, 20000, 400, 1, true, 4.25",
+    "broken, 3000, 2000, 64, true, 2.65",
     "lost-aborts, 3000, 2000, 64, true, 2.5",
-    "lost-commits, 3000, 2000, 64, true, 2.5",
+    "lost-commits, 3000, 2000, 64, true, 2.6",
     "uneven, 3000, 2000, 64, false, 1.3",
     "changelog, 3000, 2000, 64, false, 1.3"
   })
