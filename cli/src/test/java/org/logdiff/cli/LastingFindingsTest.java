@@ -102,7 +102,7 @@ class LastingFindingsTest {
     log.reassign(List.of(1, 3, 2));
     expect(1, cluster.compare("--partition=orders-0"));
     cluster.brokers.startAll();
-    expect(1, cluster.compare(), "the deleted value (offset 1)");
+    expect(1, cluster.compare(), "has the value (offset 1)");
     log.reassign(List.of(1, 3));
     log.reassign(ALL);
     expect(0, cluster.compare());
@@ -278,7 +278,7 @@ class LastingFindingsTest {
   @Test
   void aTopicThatIsNoLongerCompactedIsComparedUntilItIsRepaired() throws IOException {
     cluster.orders.settings().put("cleanup.policy", "delete");
-    assertEquals(1, expect(1, cluster.compare(), "the deleted value (offset 1)").gauge(ERRORS));
+    assertEquals(1, expect(1, cluster.compare(), "has the value (offset 1)").gauge(ERRORS));
     log.reassign(List.of(1, 3));
     expect(0, cluster.compare());
     assertEquals(1, expect(0, cluster.compare()).gauge("logdiff_state_partitions"));

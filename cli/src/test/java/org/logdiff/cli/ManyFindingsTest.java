@@ -106,15 +106,15 @@ class ManyFindingsTest {
   }
 
   @Test
-  void manyPartitionsGetATableAndThenThePlan() throws IOException {
+  void manyPartitionsGetOneAccountAndThenThePlan() throws IOException {
     for (int i = 0; i < 12; i++) {
       write(cluster, "topic_" + i / 3 + "-" + i % 3, i % 2 * 3);
     }
     TestConsole test = TestConsole.screen();
     assertEquals(1, Program.run(test.console, cluster.toString()));
-    assertTrue(test.out().matches("(?s).*\n  keys that only it has +6 +18 .*"), test::out);
+    assertTrue(test.out().contains("It has 18 extra keys, in topic_1"), test::out);
     assertTrue(test.out().lines().count() <= 24, test::out);
-    assertTrue(run(1).contains("missed 18 tombstones."));
+    assertTrue(run(1).replaceAll("\\s+", " ").contains("missed 18 tombstones."));
   }
 
   @ParameterizedTest

@@ -124,7 +124,7 @@ record ApplicationWords(Subject subject) {
                 + Words.and(inputs)
                 + ", as after a first start or a reset of its offsets. Its results then include those records, and only writing the keys corrects them. Write after this step if the table has its own changelog. If the table is restored from the input topic (topology.optimization), write before this step, while the store still has the wrong records.")
         .say(
-            "Stop all instances, move the application's whole directory out of each state.dir, and start them. If you restart one instance at a time, a standby with the wrong state can become active meanwhile. Keep the moved directories: a store without a changelog cannot be restored.")
+            "Stop every instance, move the application's whole directory out of each state.dir, and start them again. If you restart one instance at a time, a standby with the wrong state can become active meanwhile. Keep the moved directories: a store without a changelog cannot be restored.")
         .say(
             "Do not use kafka-streams-application-reset.sh, which deletes the changelogs. Results that were computed from the wrong state stay in the changelogs and in the output topics. The replicas agree on those, so a comparison cannot list them all.")
         .risk("The application processes nothing until its stores are restored.");

@@ -64,12 +64,16 @@ record KeyRepairWords(Subject subject) {
 
   /** The script's command for the saved keys of these partitions, and of no other. */
   Command keysCommand(boolean writes, boolean hasDecisions) {
+    List<String> names = writes ? subject.directories() : subject.topicNames();
     return Command.of("bash " + SCRIPT)
         .and(writes ? List.of("--execute") : List.of())
         .and("--write-keys " + SAVED)
-        .and(
-            (writes ? subject.directories() : subject.topicNames())
-                .stream().map(name -> "--only " + Shell.quoted(name)).toList())
+        // Without any --only, the script would write all keys, so a missing function must give a
+        // name.
+        .andListing(
+            names.stream().map(name -> "--only " + Shell.quoted(name)).toList(),
+            List.of(names),
+            List.of("$({ LIST || echo function-not-pasted; } | sed 's/^/--only=/')"))
         .and(hasDecisions ? List.of("--decisions decisions.csv") : List.of())
         .and(CLUSTER);
   }

@@ -32,7 +32,7 @@ public final class MarkdownSummary {
           "\n"
               + text(brokers.inProse(paragraph.text()))
               + (paragraph.points().isEmpty() ? "\n" : "\n\n"));
-      items(paragraph.points(), out);
+      items(paragraph.points().stream().map(brokers::inProse).toList(), out);
     }
     out.append(summary.causes().rest().map(words -> "\n" + text(words) + "\n").orElse(""));
     List<Plan.Step> steps = plan.steps();
