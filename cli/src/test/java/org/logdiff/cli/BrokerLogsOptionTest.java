@@ -318,7 +318,7 @@ class BrokerLogsOptionTest {
                 .filter(line -> !line.message.contains("ISR updated"))
                 .map(line -> line.at + " " + line.message)
                 .toList());
-    String text = run(1, "--plan", "--broker-logs", cut);
+    String text = run(1, "--broker-logs", cut);
     assertTrue(
         text.matches(
             "(?s).*The brokers' logs show leader epochs 0 to \\d+, and lack changes between cut.log:\\d+ and cut.log:\\d+.*"),

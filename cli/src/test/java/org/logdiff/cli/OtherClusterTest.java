@@ -169,6 +169,7 @@ class OtherClusterTest {
             WITH_LOGS.resolve("kafka1"),
             WITH_LOGS.resolve("kafka2"),
             WITH_LOGS.resolve("kafka3"),
+            "--plan",
             "--broker-logs",
             WITH_LOGS.resolve("logs"));
     String text =

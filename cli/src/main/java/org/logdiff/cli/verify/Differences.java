@@ -319,7 +319,8 @@ final class Differences {
   }
 
   private static String nameOf(Place action, String partition) {
-    return action.text("type")
+    // Earlier builds had one type for a needed write and for the offer to write.
+    return action.text("type").replace("write-for-consumers", "write-keys")
         + " for "
         + partition
         + (action.text("broker").isEmpty() ? "" : " on " + action.text("broker"));

@@ -187,7 +187,7 @@ public final class ComparisonSummary {
     Stream.of(
             elections.offlinePartitions(causes.room()),
             quorum().filter(any -> causes.room() != Room.TIGHT),
-            brokerLogs().filter(any -> causes.room() != Room.TIGHT),
+            brokerLogs(),
             premises(),
             causes.account().filter(any -> hasPast).flatMap(IncidentAccount::times),
             MoreEvidence.about(

@@ -120,7 +120,11 @@ public final class SummaryText {
     page.blank();
     failures(summary.failures());
     Optional<String> open = summary.notExamined().openInShort();
-    if (causes.room() == Room.TIGHT && causes.errors() > 0 && open.isPresent()) {
+    if (causes.room() == Room.TIGHT
+        && causes.errors() > 0
+        && open.isPresent()
+        && summary.notExamined().open().size() > 1
+        && summary.notExamined().leftOut().isEmpty()) {
       page.heading(2, Style.WARNING, open.get());
     } else {
       new NotExaminedSection(page)
