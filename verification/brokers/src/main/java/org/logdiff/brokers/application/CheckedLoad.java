@@ -19,7 +19,7 @@ import org.logdiff.brokers.cluster.Waiting;
  * An application that goes on all the time: a producer that writes a new key to each partition
  * twice a second, and a read_committed consumer in a group, which commits its offsets.
  */
-public final class CheckedLoad {
+public final class CheckedLoad implements AutoCloseable {
   public static final String KEY = "load-";
   private static final long PAUSE_MS = 500;
   private static final long WAIT_MS = 300_000;
@@ -111,6 +111,13 @@ public final class CheckedLoad {
     consumes = false;
     consumer.join();
     return acknowledged.values().stream().mapToInt(Set::size).sum();
+  }
+
+  /** Stops both without waiting, as after a failure. */
+  @Override
+  public void close() {
+    produces = false;
+    consumes = false;
   }
 
   /** The keys that the brokers have acknowledged; none of a partition that it does not write to. */

@@ -115,6 +115,25 @@ public final class KafkaTools {
                 calls));
   }
 
+  /** Takes the quickest way that the release allows. A host ends with this JVM. */
+  public void speedUp() throws IOException, InterruptedException {
+    if (release.version().equals(KafkaRelease.current().version())) {
+      Runtime.getRuntime().addShutdownHook(new Thread(hostInOneJvm()::kill));
+    } else {
+      archiveClasses();
+    }
+  }
+
+  /**
+   * A directory for {@link #start}, whose tool waits first, so that a script can be killed there.
+   */
+  public Path withDelay(String tool) throws IOException {
+    Path delayed = directory.resolve("delayed");
+    writeScript(
+        delayed.resolve(tool), "sleep 10\nexec '%s' \"$@\"\n".formatted(directory.resolve(tool)));
+    return delayed;
+  }
+
   private void writeScripts(String options) throws IOException {
     String jars =
         Stream.of(release.classPath().split(File.pathSeparator))

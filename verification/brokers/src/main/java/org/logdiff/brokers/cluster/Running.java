@@ -49,6 +49,15 @@ public final class Running {
     return null;
   }
 
+  /** Follows it up to the {@link #OFFER}, which must be its first question. */
+  public Running untilOffer() throws IOException {
+    String heard = until("Type ", OFFER);
+    if (heard == null || !heard.contains(OFFER)) {
+      throw new IllegalStateException(command + " has not come to its offer to write the keys");
+    }
+    return this;
+  }
+
   public boolean hasSaid(String text) {
     return said.indexOf(text) >= 0;
   }

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.io.RandomAccessFile;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,7 +77,10 @@ public final class ToolHost {
     }
     Files.writeString(call.resolve("out"), outcome.out);
     Files.writeString(call.resolve("err"), outcome.err);
-    Files.writeString(call.resolve("status"), outcome.status + "\n");
+    // Opened only for writing, the pipe would block for good if the caller was killed.
+    try (RandomAccessFile status = new RandomAccessFile(call.resolve("status").toFile(), "rw")) {
+      status.writeBytes(outcome.status + "\n");
+    }
   }
 
   /** Only the first end counts, because a tool may catch the exception that stands for its exit. */

@@ -23,6 +23,7 @@ import org.logdiff.brokers.trial.PodTrial;
 import org.logdiff.brokers.trial.ProductionTrial;
 import org.logdiff.brokers.trial.RepairTrial;
 import org.logdiff.brokers.trial.SecuredRepairTrial;
+import org.logdiff.brokers.trial.ShortRepairTrial;
 import org.logdiff.brokers.trial.SkippedMarkerTrial;
 import org.logdiff.brokers.trial.StartOrderTrial;
 import org.logdiff.brokers.trial.StateTrial;
@@ -57,6 +58,11 @@ final class Trials {
               "[4.4.0] [3.9.1]",
               "runs the plan and both scripts on three brokers under load",
               RepairTrial::main),
+          new Trial(
+              "short-repair",
+              "",
+              "repairs three partitions by the commands that --plan prints",
+              ShortRepairTrial::main),
           new Trial(
               "secured-repair",
               "[4.4.0] [3.9.1]",

@@ -39,7 +39,7 @@ public final class ApplicationTrial {
   private static final TopicPartition LINES = new TopicPartition(ThreeLines.TOPIC, 0);
   private static final List<TopicPartition> BOTH = List.of(CHANGELOG, OFFSETS);
   private static final String CONNECTOR = "connectors/lines/";
-  private static final String QUESTION = "Type yes to go on";
+  private static final String QUESTION = "Type ";
   private static final long FILLER_PAUSE_MS = 800;
 
   private final Path work;
@@ -99,7 +99,11 @@ public final class ApplicationTrial {
         List.of("restart-connect-workers", "restore-streams-stores"),
         lastSteps(),
         "the steps for applications");
-    repair();
+    try (HarmJudge harm =
+        new HarmJudge(stage, BOTH, (partition, key) -> key.equals("cart-2") ? "milk" : null)) {
+      repair();
+      harm.expectNoEvent();
+    }
     expectWrong("after the repair of the replicas");
     worker.ask("POST", CONNECTOR + "restart?includeTasks=true", "");
     stopStreams();
@@ -206,7 +210,7 @@ public final class ApplicationTrial {
   }
 
   private void repair() throws Exception {
-    tools.archiveClasses();
+    tools.speedUp();
     Running script = tools.start("bash plan.sh --execute");
     for (String said = script.until(QUESTION); said != null; said = script.until(QUESTION)) {
       if (said.contains("Does a comparison of fresh copies")) {
@@ -228,6 +232,7 @@ public final class ApplicationTrial {
   private void expectWrong(String when) throws Exception {
     expect(true, hasOffset(), "the worker has the offset that was reset, " + when);
     expect("tea", streams.ask("cart-1"), "the deleted key, " + when);
+    expect("milk", streams.ask("cart-2"), "the key that was right, " + when);
     pass("both applications are wrong " + when);
   }
 

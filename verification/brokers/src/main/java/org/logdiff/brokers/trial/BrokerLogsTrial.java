@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
+import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.scenario.AbortedHistory;
 import org.logdiff.brokers.scenario.LostTombstoneBefore3;
@@ -101,7 +102,20 @@ public final class BrokerLogsTrial {
     }
     stage.control().assign(Stage.FOO_0, List.of(2, 1, 3));
     stage.lead(2);
-    tools.start("bash plan.sh --execute").ends(0, "carried out");
+    tools.speedUp();
+    try (HarmJudge harm =
+        new HarmJudge(stage, List.of(Stage.FOO_0), (any, key) -> truth.get(key))) {
+      Running script = tools.start("bash plan.sh --execute").untilOffer();
+      harm.expectNoEvent();
+      expectFromEachLeader(truth);
+      script.type("yes");
+      script.ends(0, "carried out");
+      RepairTrial.expect(true, harm.check("after the write") > 0, "whether keys were written");
+    }
+    expectFromEachLeader(truth);
+  }
+
+  private void expectFromEachLeader(Map<String, String> truth) throws Exception {
     for (int broker : Cluster.BROKERS) {
       RepairTrial.expect(truth, served(broker), "the records with leader " + broker);
     }

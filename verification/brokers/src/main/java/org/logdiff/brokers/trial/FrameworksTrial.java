@@ -321,8 +321,8 @@ public final class FrameworksTrial {
   private void reloadAsPlanned() throws Exception {
     Set<String> harmed = new TreeSet<>(judge("After the rebuild").keySet());
     // The stuck restore has loaded the deleted orders below the LSO before the repair began.
-    harmed.removeIf(entry -> before.containsKey(entry) || entry.matches("stuck/\\w+/orders/.*"));
-    expect(Set.of(), harmed, "what the rebuild has made wrong");
+    harmed.removeIf(entry -> entry.matches("stuck/\\w+/orders/.*"));
+    HarmJudge.expectNoHarm("after the rebuild", before.keySet(), harmed);
     List<String> last =
         List.of("restart-connect-workers", "restore-streams-stores", "write-for-consumers");
     expect(

@@ -39,7 +39,7 @@ import org.logdiff.brokers.stage.Truth;
  */
 public final class LargeOutageTrial {
   private static final String KEY = "key-";
-  private static final String QUESTION = "Type yes to go on";
+
   private static final int RECORDS_PER_TRANSACTION = 5000;
   private static final long WAIT_MS = 900_000;
 
@@ -63,7 +63,7 @@ public final class LargeOutageTrial {
     this.stage = stage;
     tools = new KafkaTools(work.resolve("bin"), stage.release(), stage.bootstrapServers());
     tools.set("LOGDIFF", System.getProperty("logdiff.launcher"));
-    tools.set("LOGDIFF_OPTS", "-Xmx256m");
+    tools.set("LOGDIFF_OPTS", System.getenv().getOrDefault("LOGDIFF_OPTS", "") + " -Xmx256m");
     topics =
         List.of(
             new Topic("foo", 1, keys, false),
@@ -120,11 +120,19 @@ public final class LargeOutageTrial {
           wrong.equals(new HashSet<>(Files.readAllLines(work.resolve(list)))),
           list + " has exactly those keys");
     }
-    Running script = tools.start("bash plan.sh --execute");
-    while (script.until(QUESTION) != null) {
+    tools.speedUp();
+    try (HarmJudge harm =
+        new HarmJudge(
+            stage,
+            partitions(),
+            (any, key) -> latest(Integer.parseInt(key.substring(KEY.length()))))) {
+      Running script = tools.start("bash plan.sh --execute").untilOffer();
+      harm.expectNoEvent();
+      expect(0, wrongKeys(2).size(), "wrong keys of broker 2 after the rebuild");
       script.type("yes");
+      script.ends(0, "carried out");
+      expect(lost, (long) harm.check("after the write"), "the tombstones for consumers");
     }
-    script.ends(0, "carried out");
     for (int broker : Cluster.BROKERS) {
       expect(0, wrongKeys(broker).size(), "wrong keys of broker " + broker + " after the repair");
     }

@@ -44,6 +44,10 @@ final class LedgerLosses {
     return List.copyOf(truth.keySet());
   }
 
+  HarmJudge harmJudge() throws Exception {
+    return new HarmJudge(stage, partitions(), (partition, key) -> truth.get(partition).get(key));
+  }
+
   void beforeOutage() throws Exception {
     for (TopicPartition partition : partitions()) {
       write(partition, "balance", "100");

@@ -208,6 +208,10 @@ final class ManyLosses {
     of(IDLE).forEach(partition -> truth.get(partition).put("late", "1"));
   }
 
+  HarmJudge harmJudge() throws Exception {
+    return new HarmJudge(stage, truth.keySet(), (partition, key) -> truth.get(partition).get(key));
+  }
+
   /** Leaves a topic out from here on. */
   void forget(String topic) {
     truth.keySet().removeAll(of(topic));
@@ -253,7 +257,7 @@ final class ManyLosses {
     return partitions;
   }
 
-  private List<TopicPartition> of(String... topics) {
+  List<TopicPartition> of(String... topics) {
     return truth.keySet().stream().filter(each -> List.of(topics).contains(each.topic())).toList();
   }
 

@@ -52,7 +52,7 @@ public final class ManyMarkersTrial {
   private static final TopicPartition CLEANED = new TopicPartition("cleaned", 0);
 
   private static final List<TopicPartition> ALL = List.of(STUCK, REPLACED, CLEANED);
-  private static final String QUESTION = "Type yes to go on";
+
   private static final String HOUR_MS = "3600000";
   private static final long WAIT_MS = 900_000;
   private static final int THREADS = 32;
@@ -72,7 +72,7 @@ public final class ManyMarkersTrial {
     this.producerCount = producerCount;
     tools = new KafkaTools(work.resolve("bin"), stage.release(), stage.bootstrapServers());
     tools.set("LOGDIFF", System.getProperty("logdiff.launcher"));
-    tools.set("LOGDIFF_OPTS", "-Xmx128m");
+    tools.set("LOGDIFF_OPTS", System.getenv().getOrDefault("LOGDIFF_OPTS", "") + " -Xmx128m");
   }
 
   /** Exits with 1 at the first thing that is not as it should be. */
@@ -111,11 +111,16 @@ public final class ManyMarkersTrial {
       expect(true, wrong.equals(listed), list + " has exactly those keys");
     }
 
-    Running script = tools.start("bash plan.sh --execute");
-    while (script.until(QUESTION) != null) {
+    tools.speedUp();
+    try (HarmJudge harm =
+        new HarmJudge(stage, ALL, (partition, key) -> committed.get(partition + "\t" + key))) {
+      Running script = tools.start("bash plan.sh --execute").untilOffer();
+      harm.expectNoEvent();
+      expect(0, wrongKeys(2).size(), "wrong keys of broker 2 after the rebuild");
       script.type("yes");
+      script.ends(0, "carried out");
+      expect(true, harm.check("after the write") > 0, "whether keys were written");
     }
-    script.ends(0, "carried out");
     for (int broker : Cluster.BROKERS) {
       expect(0, wrongKeys(broker).size(), "wrong keys of broker " + broker + " after the repair");
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -58,7 +59,7 @@ final class ProductionRepair {
       WrongData harm = WrongData.inStore(right, shop);
       System.out.println("After the script, the store that was right has " + harm);
       // At a stuck LSO, it can miss the application's own tombstones before the leadership moves.
-      expect(false, harm.lacksCurrentValue(), "the repair has made a right key wrong");
+      HarmJudge.expectNoHarm("after the script", Set.of(), harm.withoutCurrentValue());
       refillAsPlanned(store);
       check("After the plan, the store has", WrongData.inStore(store, shop), true);
     } finally {

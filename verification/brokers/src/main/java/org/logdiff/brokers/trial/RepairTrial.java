@@ -37,7 +37,7 @@ import org.logdiff.samples.Samples;
  */
 public final class RepairTrial {
   private static final String WITH_ZOOKEEPER = "3.9.1";
-  private static final String QUESTION = "Type yes to go on";
+  private static final String QUESTION = "Type ";
   private static final String EXPORT = "logdiff export ";
   private static final String ARGUMENTS = " \"$BOOTSTRAP_SERVER\" \"$COMMAND_CONFIG\"";
 
@@ -96,17 +96,21 @@ public final class RepairTrial {
   private void run() throws Exception {
     stage.awaitCluster();
     load = new CheckedLoad(cluster.bootstrapServers(), losses.createTopics());
-    tools.archiveClasses();
+    tools.speedUp();
     losses.provoke();
     expect(losses.all(), losses.wrongWithLeader(2, load), "the partitions that broker 2 has wrong");
     pass("broker 2 leads " + losses.all().size() + " partitions, and serves each wrongly");
     refuseOtherClusterAndOldTools();
     refuseStaleScripts();
-    writeTombstones();
-    repairOnePartition();
-    pasteCommands();
-    rebuildOnDisk();
-    repairAllInOneRound();
+    try (HarmJudge harm = losses.harmJudge()) {
+      writeTombstones();
+      repairOnePartition();
+      pasteCommands();
+      rebuildOnDisk();
+      repairAllInOneRound();
+      harm.check("after all repairs");
+    }
+    pass("a consumer that was right before the repairs has got no wrong record");
     int written = load.finish();
     pass("no write of the application failed, and its consumer got all " + written + " records");
     for (int broker : Cluster.BROKERS) {
@@ -176,39 +180,10 @@ public final class RepairTrial {
   }
 
   private void pasteCommands() throws Exception {
-    boolean isAlternative = false;
-    for (String line : compare("-t pasted --plan", 1).lines().toList()) {
-      isAlternative = line.contains("Or instead") || (isAlternative && !line.isBlank());
-      if (line.matches(" {7}\\S.*") && !isAlternative) {
-        paste(line.strip());
-      }
-    }
+    new PastedPlan(stage, tools, Path.of(System.getProperty("logdiff.launcher")))
+        .carryOut(evidence() + "-t pasted", losses.of("pasted"));
     compare("-t pasted", 0);
     pass("the commands of --plan, as printed, repair a topic");
-  }
-
-  /** With the variables set, and with the waiting that the text asks for. */
-  private void paste(String command) throws Exception {
-    if (command.contains("BROKER_LOG_DIR")) {
-      for (Server broker : cluster.brokers()) {
-        tools.run("BROKER_LOG_DIR=%s BACKUP_DIR=$PWD; %s".formatted(broker.name(), command));
-      }
-    } else if (command.startsWith("kafka-log-dirs.sh")) {
-      Waiting.until("it prints nothing", 300_000, () -> tools.run(command + " || :").isEmpty());
-    } else if (command.contains("--disputed-keys")) {
-      logdiff(command.substring("logdiff ".length()), 1);
-    } else if (command.contains("--write-keys")) {
-      tools
-          .start("LOGDIFF='%s' %s".formatted(System.getProperty("logdiff.launcher"), command))
-          .ends(0, "");
-    } else if (command.startsWith("logdiff ")) {
-      for (int partition = 0; partition < 2; partition++) {
-        stage.awaitIsr(new TopicPartition("pasted", partition), 1, 2, 3);
-      }
-      compare(command.substring(command.indexOf("-p ")), 0);
-    } else {
-      tools.run(command);
-    }
   }
 
   private void rebuildOnDisk() throws Exception {
@@ -262,7 +237,8 @@ public final class RepairTrial {
     tools.start("bash all.sh").ends(0, "Nothing was changed");
     tools.start("bash all.sh --execute").ends(1, "this was not confirmed");
 
-    Running interrupted = tools.start("bash all.sh --execute");
+    Running interrupted =
+        tools.start("bash all.sh --execute", tools.withDelay("kafka-log-dirs.sh"));
     answerUntil(interrupted, "", "has deleted its directories");
     interrupted.kill();
     expect(List.of(1, 3), stage.control().inSync(ConsumerGroups.OFFSETS), "the ISR at the kill");
@@ -346,9 +322,13 @@ public final class RepairTrial {
 
   /** Of the brokers' directories, while they run. */
   private String compare(String options, int status) throws Exception {
+    return logdiff(evidence() + options, status);
+  }
+
+  private String evidence() {
     // With ZooKeeper no file tells who was away, so the operator does.
     String known = cluster.release().needsZooKeeper() ? "--away kafka2 --no-unclean-election " : "";
-    return logdiff("kafka1 kafka2 kafka3 " + known + options, status);
+    return "kafka1 kafka2 kafka3 " + known;
   }
 
   private String logdiff(String arguments, int status) throws Exception {

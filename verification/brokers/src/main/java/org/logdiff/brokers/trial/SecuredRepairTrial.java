@@ -103,7 +103,7 @@ public final class SecuredRepairTrial {
 
   private void run() throws Exception {
     CheckedLoad load = new CheckedLoad(stage.bootstrapServers(), losses.partitions());
-    tools.archiveClasses();
+    tools.speedUp();
     provoke();
     expect(losses.partitions(), losses.wrongWithLeader(2, load), "wrong on broker 2");
     stage.lead(LEDGER.get(1), 3);
@@ -115,13 +115,15 @@ public final class SecuredRepairTrial {
     grant(AclOperation.ALTER_CONFIGS, "ledger", ACCOUNTS.topic());
     stage.control().allow(SecuredListener.USER, AclOperation.ALTER, null);
     stage.control().allow(SecuredListener.USER, AclOperation.ALTER_CONFIGS, null);
-    try (RevertingOperator operator =
-        new RevertingOperator(stage.control(), ACCOUNTS.topic(), tools.directory())) {
+    try (HarmJudge harm = losses.harmJudge();
+        RevertingOperator operator =
+            new RevertingOperator(stage.control(), ACCOUNTS.topic(), tools.directory())) {
       tools.start("bash first.sh --execute").ends(1, "compaction of accounts is no longer paused");
       expect(1, operator.reversions(), "the operator's reversions");
       pass("the script stops when an operator has reverted its pause");
       firstRound();
       secondRound();
+      harm.expectNoEvent();
       expect(1, operator.reversions(), "the operator's reversions at the end");
       expect(false, operator.isPaused(), "whether the operator is still paused");
     }
@@ -235,7 +237,9 @@ public final class SecuredRepairTrial {
         .ends(1, "--add-config max.compaction.lag.ms=86400000,min.compaction.lag.ms=60000");
     pass("a comparison finds the pause in force, and prints the command with the earlier lags");
 
-    Running killed = tools.start("bash second.sh --execute --throttle 256K");
+    Running killed =
+        tools.start(
+            "bash second.sh --execute --throttle 256K", tools.withDelay("kafka-log-dirs.sh"));
     expect(true, killed.until("has deleted its directories") != null, "whether it rebuilds");
     killed.kill();
     expect(List.of(1, 3), stage.control().replicas(ACCOUNTS), "the replicas at the kill");

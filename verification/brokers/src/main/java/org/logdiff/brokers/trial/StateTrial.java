@@ -355,7 +355,10 @@ public final class StateTrial {
   }
 
   private void theFirstPlanRepairs(CheckedLoad load) throws Exception {
-    tools.start("bash first.sh --execute").ends(0, "The plan is carried out");
+    try (HarmJudge harm = losses.harmJudge()) {
+      tools.start("bash first.sh --execute").ends(0, "The plan is carried out");
+      harm.expectNoEvent();
+    }
     LogdiffRun after = client("after-repair", "--state=" + STATE);
     expect(0, after.status(), after.text());
     expect(0, observe("at-the-end").status(), "the status of the last observation");

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.application.Shop;
 import org.logdiff.brokers.application.Store;
@@ -94,8 +95,9 @@ final class WrongData {
     }
   }
 
-  boolean lacksCurrentValue() {
-    return !missing.isEmpty() || !otherValue.isEmpty();
+  /** The keys that exist, and are missing or have another value. */
+  List<Object> withoutCurrentValue() {
+    return Stream.<Object>concat(missing.stream(), otherValue.stream()).toList();
   }
 
   boolean isEmpty() {

@@ -1,0 +1,64 @@
+package org.logdiff.brokers.trial;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.cluster.KafkaTools;
+import org.logdiff.brokers.cluster.Waiting;
+import org.logdiff.brokers.server.Server;
+import org.logdiff.brokers.stage.Stage;
+
+/**
+ * Pastes the commands that {@code --plan} prints into a shell, each as it stands. It leaves out the
+ * alternatives, and waits where the text says so.
+ */
+final class PastedPlan {
+  private final Stage stage;
+  private final KafkaTools tools;
+  private final Path withLogdiff;
+
+  PastedPlan(Stage stage, KafkaTools tools, Path launcher) {
+    this.stage = stage;
+    this.tools = tools;
+    withLogdiff = launcher.toAbsolutePath().getParent();
+  }
+
+  /**
+   * @param comparison the arguments of logdiff
+   * @param partitions those that the plan rebuilds
+   */
+  void carryOut(String comparison, List<TopicPartition> partitions) throws Exception {
+    boolean isAlternative = false;
+    for (String line : run("logdiff " + comparison + " --plan", 1).lines().toList()) {
+      isAlternative = line.contains("Or instead") || (isAlternative && !line.isBlank());
+      if (isAlternative) {
+        continue;
+      }
+      if (line.contains("Wait until it is back in the ISR")) {
+        for (TopicPartition partition : partitions) {
+          stage.awaitIsr(partition, 1, 2, 3);
+        }
+      } else if (line.matches(" {7}\\S.*")) {
+        paste(line.strip());
+      }
+    }
+  }
+
+  private void paste(String command) throws Exception {
+    if (command.contains("BROKER_LOG_DIR")) {
+      for (int broker : Cluster.BROKERS) {
+        run("BROKER_LOG_DIR=kafka%d BACKUP_DIR=$PWD; %s".formatted(broker, command), 0);
+      }
+    } else if (command.startsWith("kafka-log-dirs.sh")) {
+      Waiting.until("it prints nothing", Server.WAIT_MS, () -> run(command + " || :", 0).isEmpty());
+    } else {
+      // The keys are saved by a comparison of the replicas that still differ.
+      run(command, command.contains("--disputed-keys") ? 1 : 0);
+    }
+  }
+
+  private String run(String command, int status) throws Exception {
+    return tools.start("unset LOGDIFF; " + command, withLogdiff).ends(status, "");
+  }
+}
