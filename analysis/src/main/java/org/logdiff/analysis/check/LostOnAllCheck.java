@@ -68,7 +68,9 @@ final class LostOnAllCheck implements BatchCheck {
     }
     if (header.isTransactional() && header.hasProducerId()) {
       catchUp(before.producer(header.producerId()));
-      interrupted.remove(header.producerId());
+      if (!interrupted.isEmpty()) {
+        interrupted.remove(header.producerId());
+      }
       scan.batch(
           new ProducerEvent(
               0,

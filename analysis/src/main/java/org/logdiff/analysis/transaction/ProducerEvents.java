@@ -114,8 +114,10 @@ public final class ProducerEvents {
   }
 
   /** Epoch of the coordinator that wrote a marker; empty for other batches. */
-  public static Optional<Integer> coordinatorEpochOf(SegmentCursor batch) {
-    return marker(batch).flatMap(ControlRecord::coordinatorEpoch);
+  public static Optional<Integer> coordinatorEpochOf(SegmentCursor batch, MarkerReader markers) {
+    return batch.isControl()
+        ? markers.of(batch).flatMap(ControlRecord::coordinatorEpoch)
+        : Optional.empty();
   }
 
   private static ProducerEvent.Kind kind(SegmentCursor batch, Optional<ControlRecord> marker) {

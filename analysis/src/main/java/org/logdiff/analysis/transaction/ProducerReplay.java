@@ -19,7 +19,7 @@ import org.logdiff.format.batch.SegmentCursor;
  */
 public final class ProducerReplay {
   /** A power of two. */
-  private static final int RECENT = 64;
+  private static final int RECENT = 1024;
 
   private final Map<Long, ProducerState> states = new HashMap<>();
   private final NavigableMap<Long, ProducerState> openByFirstOffset = new TreeMap<>();

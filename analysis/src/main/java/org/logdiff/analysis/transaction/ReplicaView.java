@@ -10,6 +10,7 @@ import java.util.function.LongConsumer;
 import org.logdiff.analysis.replica.EvidenceKind;
 import org.logdiff.analysis.replica.Replica;
 import org.logdiff.analysis.replica.Segment;
+import org.logdiff.analysis.replica.walk.MarkerReader;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.index.AbortedTxn;
@@ -71,11 +72,12 @@ public final class ReplicaView {
     boolean hasIndexes = replica.inventory().knows(EvidenceKind.TRANSACTION_INDEXES);
     List<AbortedTxn> ofMarkers = new ArrayList<>();
     SegmentCursor batch = new SegmentCursor();
+    MarkerReader markers = new MarkerReader();
     for (Segment segment : replica.segments()) {
       batch.open(segment.log(), segment.baseOffset());
       for (SpanKind kind = batch.next(); kind != null; kind = batch.next()) {
         if (kind == SpanKind.BATCH) {
-          ProducerEvent.Kind what = ProducerEvents.kindOf(batch);
+          ProducerEvent.Kind what = ProducerEvents.kindOf(batch, markers);
           OptionalLong aborted =
               !hasIndexes && what == ProducerEvent.Kind.ABORT
                   ? open.firstOffsetOf(batch.producerId())
@@ -166,6 +168,7 @@ public final class ReplicaView {
         new CommittedFetches(replica, ofMarkers, stable, fetchBytes);
     private final SpanVisitor visitor;
     private final SegmentCursor span = new SegmentCursor();
+    private final MarkerReader markers = new MarkerReader();
     private long nextOffset = replica.logStartOffset();
     private boolean isStopped;
 
@@ -179,7 +182,7 @@ public final class ReplicaView {
         span.open(segment.log(), segment.baseOffset());
         for (SpanKind kind = span.next(); kind != null; kind = span.next()) {
           if (kind == SpanKind.BATCH) {
-            ProducerEvent.Kind what = ProducerEvents.kindOf(span);
+            ProducerEvent.Kind what = ProducerEvents.kindOf(span, markers);
             visitor.batch(span, what, sight(s, what));
           } else if (kind != SpanKind.PREALLOCATED) {
             visitor.trouble(span, kind);

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.transaction.leaderless;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,12 +23,19 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * Each producer's batches must come in order, after the leader epochs in which they lie.
  */
 public final class InterruptionScan {
+  /** A power of two. */
+  private static final int RECENT = 1024;
+
   private final long logStartOffset;
   private final Offsets gaps;
   private final Offsets unreadable;
   private final NavigableMap<Long, Integer> leaderEpochs = new TreeMap<>();
   private final Map<Long, Producer> producers = new HashMap<>();
   private final List<InterruptedData> found = new ArrayList<>();
+
+  /** Most batches find their producer here, without boxing its id. */
+  private final Producer[] recentProducers = new Producer[RECENT];
+
   private int latestLeaderEpoch = -1;
   private long latestChangeOffset = -1;
 
@@ -38,8 +46,10 @@ public final class InterruptionScan {
   }
 
   private static final class Producer {
-    /** The open data, by producer epoch. */
-    final List<Run> open = new ArrayList<>(1);
+    final long id;
+
+    /** The open data of the latest producer epoch; null if nothing is open. */
+    Run open;
 
     final RecentBatches recent;
     Marker marker;
@@ -52,12 +62,9 @@ public final class InterruptionScan {
 
     long openFromOffset;
 
-    Producer(Offsets hidden) {
+    Producer(long id, Offsets hidden) {
+      this.id = id;
       recent = new RecentBatches(hidden);
-    }
-
-    Run latest() {
-      return open.isEmpty() ? null : open.get(open.size() - 1);
     }
   }
 
@@ -65,11 +72,14 @@ public final class InterruptionScan {
    * @param marker null at the log end
    * @param bumpBefore see {@link Producer#bump}
    */
-  private record Ended(List<Run> runs, Marker markerBefore, int bumpBefore, Marker marker) {}
+  private record Ended(Run latest, Marker markerBefore, int bumpBefore, Marker marker) {}
 
   /** The offsets are those of the latest stretch. */
   private static final class Run {
-    final List<Stretch> stretches = new ArrayList<>(0);
+    /** Of an earlier producer epoch, with no marker since; or null. */
+    Run earlier;
+
+    List<Stretch> stretches = List.of();
     short epoch;
     long previousOffset;
     long firstOffset;
@@ -78,6 +88,20 @@ public final class InterruptionScan {
 
     boolean mayHideMarker;
     boolean hasGapBeforeMarker;
+
+    void add(Stretch stretch) {
+      stretches = stretches.isEmpty() ? new ArrayList<>() : stretches;
+      stretches.add(stretch);
+    }
+
+    List<Run> withEarlier() {
+      List<Run> runs = new ArrayList<>();
+      for (Run run = this; run != null; run = run.earlier) {
+        runs.add(run);
+      }
+      Collections.reverse(runs);
+      return runs;
+    }
 
     OffsetRange offsets() {
       return new OffsetRange(Math.min(firstOffset, lastOffset), lastOffset);
@@ -113,9 +137,9 @@ public final class InterruptionScan {
   public void batch(ProducerEvent event) {
     long producerId = event.producerId();
     long first = event.firstOffset();
-    Producer producer = producers.get(producerId);
+    Producer producer = producerOf(producerId);
     if (producer == null) {
-      producer = new Producer(this::isHidden);
+      producer = new Producer(producerId, this::isHidden);
       producers.put(producerId, producer);
     }
     if (producer.recent.lastOffset() < latestChangeOffset) {
@@ -137,10 +161,19 @@ public final class InterruptionScan {
               event.kind() == ProducerEvent.Kind.COMMIT));
     } else if (producer.marker == null || producer.marker.offset() != first) {
       // A marker was written here, and its type is unknown.
-      producer.open.clear();
+      producer.open = null;
       producer.marker = null;
       producer.bump = -1;
     }
+  }
+
+  /** Null before the producer's first batch. */
+  private Producer producerOf(long id) {
+    int slot = (int) id & RECENT - 1;
+    if (recentProducers[slot] == null || recentProducers[slot].id != id) {
+      recentProducers[slot] = producers.get(id);
+    }
+    return recentProducers[slot];
   }
 
   private boolean isHidden(long after, long before) {
@@ -159,16 +192,14 @@ public final class InterruptionScan {
 
   /** Lets a producer's open data go on up to an offset of the same leader epoch. */
   public void extend(long producerId, long lastOffset, long timestampMs) {
-    Producer producer = producers.get(producerId);
-    if (producer != null
-        && producer.latest() != null
-        && lastOffset > producer.latest().lastOffset) {
+    Producer producer = producerOf(producerId);
+    if (producer != null && producer.open != null && lastOffset > producer.open.lastOffset) {
       batch(
           new ProducerEvent(
               0,
               ProducerEvent.Kind.DATA,
               producerId,
-              producer.latest().epoch,
+              producer.open.epoch,
               lastOffset,
               lastOffset,
               timestampMs,
@@ -187,8 +218,8 @@ public final class InterruptionScan {
     producer.ended = null;
     int laterEpoch = leaderEpochAt(changeOffset);
     if (ended != null && laterEpoch > leaderEpochAt(ended.marker().offset()) + 1) {
-      Run last = ended.runs().get(ended.runs().size() - 1);
-      last.stretches.add(
+      Run last = ended.latest();
+      last.add(
           new Stretch(
               last.previousOffset,
               last.offsets(),
@@ -200,7 +231,7 @@ public final class InterruptionScan {
               last.hasGapBeforeMarker));
       collect(producerId, producer, ended, true);
     }
-    if (producer.open.isEmpty()) {
+    if (producer.open == null) {
       collectGap(producerId, producer, nextOffset, isMarkerNext);
     }
   }
@@ -248,7 +279,7 @@ public final class InterruptionScan {
   }
 
   private Run runFor(Producer producer, short epoch, long offset) {
-    Run latest = producer.latest();
+    Run latest = producer.open;
     if (latest != null && latest.epoch == epoch) {
       if (nextChangeAbove(latest.lastOffset) <= offset) {
         endStretch(latest, offset, false);
@@ -266,7 +297,8 @@ public final class InterruptionScan {
     run.firstOffset = offset;
     producer.openFromOffset = latest == null ? offset : producer.openFromOffset;
 
-    producer.open.add(run);
+    run.earlier = latest;
+    producer.open = run;
     return run;
   }
 
@@ -279,7 +311,7 @@ public final class InterruptionScan {
         epoch < 0
             || run.lastOffset < run.firstOffset
             || unreadable.areBetween(run.firstOffset, nextOffset);
-    run.stretches.add(
+    run.add(
         new Stretch(
             run.previousOffset,
             run.offsets(),
@@ -292,9 +324,9 @@ public final class InterruptionScan {
   }
 
   private void end(long producerId, Producer producer, Marker marker) {
-    Run latest = producer.latest();
+    Run latest = producer.open;
     if (latest != null) {
-      Ended ended = new Ended(List.copyOf(producer.open), producer.marker, producer.bump, marker);
+      Ended ended = new Ended(latest, producer.marker, producer.bump, marker);
       if (nextChangeAbove(producer.openFromOffset) <= marker.offset()) {
         endStretch(latest, marker.offset(), false);
         collect(producerId, producer, ended, false);
@@ -303,7 +335,7 @@ public final class InterruptionScan {
         producer.ended = ended;
       }
     }
-    producer.open.clear();
+    producer.open = null;
     producer.bump = latest == null ? -1 : marker.epoch() - latest.epoch;
     producer.marker = marker;
   }
@@ -311,8 +343,8 @@ public final class InterruptionScan {
   private void collect(long producerId, Producer producer, Ended ended, boolean isBySameLeader) {
     Marker marker = ended.marker();
     Marker before = ended.markerBefore();
-    List<Run> runs = ended.runs();
-    Run latest = runs.get(runs.size() - 1);
+    Run latest = ended.latest();
+    List<Run> runs = latest.withEarlier();
     int bump = marker == null ? -1 : marker.epoch() - latest.epoch;
     for (int later = runs.size() - 1; later > 0; later--) {
       List<Stretch> earlier = runs.get(later - 1).stretches;
@@ -404,8 +436,8 @@ public final class InterruptionScan {
     producers.forEach(
         (producerId, producer) -> {
           collectAtChange(producerId, producer, replica.logEndOffset(), false);
-          if (producer.latest() != null) {
-            endStretch(producer.latest(), replica.logEndOffset(), true);
+          if (producer.open != null) {
+            endStretch(producer.open, replica.logEndOffset(), true);
             collect(
                 producerId,
                 producer,

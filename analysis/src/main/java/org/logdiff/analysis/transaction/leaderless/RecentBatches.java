@@ -1,9 +1,7 @@
 package org.logdiff.analysis.transaction.leaderless;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.witness.alignment.ProducerBatch;
@@ -19,9 +17,8 @@ public final class RecentBatches {
   private static final int MOST_LATER = 96;
 
   private final InterruptionScan.Offsets gaps;
-  private final Deque<ProducerBatch> batches = new ArrayDeque<>(2);
-  private final List<Growing> growing = new ArrayList<>(0);
-  private boolean isCut;
+  private final BatchRing batches = new BatchRing(MOST_EARLIER);
+  private List<Growing> growing = List.of();
 
   /** Null before the first batch. Its data goes on up to {@link #lastOffset}. */
   private ProducerBatch latest;
@@ -106,10 +103,7 @@ public final class RecentBatches {
   }
 
   private void keep(ProducerBatch settled) {
-    if (batches.size() == MOST_EARLIER) {
-      batches.removeFirst();
-      isCut = true;
-    }
+
     batches.add(settled);
     if (!growing.isEmpty()) {
       growing.forEach(each -> each.batches().add(settled));
@@ -119,10 +113,8 @@ public final class RecentBatches {
 
   /** The batches around the present one. The list is complete after the log end. */
   List<ProducerBatch> around() {
-    List<ProducerBatch> around = new ArrayList<>(batches);
-    if (isCut) {
-      around.set(0, around.get(0).afterGap());
-    }
+    List<ProducerBatch> around = batches.toList();
+    growing = growing.isEmpty() ? new ArrayList<>() : growing;
     growing.add(new Growing(around, around.size() + MOST_LATER));
     return Collections.unmodifiableList(around);
   }

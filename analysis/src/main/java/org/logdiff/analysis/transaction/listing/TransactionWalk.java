@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.logdiff.analysis.replica.Replica;
+import org.logdiff.analysis.replica.walk.MarkerReader;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.BatchSight;
 import org.logdiff.analysis.transaction.InheritedTransactions;
@@ -34,6 +35,7 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
   private static final int DAMAGE_LISTED = 20;
 
   private final Replica replica;
+  private final MarkerReader markers = new MarkerReader();
   private final ReplicaView view;
   private final Consumer<ListedTransaction> sink;
   private final List<NotExamined> notes;
@@ -202,7 +204,7 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
         new ListedTransaction.End(
             batch.baseOffset(),
             batch.producerEpoch(),
-            ProducerEvents.coordinatorEpochOf(batch).orElse(-1),
+            ProducerEvents.coordinatorEpochOf(batch, markers).orElse(-1),
             batch.maxTimestamp());
     OpenTransaction ended = open.remove(producerId);
     if (view.openTransactions().containsKey(producerId)) {
