@@ -32,7 +32,12 @@ public final class Corpus {
 
   /** Unpacks one capture below {@code target}, and returns its directory. */
   public static Path unpack(String name, Path target) throws IOException {
-    Path archive = directory().resolve(name + SUFFIX);
+    return unpack(directory(), name, target);
+  }
+
+  /** The same for an archive in another folder. */
+  public static Path unpack(Path folder, String name, Path target) throws IOException {
+    Path archive = folder.resolve(name + SUFFIX);
     Path parent = Files.createTempDirectory(target, "corpus");
     Process tar =
         new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", parent.toString())

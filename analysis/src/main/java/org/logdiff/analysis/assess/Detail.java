@@ -71,6 +71,10 @@ public record Detail(
     NEEDS_COMMIT,
     /** The marker that a replica can no longer fetch is proven to be an ABORT. */
     NEEDS_ABORT,
+    /**
+     * Only timestamps or a count of faults give the marker its type, so none is written by hand.
+     */
+    OUTCOME_IS_ONLY_LIKELY,
     /** The marker of the open transaction was written. */
     MARKER_WAS_WRITTEN,
     /** The open transaction was committed, or probably was. */

@@ -186,8 +186,10 @@ final class Coordinator {
     TopicPartition partition = source.partition();
     LeaderHistory history = LeaderHistory.of(metadata, partition, List.of(source));
     if (LostOnAllJudge.suspects(interrupted, history).isEmpty()) {
-      return new LostOnAllCheck.Judged(List.of(), List.of());
+      return new LostOnAllCheck.Judged(List.of(), List.of(), List.of());
     }
+    List<InterruptedData> leaderless =
+        interrupted.stream().filter(history::maySkipMarkerOf).toList();
     long inSyncMs =
         ReplicaAge.of(replica, -1, copyTimes.inSyncUntilMs(replica, partition, metadata))
             .inSyncMs();
@@ -199,7 +201,7 @@ final class Coordinator {
                 interrupted,
                 List.of(ReplicaEnd.of(replica, inSyncMs, interrupted)));
     if (losses.stream().noneMatch(LostOnAll::isOpen)) {
-      return new LostOnAllCheck.Judged(losses, List.of());
+      return new LostOnAllCheck.Judged(losses, List.of(), leaderless);
     }
     ReplicaFacts facts =
         TransactionPass.over(replica.untilNextStart(), bytes -> {}).finish(inSyncMs, partition);
@@ -214,7 +216,7 @@ final class Coordinator {
     if (inSyncMs >= 0) {
       ofCluster().askAbout(partition, losses, open);
     }
-    return new LostOnAllCheck.Judged(losses, open);
+    return new LostOnAllCheck.Judged(losses, open, leaderless);
   }
 
   /** Present if the replica ends inside a transaction that its coordinator has completed. */

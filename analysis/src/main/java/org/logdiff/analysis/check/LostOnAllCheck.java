@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindTable;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.transaction.ProducerEvent;
 import org.logdiff.analysis.transaction.ProducerState;
@@ -41,8 +43,9 @@ final class LostOnAllCheck implements BatchCheck {
 
   /**
    * @param outlooks of the open transactions among the losses
+   * @param leaderless the data after which the partition may have had no leader
    */
-  record Judged(List<LostOnAll> losses, List<Outlook> outlooks) {}
+  record Judged(List<LostOnAll> losses, List<Outlook> outlooks, List<InterruptedData> leaderless) {}
 
   LostOnAllCheck(ReplicaFindings findings, Consumer<NotExamined> notes, Judge judge) {
     this.notes = notes;
@@ -113,17 +116,39 @@ final class LostOnAllCheck implements BatchCheck {
         judged.losses().stream()
             .collect(Collectors.partitioningBy(loss -> mayHarmOthers(loss, state)));
     for (LostOnAll loss : isInDoubt.get(true)) {
-      notes.accept(
-          new NotExamined(
-              context.name(),
-              "the effect of a lost marker",
-              loss.summary()
-                  + ". This replica has the right outcome, but the others may not; compare the replicas",
-              false));
+      if (loss.isProven()) {
+        note(
+            loss.summary()
+                + ". This replica has the right outcome, but the others may not; compare the replicas",
+            false);
+      } else if (findings.removeIf(finding -> isExplainedBy(loss, finding))) {
+        note(
+            "producer %d's data at offset %d has the right outcome, but not its own marker. Either no replica got that marker while the partition had no leader, or this one missed it; compare the replicas"
+                .formatted(loss.producerId(), loss.offsets().first()),
+            true);
+      }
     }
+    findings.replaceAll(
+        finding ->
+            judged.leaderless().stream().anyMatch(data -> isAbout(data, finding))
+                ? finding.withDetail(
+                    finding.detail().with(Detail.Fact.MAY_BE_LOST_WITHOUT_LEADER, true))
+                : finding);
     new LostOnAllFindings(context.partition(), context.topicId(), List.of(context.replica()))
         .of(isInDoubt.get(false), judged.outlooks())
         .forEach(findings::add);
+  }
+
+  private static boolean isAbout(InterruptedData data, Finding finding) {
+    return finding.kind() == FindingKind.LOST_END_MARKER
+        && Long.valueOf(data.producerId()).equals(finding.producerId())
+        && finding.candidateOffsets().stream().anyMatch(at -> data.isOpenAt(at.first()));
+  }
+
+  private void note(String why, boolean leavesVerdictOpen) {
+    notes.accept(
+        new NotExamined(
+            findings.context().name(), "the effect of a lost marker", why, leavesVerdictOpen));
   }
 
   /**

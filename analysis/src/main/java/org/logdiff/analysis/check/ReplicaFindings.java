@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 
@@ -42,8 +43,12 @@ final class ReplicaFindings {
     }
   }
 
-  void removeIf(Predicate<Finding> isExplained) {
-    listed.removeIf(isExplained);
+  boolean removeIf(Predicate<Finding> isExplained) {
+    return listed.removeIf(isExplained);
+  }
+
+  void replaceAll(UnaryOperator<Finding> change) {
+    listed.replaceAll(change);
   }
 
   /** Those listed, in the order in which they were found. */

@@ -229,8 +229,9 @@ final class FindingActions {
         : List.of(Note.FIND_OUTCOME, Note.RELEASE_CONSUMERS);
   }
 
-  private static boolean isCommitted(Finding finding) {
-    return finding.kind() == FindingKind.LOST_COMMIT_MARKER;
+  static boolean isCommitted(Finding finding) {
+    return finding.kind() == FindingKind.LOST_COMMIT_MARKER
+        && !finding.detail().has(Fact.OUTCOME_IS_ONLY_LIKELY);
   }
 
   private static boolean isAborted(Finding finding) {

@@ -8,7 +8,6 @@ import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.plan.NeededFact.Source;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 
 /**
  * Finds the source of each {@link NeededFact} of a step. The planners ask for a fact that they
@@ -120,7 +119,7 @@ final class ProofCheck {
   private static boolean wasCommitted(Target target) {
     return target.details().anyMatch(each -> each.has(Detail.Fact.COMMITTED))
         || target.assessment().allFindings().stream()
-            .filter(each -> each.kind() == FindingKind.LOST_COMMIT_MARKER)
+            .filter(FindingActions::isCommitted)
             .anyMatch(
                 lost ->
                     target.findings().stream()

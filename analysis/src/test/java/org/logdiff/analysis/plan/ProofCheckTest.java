@@ -44,6 +44,15 @@ class ProofCheckTest {
   }
 
   @Test
+  void aLikelyCommitIsNotWritten() {
+    FindingBuilder likely =
+        finding(LOST_COMMIT_MARKER, "k2")
+            .producerId(7L)
+            .detail(Detail.of(Detail.Fact.OUTCOME_IS_ONLY_LIKELY));
+    assertRefused(() -> require(ClusterAction.COMMIT_TRANSACTION, 0, open(), likely));
+  }
+
+  @Test
   void aCommitNeedsACommitOfTheSameProducer() {
     ActionType commit = ClusterAction.COMMIT_TRANSACTION;
     require(commit, 0, open(Detail.Fact.COMMITTED));

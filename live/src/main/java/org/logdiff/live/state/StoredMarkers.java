@@ -200,6 +200,7 @@ record StoredMarkers(List<StoredFindings> stored) {
     Set<Lack> markers =
         stored.stream()
             .filter(each -> each.symptoms().stuck().stream().anyMatch(data::overlaps))
+            .filter(each -> !each.isProbable())
             .map(StoredFindings::lack)
             .filter(Lack::isKnownMarker)
             .collect(Collectors.toSet());

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.Divergence;
 import org.logdiff.analysis.assess.FindingCertainty;
 import org.logdiff.analysis.assess.FurtherKeys;
@@ -67,7 +68,8 @@ public record StoredVerdict(
    *     been taken out of the assignment; or {@link #NEVER}
    * @param aliases by the fingerprints that other runs give the same lost markers, the fingerprint
    *     of this group or those of some members; and by the group's own fingerprint, its lasting one
-   * @param isProbable whether only the most likely cause blames the replica
+   * @param isProbable whether only the most likely cause blames the replica, or gives a stuck
+   *     transaction its outcome
    */
   public record StoredFindings(
       String id,
@@ -113,6 +115,7 @@ public record StoredVerdict(
     private static StoredFindings of(FindingGroup group, PartitionReport report, long atMs) {
       List<String> all = FurtherKeys.fingerprints(group.findings());
       String replica = group.first().replica();
+      Symptoms symptoms = Symptoms.of(group, report);
       return new StoredFindings(
               group.first().kind().id(),
               group.first().severity(),
@@ -125,8 +128,13 @@ public record StoredVerdict(
               group.fingerprint(),
               all.size() > MOST_MEMBERS ? List.of() : List.copyOf(all),
               atMs)
-          .with(Symptoms.of(group, report), Doubt.NONE)
-          .withProbable(FindingCertainty.of(group.findings()) == FindingCertainty.PROBABLE);
+          .with(symptoms, Doubt.NONE)
+          .withProbable(
+              FindingCertainty.of(group.findings()) == FindingCertainty.PROBABLE
+                  || (!symptoms.stuck().isEmpty()
+                      && group.findings().stream()
+                          .anyMatch(
+                              each -> each.detail().has(Detail.Fact.OUTCOME_IS_ONLY_LIKELY))));
     }
 
     /** A transaction that one replica of the ISR has open, and that has ended on another. */
@@ -181,7 +189,7 @@ public record StoredVerdict(
 
     /** The stuck transactions that are not known to have been aborted. */
     public List<Symptoms.Transaction> stuckAndPerhapsCommitted() {
-      return lack() == Lack.ABORT ? List.of() : symptoms.stuck();
+      return lack() == Lack.ABORT && !isProbable ? List.of() : symptoms.stuck();
     }
 
     /** Whether a follower copies the fault from a leader that has it. */

@@ -70,15 +70,14 @@ public final class OutcomeDecisions {
 
     /**
      * Whether the coordinator's log or a sibling has this outcome, matched by timestamps, and the
-     * keys do not speak against it. That decides the kind of a lost marker, but clears no other
-     * replica.
+     * keys speak for it too. That decides the kind of a lost marker, but clears no other replica.
      */
     public boolean isConfirmed() {
       return isSettled()
           && part.decision().filter(logged -> logged.isCommit() == isCommit).isPresent()
-          && !(isCommit
-              ? faultsIfAborted.areFewerThan(faultsIfCommitted)
-              : faultsIfCommitted.areFewerThan(faultsIfAborted));
+          && (isCommit
+              ? faultsIfCommitted.areFewerThan(faultsIfAborted)
+              : faultsIfAborted.areFewerThan(faultsIfCommitted));
     }
 
     /** Whether anything but the replica's own marker speaks for the outcome. */

@@ -214,6 +214,9 @@ final class MarkerEffects {
   }
 
   private boolean isInDoubt(TransactionPart part) {
-    return decisions.of(part).filter(each -> each.isInDoubt() && !each.isConfirmed()).isPresent();
+    return decisions
+        .of(part)
+        .filter(each -> !each.isProvenByOlderRecord() && !each.isConfirmed())
+        .isPresent();
   }
 }

@@ -217,6 +217,11 @@ public final class MarkerFindings {
     ProducerEvent.Kind own = transactions.ownOutcome(replica, part).orElse(null);
     boolean isNeeded = kind == FindingKind.MARKER_GONE_BEFORE_CATCH_UP;
     return Detail.of(LossDetail.among(place.possible()))
+        .with(
+            Fact.OUTCOME_IS_ONLY_LIKELY,
+            isCommit(kind).isPresent()
+                && part.outcome() == Outcomes.Outcome.UNPROVEN
+                && decisions.of(part).filter(each -> !each.isProvenByOlderRecord()).isPresent())
         .with(Fact.SERVED_AS_COMMITTED, own == ProducerEvent.Kind.COMMIT)
         .with(Fact.SERVED_AS_ABORTED, own == ProducerEvent.Kind.ABORT)
         .with(Fact.NEEDS_COMMIT, isNeeded && part.outcome() == Outcomes.Outcome.COMMITTED)

@@ -223,7 +223,7 @@ public record OpenOnAll(
   }
 
   /** The findings about the markers that all replicas have lost in a change of leader. */
-  List<Finding> lostMarkers() throws IOException {
+  List<Finding> lostMarkers(List<NotExamined> notes) throws IOException {
     List<Outlook> judged = new ArrayList<>();
     List<Finding> findings = new ArrayList<>();
     TruncatedMarkerFindings truncated = new TruncatedMarkerFindings(context, transactions, open);
@@ -253,10 +253,12 @@ public record OpenOnAll(
               .findFirst();
       if (onSome.isPresent() && outlook.waiting() != Outlook.Waiting.HELPS) {
         findings.addAll(truncated.of(onSome.get()));
-      } else {
+      } else if (!outlook.lostOnAll().isEmpty()) {
         judged.add(outlook);
       }
     }
+    notes.addAll(
+        LostOnAllFindings.unconfirmed(context.partition(), transactions.lostOnAll(), judged));
     findings.addAll(
         new LostOnAllFindings(context.partition(), context.topicId(), context.replicas())
             .of(transactions.lostOnAll(), judged));

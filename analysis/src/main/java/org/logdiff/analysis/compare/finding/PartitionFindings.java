@@ -109,7 +109,7 @@ public final class PartitionFindings {
     OpenOnAll onAll =
         new OpenOnAll(context, evidence.transactions(), open, survey.events, request.outlooks());
     List<Finding> lostOnAll =
-        onAll.lostMarkers().stream().filter(each -> !mayHaveDoneHarm(each, findings)).toList();
+        onAll.lostMarkers(notes).stream().filter(each -> !mayHaveDoneHarm(each, findings)).toList();
     PartitionDraft draft =
         new PartitionDraft(
             context.partition(),

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.compare.cluster.Witnesses;
 import org.logdiff.analysis.compare.coverage.PartitionCoverage;
 import org.logdiff.analysis.compare.evidence.ClusterWord;
@@ -109,7 +110,10 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
     List<Finding> findings =
         new LostOnAllFindings(partition.toString(), topicId, one).of(losses, open);
     List<NotExamined> questions =
-        losses.stream().flatMap(each -> each.question(partition.toString()).stream()).toList();
+        Stream.concat(
+                losses.stream().flatMap(each -> each.question(partition.toString()).stream()),
+                LostOnAllFindings.unconfirmed(partition.toString(), losses, open).stream())
+            .toList();
     if (questions.isEmpty()
         && findings.stream().noneMatch(each -> each.severity() == Severity.ERROR)) {
       return Optional.empty();

@@ -57,7 +57,7 @@ record ContradictionWords(Subject subject) {
       case ASSIGNMENT -> "Move " + partitions + " back to the assigned broker";
       case DISTINCT_FILES -> "Mount the right disk on " + broker + ", and move nothing";
       case CHECKPOINT_ENTRIES, COMPLETED_TRANSACTIONS ->
-          "Check whether " + partitions + " on " + broker + " is complete";
+          "Check whether " + broker + " has all records of " + partitions;
       case LOG_BOUNDS, TOPIC_AGE, SEGMENT_ORDER, COORDINATOR_PARTITION ->
           "Find out which files of " + partitions + " on " + broker + " belong to another log";
     };

@@ -18,6 +18,7 @@ import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.Words;
 import org.logdiff.analysis.transaction.Outcomes;
@@ -141,6 +142,29 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
     return Stream.concat(
         losses.stream().filter(each -> !each.isOpen() && each.isProven()),
         outlooks.stream().flatMap(each -> each.lostOnAll().stream()));
+  }
+
+  /** The notes about open data whose transaction is complete, and that gets no finding. */
+  public static List<NotExamined> unconfirmed(
+      String partition, List<LostOnAll> losses, List<Outlook> outlooks) {
+    return losses.stream()
+        .filter(loss -> loss.isOpen() && loss.completedMs() != null)
+        .filter(loss -> outlooks.stream().anyMatch(each -> leavesOpen(each, loss)))
+        .map(
+            loss ->
+                LostOnAll.question(
+                    partition,
+                    loss.producerId(),
+                    loss.offsets(),
+                    "the coordinator has completed the transaction, and the leader has changed. Either this copy is older than the marker, or consumers are stuck. Run logdiff txns --open on all brokers"))
+        .toList();
+  }
+
+  private static boolean leavesOpen(Outlook outlook, LostOnAll loss) {
+    return outlook.data().producerId() == loss.producerId()
+        && (outlook.lostOnAll().isEmpty()
+            ? outlook.reason() == Outlook.Reason.ENDED_AFTER_COPY
+            : outlook.lostOnAll().stream().noneMatch(loss::isSame));
   }
 
   /** The sentence about the cause, of a finding that this class has made. */

@@ -159,7 +159,8 @@ public final class OutlookJudge {
   private boolean isConfirmed(LostOnAll loss, Reason otherwise) {
     return switch (loss.doubt()) {
       case NONE -> true;
-      case MAY_HAVE_GONE_ON, MAY_HAVE_HAD_MARKER, MAY_HAVE_HAD_NO_DATA -> false;
+      case MAY_HAVE_GONE_ON, MAY_HAVE_MISSED_MARKER, MAY_HAVE_HAD_MARKER, MAY_HAVE_HAD_NO_DATA ->
+          false;
       case MAY_STILL_COME ->
           OVER.contains(otherwise)
               || (loss.completedMs() != null && isSurelyNewerThan(loss.completedMs()));

@@ -74,11 +74,7 @@ public record ComparedInterruptions(
             (after, before) ->
                 ranges.stream()
                     .allMatch(range -> !range.covers(before - 1) || range.mayHide(after, before)));
-    if (longest.leaderEpochs().entries().isEmpty()) {
-      findLeaderEpochs(longest, scan);
-    } else {
-      addLeaderEpochs(replicas, ranges, longest, scan);
-    }
+    leaderEpochStarts(longest, start).forEach((epoch, offset) -> scan.leaderEpoch(offset, epoch));
     batches.accept(
         scan,
         event -> {
@@ -101,8 +97,11 @@ public record ComparedInterruptions(
   /**
    * A replica that has fetched a compacted log lacks some epochs, and has others begin too late.
    */
-  private static void addLeaderEpochs(
-      List<Replica> replicas, List<ReplicaRange> ranges, Replica longest, InterruptionScan scan) {
+  private SortedMap<Integer, Long> leaderEpochStarts(Replica longest, long firstOffset)
+      throws IOException {
+    if (longest.leaderEpochs().entries().isEmpty()) {
+      return bisectLeaderEpochs(longest, longest.logStartOffset(), longest.logEndOffset());
+    }
     SortedMap<Integer, Long> starts = new TreeMap<>();
     for (int r = 0; r < replicas.size(); r++) {
       for (LeaderEpochs.Entry entry : replicas.get(r).leaderEpochs().entries()) {
@@ -111,22 +110,28 @@ public record ComparedInterruptions(
         }
       }
     }
+    // DeleteRecords cuts the checkpoint, and leaves the batches in their segment.
+    bisectLeaderEpochs(longest, firstOffset, starts.get(starts.firstKey()))
+        .headMap(starts.firstKey() + 1)
+        .forEach((epoch, offset) -> starts.merge(epoch, offset, Math::min));
     // No epoch begins above a later one.
     long nextOffset = Long.MAX_VALUE;
     for (int epoch : starts.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
       nextOffset = starts.merge(epoch, nextOffset, Math::min);
     }
-    starts.forEach((epoch, offset) -> scan.leaderEpoch(offset, epoch));
+    return starts;
   }
 
-  /** Without a leader-epoch-checkpoint, a bisection finds where each epoch begins. */
-  private static void findLeaderEpochs(Replica replica, InterruptionScan scan) throws IOException {
+  /** Where each epoch begins, among offsets that no leader-epoch-checkpoint covers. */
+  private static SortedMap<Integer, Long> bisectLeaderEpochs(
+      Replica replica, long fromOffset, long untilOffset) throws IOException {
+    SortedMap<Integer, Long> starts = new TreeMap<>();
     BatchLocator locator = new BatchLocator();
-    long low = replica.logStartOffset();
-    while (low < replica.logEndOffset()) {
+    long low = fromOffset;
+    while (low < untilOffset) {
       int epoch = epochFrom(replica, low, locator);
-      scan.leaderEpoch(low++, epoch);
-      for (long high = replica.logEndOffset(); low < high; ) {
+      starts.putIfAbsent(epoch, low++);
+      for (long high = untilOffset; low < high; ) {
         long middle = (low + high) >>> 1;
         if (epochFrom(replica, middle, locator) > epoch) {
           high = middle;
@@ -135,6 +140,7 @@ public record ComparedInterruptions(
         }
       }
     }
+    return starts;
   }
 
   private static int epochFrom(Replica replica, long offset, BatchLocator locator)

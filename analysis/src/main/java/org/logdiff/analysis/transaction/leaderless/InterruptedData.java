@@ -62,6 +62,18 @@ public record InterruptedData(
       boolean isAtLogEnd,
       boolean hasGapAfter) {
 
+    private Stretch gapUntil(long nextOffset) {
+      return new Stretch(
+          offsets.last(),
+          new OffsetRange(offsets.last() + 1, nextOffset - 1),
+          -1,
+          leaderEpoch,
+          laterLeaderEpoch,
+          skipsLeaderEpoch,
+          false,
+          true);
+    }
+
     /**
      * A leader that is cut off from the controller can take the next transaction's data before it
      * steps down.
@@ -85,6 +97,10 @@ public record InterruptedData(
     return nextMarker == null;
   }
 
+  public boolean isOpenAt(long offset) {
+    return stretches.get(0).offsets.first() <= offset && (isOpen() || offset < nextMarker.offset);
+  }
+
   /** Whether the producer goes on at a higher epoch after a stretch, without a marker. */
   boolean endsEpochWith(Stretch stretch) {
     return isEpochRaised && stretch.equals(last());
@@ -92,6 +108,34 @@ public record InterruptedData(
 
   Stretch last() {
     return stretches.get(stretches.size() - 1);
+  }
+
+  /**
+   * The gaps between this data and a later leader's batches, which can have held more transactions.
+   */
+  List<InterruptedData> gapsAfter() {
+    return stretches.stream()
+        .filter(each -> each.hasGapAfter && !isOpen() && !isEndedBySameLeader)
+        .flatMap(
+            each ->
+                batches.stream()
+                    .filter(next -> next.firstOffset() > each.offsets.last())
+                    .limit(1)
+                    .map(next -> each.gapUntil(next.firstOffset())))
+        .map(
+            gap ->
+                new InterruptedData(
+                    producerId,
+                    epoch,
+                    List.of(gap),
+                    markerBefore,
+                    null,
+                    false,
+                    false,
+                    false,
+                    Remains.NOTHING,
+                    batches))
+        .toList();
   }
 
   /** The same data, in a log whose end is known to lie in a leader epoch that has no batch yet. */

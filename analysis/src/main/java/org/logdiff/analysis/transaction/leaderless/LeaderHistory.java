@@ -133,6 +133,13 @@ public record LeaderHistory(
         || (!isKnown(data.leaderEpoch(), data.laterLeaderEpoch()) && data.skipsLeaderEpoch());
   }
 
+  /** Whether a coordinator may have skipped the marker of data that is still in the log. */
+  public boolean maySkipMarkerOf(InterruptedData data) {
+    return maySkipMarkers
+        && data.remains() == InterruptedData.Remains.BATCHES
+        && mayLoseMarkerAfter(data.last());
+  }
+
   private boolean isKnown(int fromEpoch, int toEpoch) {
     return !events.isEmpty()
         && events.get(0).leaderEpoch() <= fromEpoch

@@ -52,6 +52,11 @@ public record LostOnAll(
     NO_SIGN_OF_LOSS,
     /** The next marker may be the transaction's own, or its own may be compacted away. */
     MAY_HAVE_HAD_MARKER,
+    /**
+     * The only given replica serves the right outcome, but may have missed a marker that others
+     * got.
+     */
+    MAY_HAVE_MISSED_MARKER,
     /** The transaction may have added the partition, and written nothing. */
     MAY_HAVE_HAD_NO_DATA
   }
@@ -155,7 +160,7 @@ public record LostOnAll(
    * show that.
    */
   public Optional<NotExamined> question(String partition) {
-    if (isOpen() || isProven()) {
+    if (isOpen() || isProven() || doubt == Doubt.MAY_HAVE_MISSED_MARKER) {
       return Optional.empty();
     }
     String harm =

@@ -81,6 +81,8 @@ public record LostOnAllJudge(
         losses.addAll(new SkipsWithoutData(this, data, alignment).find());
       } else {
         transactionsIn(data, alignment).forEach(each -> judge(each).ifPresent(losses::add));
+        suspects(data.gapsAfter(), history)
+            .forEach(gap -> losses.addAll(new SkipsWithoutData(this, gap, alignment).find()));
       }
     }
     return losses;

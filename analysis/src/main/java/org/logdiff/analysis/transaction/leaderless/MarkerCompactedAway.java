@@ -29,10 +29,20 @@ final class MarkerCompactedAway implements OtherCause {
           ? Verdict.ruledOutIf(ClockSkew.ASSUMED, NO_OTHER_REPLICA)
           : Verdict.ruledOutIf(NO_OTHER_REPLICA);
     }
+    if (isHarmlessOnOnlyReplica(suspect) && fitsTimeWithoutLeader(suspect)) {
+      return Verdict.leaves(Doubt.MAY_HAVE_MISSED_MARKER);
+    }
     return suspect.data().remains() == InterruptedData.Remains.PRODUCER_STATE
             || (!suspect.outages().isEmpty() && suspect.mayHaveWrongOutcome())
         ? Verdict.leaves(Doubt.MAY_HAVE_HAD_MARKER)
         : Verdict.EXPLAINS;
+  }
+
+  private static boolean isHarmlessOnOnlyReplica(UnmarkedData suspect) {
+    return suspect.evidence().ends().size() == 1
+        && !suspect.outages().isEmpty()
+        && !suspect.data().isOpen()
+        && suspect.match().isCommit().equals(Optional.of(suspect.data().nextMarker().isCommit()));
   }
 
   /** A gap under a later leader never held the marker of a transaction that had ended before. */

@@ -31,24 +31,24 @@ record SkipsWithoutData(
   List<LostOnAll> find() {
     List<LostOnAll> losses = new ArrayList<>();
     List<LostOnAll> retried = new ArrayList<>();
-    // Of the transactions that end in one outage, only the first can have written to the partition.
-    LoggedTransaction skipped = null;
+    List<LoggedTransaction> skipped = new ArrayList<>();
+    boolean followsData = gap.last().previousOffset() >= 0;
     for (LoggedTransaction each : alignment.vanishedAt(gap.last().offsets().first())) {
       if (each.kind() != LoggedTransaction.Kind.REGISTERED || !each.times().isComplete()) {
-        skipped = null;
+        skipped.clear();
       } else if (isSkipped(each, 0)) {
-        skipped = skipped == null && mayHaveWritten(each) ? each : skipped;
-        retriedAfter(each).ifPresent(retried::add);
-      } else if (skipped != null) {
-        loss(skipped, new Marker(-1, (short) each.markerEpoch(), each.decidedMs(), each.isCommit()))
-            .ifPresent(losses::add);
-        skipped = null;
+        if (mayHaveWritten(each, skipped.size() + (followsData ? 1 : 0))) {
+          skipped.add(each);
+        }
+        retriedAfter(each).filter(any -> !followsData).ifPresent(retried::add);
+      } else {
+        Marker next = new Marker(-1, (short) each.markerEpoch(), each.decidedMs(), each.isCommit());
+        skipped.forEach(earlier -> loss(earlier, next).ifPresent(losses::add));
+        skipped.clear();
       }
     }
-    if (skipped != null) {
-      LoggedTransaction last = skipped;
-      nextMarker(last).flatMap(next -> loss(last, next)).ifPresent(losses::add);
-    }
+    skipped.forEach(
+        each -> nextMarker(each).flatMap(next -> loss(each, next)).ifPresent(losses::add));
     // The losses of one gap have one fingerprint.
     return Stream.concat(
             losses.stream().max(Comparator.comparing(LostOnAll::isProven)).stream(),
@@ -70,10 +70,20 @@ record SkipsWithoutData(
                         each, transaction.decidedMs(), transaction.completedMs(), marginMs));
   }
 
-  private boolean mayHaveWritten(LoggedTransaction transaction) {
+  /**
+   * Of the transactions that end in one outage, only the first can have written to the partition,
+   * unless the leader was only cut off from the controller.
+   *
+   * @param earlier how many skipped transactions since the last marker may have written
+   */
+  private boolean mayHaveWritten(LoggedTransaction transaction, int earlier) {
+    List<Outage> outages = outages();
     return transaction.isCommit()
-        || outages().stream()
-            .noneMatch(each -> each.hadNoLeaderAt(transaction.times().startMs(), 0));
+        || outages.stream()
+            .anyMatch(each -> evidence.history().hasOutlivedFencing(each.from().leaderEpoch() - 1))
+        || (earlier < Math.max(1, outages.size())
+            && outages.stream()
+                .noneMatch(each -> each.hadNoLeaderAt(transaction.times().startMs(), 0)));
   }
 
   private Stream<ProducerBatch> laterBatches() {

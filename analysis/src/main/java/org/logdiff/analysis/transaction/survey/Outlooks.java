@@ -25,6 +25,7 @@ import org.logdiff.analysis.transaction.health.Abort;
 import org.logdiff.analysis.transaction.health.AbortedData;
 import org.logdiff.analysis.transaction.health.CoordinatorDigest;
 import org.logdiff.analysis.transaction.health.Coordinators;
+import org.logdiff.analysis.transaction.health.LostOnAllFindings;
 import org.logdiff.analysis.transaction.health.MissingState;
 import org.logdiff.analysis.transaction.health.OpenData;
 import org.logdiff.analysis.transaction.health.Outlook;
@@ -117,22 +118,7 @@ public final class Outlooks {
    * For a command that lists no open transactions, and so would say nothing of an unconfirmed loss.
    */
   public void askAbout(TopicPartition partition, List<LostOnAll> losses, List<Outlook> open) {
-    for (LostOnAll loss : losses) {
-      if (loss.isOpen()
-          && loss.completedMs() != null
-          && open.stream()
-              .anyMatch(
-                  each ->
-                      each.data().producerId() == loss.producerId()
-                          && each.reason() == Outlook.Reason.ENDED_AFTER_COPY)) {
-        questions.add(
-            LostOnAll.question(
-                partition.toString(),
-                loss.producerId(),
-                loss.offsets(),
-                "the coordinator has completed the transaction, and the leader has changed. Either this copy is older than the marker, or consumers are stuck. Run logdiff txns --open on all brokers"));
-      }
-    }
+    questions.addAll(LostOnAllFindings.unconfirmed(partition.toString(), losses, open));
   }
 
   /** The markers that may be lost, among those that were asked about. */

@@ -73,9 +73,14 @@ record StartJudge(Path directory, Recording recording, Recording.Start start) {
         .json()
         .at("/brokers/0/findings")
         .valueStream()
-        .filter(each -> named.matcher(each.path("summary").asText()).find())
+        .filter(each -> named.matcher(withoutWitness(each.path("summary").asText())).find())
         .map(each -> each.path("id").asText())
         .toList();
+  }
+
+  /** A finding about a missing marker cites the coordinator's log, and says nothing against it. */
+  private static String withoutWitness(String summary) {
+    return summary.replaceAll(" and \\S+/__transaction_state-\\S+ disagree: the transaction", " ");
   }
 
   static boolean refuses(List<String> ids) {

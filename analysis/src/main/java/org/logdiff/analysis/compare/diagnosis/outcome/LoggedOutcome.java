@@ -37,9 +37,11 @@ import org.logdiff.analysis.transaction.TransactionPart;
  *
  * finding: lost-commit-marker on kafka1
  *   cause: lost-commit-marker (away)
+ *   cause: lost-tombstone (away)
  *   cause: lost-commit-marker on kafka3 (no-leader)
  * finding: marker-gone-before-catch-up on kafka2
  *   cause: marker-gone-before-catch-up (away)
+ *   cause: lost-tombstone (away)
  *   cause: lost-commit-marker on kafka1 (no-leader)
  *   cause: lost-commit-marker on kafka3 (no-leader)
  * finding: disputed-value
