@@ -126,14 +126,11 @@ public final class Decisions {
     if (compared.ground() != Ground.NO_ANSWER) {
       return compared.decision();
     }
-    ScopedPartition partition = partitionOf(key);
-    Optional<Decision> likely =
-        switch (partition.basis()) {
-          case PROVEN, STATED, LIKELY -> key.servedBy(partition.plan().orElseThrow().sources());
-          case PER_KEY -> key.proposal();
-          case NONE -> Optional.empty();
-        };
-    return likely.filter(each -> !each.isOutdated(key));
+    return partitionOf(key)
+        .plan()
+        .map(plan -> plan.proposal(key))
+        .orElseGet(key::proposal)
+        .filter(each -> !each.isOutdated(key));
   }
 
   /**

@@ -2,7 +2,9 @@ package org.logdiff.analysis.repair;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Assessment;
 import org.logdiff.analysis.assess.DifferingValues;
 import org.logdiff.analysis.assess.Disputes;
@@ -14,10 +16,15 @@ import org.logdiff.analysis.repair.DisputedKey.Proposal;
 import org.logdiff.analysis.repair.RepairScope.Basis;
 import org.logdiff.analysis.replica.key.KeyHash;
 import org.logdiff.analysis.replica.key.KeyIndex;
+import org.logdiff.analysis.replica.key.PagePool;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 
-/** Proposes a value or a deletion for each disputed key of a partition. */
+/**
+ * Proposes a value or a deletion for each disputed key of a partition. A script judges no cause
+ * again: its {@link RepairScope} carries the sources, or the {@link ProposalRuns} that are made
+ * here.
+ */
 final class Proposals {
   private final Assessment partition;
   private final BitSet deleted;
@@ -31,9 +38,10 @@ final class Proposals {
   private final boolean isWholeDifference;
   private final Basis basis;
   private final OutdatedValues outdated;
+  private final Optional<ProposalRuns> runs;
 
   /**
-   * @param rows numbers the disputed keys
+   * @param rows numbers the disputed keys in their order
    */
   Proposals(Plan plan, Assessment partition, KeyIndex rows) {
     basis = basisOf(plan, partition);
@@ -49,6 +57,47 @@ final class Proposals {
             .filter(each -> !each.lacksSomething())
             .map(partition.replicas()::indexOf)
             .toList();
+    runs = basis == Basis.PER_KEY ? Optional.of(byCause()) : Optional.empty();
+  }
+
+  /** Empty unless the keys have several causes, and a script can tell the replicas apart. */
+  static Optional<ProposalRuns> runsOf(Plan plan, Assessment partition) {
+    if (basisOf(plan, partition) != Basis.PER_KEY) {
+      return Optional.empty();
+    }
+    List<Disputes.Key> keys = partition.disputes().keys();
+    try (KeyIndex rows = new KeyIndex(PagePool.unlimited(), keys.size())) {
+      keys.forEach(key -> rows.add(KeyHash.of(key.bytes())));
+      return new Proposals(plan, partition, rows)
+          .runs.filter(each -> !each.nodeIds().contains(SavedKey.NONE));
+    }
+  }
+
+  private ProposalRuns byCause() {
+    ProposalRuns.Builder builder = new ProposalRuns.Builder();
+    int row = 0;
+    for (Disputes.Key key : partition.disputes().keys()) {
+      builder.add(offsetsOf(key), byCause(key, row++));
+    }
+    return builder.build(
+        partition.replicas().stream()
+            .map(each -> Objects.requireNonNullElse(each.broker().nodeId(), SavedKey.NONE))
+            .toList());
+  }
+
+  private Optional<Long> byCause(Disputes.Key key, int row) {
+    if (!isWholeDifference || withoutLikelyCause.get(row)) {
+      return Optional.empty();
+    }
+    return partition.correct().isEmpty() && probablyDeleted.get(row)
+        ? Optional.of(-1L)
+        : trustedValue(key);
+  }
+
+  private static List<Long> offsetsOf(Disputes.Key key) {
+    return Stream.concat(key.committed().stream(), key.open().stream())
+        .map(Disputes.Last::valueOffset)
+        .toList();
   }
 
   private static BitSet rowsOf(List<Finding> findings, KeyIndex rows) {
@@ -89,19 +138,18 @@ final class Proposals {
   }
 
   Optional<Proposal> of(Disputes.Key key, int row) {
-    if (!isWholeDifference
-        || basis == Basis.NONE
-        || (basis == Basis.PER_KEY && withoutLikelyCause.get(row))) {
+    if (!isWholeDifference || basis == Basis.NONE) {
       return Optional.empty();
     }
-    if (!partition.correct().isEmpty()) {
-      return trustedValue(key)
-          .map(offset -> new Proposal(offset, partition.doCorrectReplicasDecideKeys()));
-    }
-    if (probablyDeleted.get(row)) {
-      return Optional.of(new Proposal(-1, deleted.get(row)));
-    }
-    return trustedValue(key).map(offset -> new Proposal(offset, false));
+    boolean isProvenDeleted = deleted.get(row) && partition.correct().isEmpty();
+    return (runs.isPresent() ? runs.get().of(offsetsOf(key)) : trustedValue(key))
+        .map(
+            offset ->
+                new Proposal(
+                    offset,
+                    basis == Basis.PROVEN
+                        || basis == Basis.STATED
+                        || (isProvenDeleted && offset < 0)));
   }
 
   /**

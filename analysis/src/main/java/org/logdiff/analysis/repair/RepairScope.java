@@ -28,6 +28,7 @@ import org.logdiff.analysis.plan.Plan;
  * @param canRebuild false if a rebuild would stop the producers
  * @param application as in "the Streams application shop", if the topic is a framework's
  * @param streamsReaders the Streams applications that have the topic as an input
+ * @param proposals empty unless the basis is PER_KEY, and in the scripts that do not carry them
  */
 public record RepairScope(
     Set<Integer> sources,
@@ -36,7 +37,8 @@ public record RepairScope(
     boolean canRebuild,
     Basis basis,
     Optional<String> application,
-    List<String> streamsReaders) {
+    List<String> streamsReaders,
+    Optional<ProposalRuns> proposals) {
 
   private static final Pattern UNSAFE = Pattern.compile("[^\\w.-]");
   private static final Pattern ESCAPE = Pattern.compile("%(\\d+)%");
@@ -61,7 +63,8 @@ public record RepairScope(
         partition.allowsRebuild(),
         Proposals.basisOf(plan, partition),
         partition.application().map(Application::inWords),
-        partition.disputes().downstream().streamsReaders());
+        partition.disputes().downstream().streamsReaders(),
+        Proposals.runsOf(plan, partition));
   }
 
   /**
@@ -80,6 +83,15 @@ public record RepairScope(
         : new Route(sources, mustRebuild, true, false);
   }
 
+  /** What the plan proposes for a key that its script has saved. */
+  public Optional<Decision> proposal(SavedKey key) {
+    return switch (basis) {
+      case PROVEN, STATED, LIKELY -> key.servedBy(sources);
+      case PER_KEY -> proposals.map(each -> each.of(key)).orElseGet(key::proposal);
+      case NONE -> Optional.empty();
+    };
+  }
+
   /** Has no blank, and no character that a shell expands. */
   public String word() {
     return String.join(
@@ -90,7 +102,8 @@ public record RepairScope(
         Boolean.toString(canRebuild),
         basis.name(),
         joined(application.stream().toList()),
-        joined(streamsReaders));
+        joined(streamsReaders),
+        joined(proposals.map(ProposalRuns::words).orElse(List.of())));
   }
 
   /** The inverse of {@link #word}. */
@@ -103,7 +116,10 @@ public record RepairScope(
         Boolean.parseBoolean(fields[3]),
         Basis.valueOf(fields[4]),
         split(fields[5]).findFirst(),
-        split(fields[6]).toList());
+        split(fields[6]).toList(),
+        fields.length > 7 && !fields[7].isEmpty()
+            ? Optional.of(ProposalRuns.parse(split(fields[7]).toList()))
+            : Optional.empty());
   }
 
   private static Set<Integer> those(Set<Integer> ids, Predicate<Integer> which) {

@@ -103,10 +103,11 @@ public record SavedKey(
   }
 
   public Optional<Decision> proposal() {
-    if (proposedOffset.isEmpty()) {
-      return Optional.empty();
-    }
-    long offset = proposedOffset.getAsLong();
+    return proposedOffset.isEmpty() ? Optional.empty() : decisionAt(proposedOffset.getAsLong());
+  }
+
+  /** For the value at an offset, or for a deletion if that is {@link #NONE}. */
+  Optional<Decision> decisionAt(long offset) {
     return offset == NONE
         ? Optional.of(Decision.DELETE)
         : agreedBy(each -> each.offset() == offset);

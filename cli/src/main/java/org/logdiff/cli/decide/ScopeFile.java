@@ -109,7 +109,8 @@ final class ScopeFile {
             plan.canRebuild(),
             RepairScope.Basis.PER_KEY,
             plan.application(),
-            plan.streamsReaders())
+            plan.streamsReaders(),
+            Optional.empty())
         .word();
   }
 
