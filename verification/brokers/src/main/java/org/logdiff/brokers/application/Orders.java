@@ -20,8 +20,8 @@ import org.logdiff.brokers.server.Server;
  * The input of {@link OrderStreams}, and a model of the results that is made from that input alone.
  */
 public final class Orders implements AutoCloseable {
-  /** Both get the same records. */
-  public static final List<String> TOPICS = List.of("orders", "orders-copy");
+  /** All get the same records. */
+  public static final List<String> TOPICS = List.of("orders", "orders-copy", "orders-strict");
 
   public static final String CLICKS = "clicks";
   public static final String RESULTS = "results";

@@ -66,12 +66,19 @@ final class Frameworks implements AutoCloseable {
     reader.assign(List.of(new TopicPartition(Orders.RESULTS, 0)));
   }
 
-  /** Stops all instances that run, and starts them with empty state directories. */
-  void restore(StreamsPast... applications) throws IOException {
+  void stop(StreamsPast... applications) throws IOException {
     for (StreamsPast each : applications) {
-      if (!running.add(each)) {
+      if (running.remove(each)) {
         streams.ask("stop", each.id());
       }
+    }
+  }
+
+  /** Stops all instances that run, and starts them with empty state directories. */
+  void restore(StreamsPast... applications) throws IOException {
+    stop(applications);
+    for (StreamsPast each : applications) {
+      running.add(each);
       streams.ask(
           "start",
           each.id(),

@@ -1,12 +1,15 @@
 package org.logdiff.brokers.trial;
 
 import static org.logdiff.brokers.trial.RepairTrial.expect;
+import static org.logdiff.brokers.trial.StreamsPast.CAREFUL;
 import static org.logdiff.brokers.trial.StreamsPast.EARLY;
+import static org.logdiff.brokers.trial.StreamsPast.HASTY;
 import static org.logdiff.brokers.trial.StreamsPast.LATE;
 import static org.logdiff.brokers.trial.StreamsPast.OPTIMIZED;
 import static org.logdiff.brokers.trial.StreamsPast.PROCESSED;
 import static org.logdiff.brokers.trial.StreamsPast.RESTORED;
 import static org.logdiff.brokers.trial.StreamsPast.SPARED;
+import static org.logdiff.brokers.trial.StreamsPast.STOPPED;
 import static org.logdiff.brokers.trial.StreamsPast.STUCK;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -43,8 +46,8 @@ import org.logdiff.brokers.stage.Truth;
 /**
  * Repairs a cluster under Kafka Streams and Connect, while the input goes on. Stores, results and
  * connectors are compared with a model before the repair, after the rebuild and after the whole
- * plan. Nothing that was right may become wrong. Two applications take the steps in another order,
- * and must end with wrong sums, which shows that the order matters and that the judge can fail.
+ * plan. Nothing that was right may become wrong. Three applications depart from the plan, and must
+ * end with wrong sums, which shows that its steps matter and that the judge can fail.
  *
  * <pre>FrameworksTrial EMPTY_DIRECTORY</pre>
  */
@@ -53,6 +56,7 @@ public final class FrameworksTrial {
 
   private static final List<String> CONNECT_TOPICS =
       List.of("connect-configs", ConnectWorker.OFFSETS, "connect-status");
+  private static final TopicPartition STRICT = new TopicPartition(STOPPED.input(), 0);
   private static final long ROUND_MS = 8000;
   private static final String CRASHED = "stuck-crashed-instance";
 
@@ -111,12 +115,13 @@ public final class FrameworksTrial {
     Stream.of(SPARED, RESTORED)
         .forEach(
             each -> OrderStreams.STORES.forEach(store -> compacted.add(each.changelog(store))));
-    compacted.addAll(List.of(STUCK.changelog("orders"), LATE.changelog("orders")));
+    compacted.addAll(
+        List.of(STUCK.changelog("orders"), LATE.changelog("orders"), STOPPED.changelog("orders")));
     for (TopicPartition partition : compacted) {
       stage.createTopic(partition.topic(), 1, Stage.compacted());
     }
     orders.round(80, 0);
-    frameworks.restore(SPARED, RESTORED, STUCK, LATE);
+    frameworks.restore(SPARED, RESTORED, STUCK, LATE, STOPPED, CAREFUL, HASTY);
     frameworks.worker.start();
     for (String name : CONNECTORS) {
       frameworks.worker.ask(
@@ -211,13 +216,14 @@ public final class FrameworksTrial {
         stage.lead(partition, 2);
       }
     }
-    frameworks.restore(RESTORED, LATE, PROCESSED, OPTIMIZED, EARLY);
+    frameworks.restore(RESTORED, LATE, STOPPED, PROCESSED, OPTIMIZED, EARLY);
     restartWorker();
     before = judge("Before the repair");
     for (String harmed :
         List.of(
             "restored/active/orders",
             "restored/standby/visits",
+            "stopped/active/orders",
             "processed/totals",
             "optimized/totals",
             "connect/connectors",
@@ -226,7 +232,10 @@ public final class FrameworksTrial {
     }
     expect(
         false,
-        has(before, "restored/totals") || has(before, "late/totals"),
+        has(before, "restored/totals")
+            || has(before, "late/totals")
+            || has(before, "stopped/totals")
+            || has(before, "hasty/"),
         "a restore has changed a sum");
     // Its stores cannot be read from here on, so they count as right before the repair.
     stage.lead(stuck, 2);
@@ -252,6 +261,7 @@ public final class FrameworksTrial {
     new Thread(traffic).start();
     Running host = tools.hostInOneJvm();
     try {
+      writeInsteadOfRebuild();
       runScript();
       judge("After the write");
       frameworks.restore(OPTIMIZED, LATE);
@@ -259,7 +269,9 @@ public final class FrameworksTrial {
       for (StreamsPast each : StreamsPast.values()) {
         if (!each.followsPlan()) {
           expect(
-              true, has(after, each.id() + "/totals"), "the wrong order has harmed " + each.id());
+              true,
+              has(after, each.id() + "/totals"),
+              "departing from the plan has harmed " + each.id());
           after.keySet().removeIf(entry -> entry.startsWith(each.id() + "/"));
         }
       }
@@ -274,6 +286,28 @@ public final class FrameworksTrial {
       isOver.set(true);
       traffic.get();
     }
+  }
+
+  /** The applications stay stopped until the changelogs are repaired too. */
+  private void writeInsteadOfRebuild() throws Exception {
+    stage.setTopic(STRICT.topic(), "min.insync.replicas", "3");
+    // As in production, the cleaner comes hours after the write.
+    stage.setTopic(STRICT.topic(), "min.compaction.lag.ms", "7200000");
+    tools
+        .start("\"$LOGDIFF\" kafka1 kafka2 kafka3 --plan --remedy-script write.sh -p " + STRICT)
+        .ends(1, "First stop the Streams applications careful, hasty and stopped");
+    Running script = tools.start("sh write.sh \"$BOOTSTRAP_SERVER\"");
+    boolean areStopped = false;
+    for (String said = script.until("Type "); said != null; said = script.until("Type ")) {
+      if (said.contains("Are they stopped")) {
+        expect(false, script.hasSaid("read back"), "whether keys were written before the question");
+        frameworks.stop(STOPPED, CAREFUL, HASTY);
+        areStopped = true;
+      }
+      script.type("yes");
+    }
+    script.ends(0, "14 deletions written");
+    expect(true, areStopped, "whether the script had the applications stopped");
   }
 
   /** Fetched replicas do not show the outage, so the plan has to ask. */
@@ -311,7 +345,7 @@ public final class FrameworksTrial {
 
   private Path exportKeys() throws IOException {
     Path lists = Files.createDirectory(work.resolve("lists"));
-    for (String topic : Orders.TOPICS) {
+    for (String topic : List.of(RESTORED.input(), SPARED.input())) {
       Files.writeString(
           lists.resolve(topic + ".txt"), String.join("\n", orders.keys()) + "\nEND\n");
     }
@@ -335,9 +369,11 @@ public final class FrameworksTrial {
                 .filter(last::contains)
                 .toList(),
         "the plan's last steps");
-    frameworks.restore(RESTORED, STUCK, PROCESSED, EARLY);
+    frameworks.restore(RESTORED, STUCK, PROCESSED, EARLY, STOPPED, HASTY);
     restartWorker();
     judge("After the reload");
+    stage.lead(STRICT, 1);
+    frameworks.restore(CAREFUL);
   }
 
   private void restartWorker() throws Exception {

@@ -20,7 +20,18 @@ enum StreamsPast {
   /** As {@link #RESTORED}, but its team restores after the write, against the plan. */
   LATE(1),
   /** As {@link #OPTIMIZED}, but its team restores before the write, against the plan. */
-  EARLY(1);
+  EARLY(1),
+
+  /** As {@link #RESTORED}, but its input allows no rebuild, so it is stopped for the write. */
+  STOPPED(1),
+
+  /**
+   * It has never read broker 2, is stopped for that write, and restores from its input on broker 1.
+   */
+  CAREFUL(1),
+
+  /** As {@link #CAREFUL}, but it restores while broker 2 leads, against the plan. */
+  HASTY(1);
 
   final int instances;
 
@@ -33,7 +44,12 @@ enum StreamsPast {
   }
 
   String input() {
-    return Orders.TOPICS.get(this == SPARED ? 1 : 0);
+    return Orders.TOPICS.get(
+        switch (this) {
+          case SPARED -> 1;
+          case STOPPED, CAREFUL, HASTY -> 2;
+          default -> 0;
+        });
   }
 
   TopicPartition changelog(String store) {
@@ -45,10 +61,10 @@ enum StreamsPast {
   }
 
   boolean isOptimized() {
-    return this == OPTIMIZED || this == EARLY;
+    return this == OPTIMIZED || this == EARLY || this == CAREFUL || this == HASTY;
   }
 
   boolean followsPlan() {
-    return this != LATE && this != EARLY;
+    return this != LATE && this != EARLY && this != HASTY;
   }
 }

@@ -388,12 +388,15 @@ public final class WatchTrial {
     expect(true, command.find(), "whether the status page says how to get the script");
     tools.start(command.group(1).replace("&#39;", "'").replace("&quot;", "\"")).ends(1, "");
     expect(true, prometheus.firing().contains(PAGE), "whether the page lasts until the repair");
-    Running script = tools.start("bash plan.sh --execute");
-    // After a rolling restart, the script can ask whether the key should exist. It was deleted.
-    if (script.until("Type none") != null) {
-      script.type("none");
+    try (HarmJudge harm = new HarmJudge(stage, List.of(ACCOUNTS), (partition, key) -> null)) {
+      Running script = tools.start("bash plan.sh --execute");
+      // After a rolling restart, the script can ask whether the key should exist. It was deleted.
+      if (script.until("Type none") != null) {
+        script.type("none");
+      }
+      script.ends(0, "The plan is carried out");
+      harm.expectNoEvent();
     }
-    script.ends(0, "The plan is carried out");
     long repairedMs = System.currentTimeMillis();
     until("all alerts have ended", () -> prometheus.firing().isEmpty());
     pass(
