@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Downstream;
 import org.logdiff.analysis.assess.PartitionFacts;
 import org.logdiff.analysis.assess.Placement;
 import org.logdiff.analysis.config.GivenConfig;
@@ -38,6 +39,7 @@ import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.Bytes;
@@ -125,6 +127,28 @@ class KeyRepairTest {
             .collect(Collectors.joining(" ")));
     assertEquals(
         !named.isEmpty(), types(partition).contains(ApplicationAction.CHECK_REWRITTEN_KEYS));
+  }
+
+  /** Key g is written again while only correct replicas have led. */
+  @ParameterizedTest
+  @CsvSource({"METADATA, [k], []", "NO_METADATA, [], '[g, k]'"})
+  void aRewrittenKeyIsNamedOnlyIfTheWrongReplicaCanHaveLedBefore(
+      Knowledge knowledge, String afterLeading, String unsure) {
+    RealLife life =
+        life(
+            "brokers 4 | k=1 j=1 g=1 | away 2 | k=- j=- g=- | f=1 | clean 1 3 | back 2 | leader 3 | g=2 | leader 2 | k=2");
+    Downstream.Rewritten found =
+        life.compare(knowledge)
+            .partitions()
+            .get(0)
+            .background()
+            .differingKeys()
+            .disputes()
+            .downstream()
+            .rewritten();
+    assertEquals(
+        afterLeading, found.afterLeading().stream().map(KeyEvidence::bytes).toList().toString());
+    assertEquals(unsure, found.unsure().stream().map(KeyEvidence::bytes).toList().toString());
   }
 
   @Test

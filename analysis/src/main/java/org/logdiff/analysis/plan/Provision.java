@@ -111,7 +111,7 @@ public enum Provision {
   WRITES_ONLY_TOMBSTONES(ClusterAction.WRITE_FOR_CONSUMERS),
 
   /** The partition is so large, and its disputed keys are so few, that writing saves hours. */
-  WRITING_IS_QUICKER(ClusterAction.WRITE_KEYS),
+  WRITING_IS_QUICKER(ClusterAction.WRITE_KEYS, ClusterAction.WRITE_TOMBSTONES),
   /** No replica was read, so this is the warning of an outage, and each second counts. */
   PAUSE_AT_ONCE(PAUSE_COMPACTION),
   NOTE_DOWN_UNREAD_LAGS(PAUSE_COMPACTION),

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.logdiff.analysis.assess.Application.Framework;
 import org.logdiff.analysis.plan.Action;
@@ -152,6 +153,47 @@ class LeastRepairTest {
             .orElseThrow();
     assertTrue(repair.writesKeys());
     assertEquals(List.of(), repair.rebuilt());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, 0, true", "1, 0, false", "60, 1000, false"})
+  void writingIsOfferedForAFewKeysOfAVeryLargePartition(
+      long gibibytes, int moreKeys, boolean isNamed) {
+    for (StatedPartition partition : List.of(disputed(), proven(2))) {
+      IntStream.range(0, moreKeys).forEach(key -> partition.withValue("key" + key, 2));
+      Plan plan =
+          plan(
+              partition
+                  .logs("0-2000 0-2000 0-2000")
+                  .withEndOffset(2000)
+                  .withLogBytes(gibibytes << 30));
+      Plan.Step rebuild =
+          plan.steps().stream()
+              .filter(step -> step.actions().get(0).type() == ClusterAction.REBUILD_BY_REASSIGNMENT)
+              .findAny()
+              .orElseThrow();
+      Action write = rebuild.alternatives().get(rebuild.alternatives().size() - 1);
+      String words = PlanWords.of(write).toString();
+      assertTrue(OF_SINGLE_KEYS.contains(write.type()) && words.contains("First stop"), words);
+      assertEquals(isNamed, words.contains("very large partition, as in foo-0"), words);
+    }
+  }
+
+  @Test
+  void aSearchForRewrittenKeysThatWasLeftOutIsMentioned() {
+    for (Downstream topic : List.of(Downstream.UNKNOWN, of(Framework.STREAMS, "shop"))) {
+      for (Downstream.Rewritten found :
+          List.of(Downstream.Rewritten.NONE, Downstream.Rewritten.NOT_SEARCHED)) {
+        assertEquals(
+            !found.isSearchComplete(),
+            plan(disputed().with(topic.with(found))).actions().stream()
+                .anyMatch(
+                    each ->
+                        PlanWords.of(each)
+                            .toString()
+                            .contains("could not look for all such keys in foo-0")));
+      }
+    }
   }
 
   @Test

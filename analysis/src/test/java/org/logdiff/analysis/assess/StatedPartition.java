@@ -36,6 +36,8 @@ public final class StatedPartition {
   private String logs = "0-20 0-20 0-20";
   private Placement placement = Placement.UNKNOWN;
   private Premises premises = Premises.NONE;
+  private long logBytes = 100;
+  private long endOffset = 20;
   private boolean hasUnlistedFindings;
   private boolean mayHaveLed = true;
   private Downstream downstream = Downstream.UNKNOWN;
@@ -82,6 +84,16 @@ public final class StatedPartition {
 
   StatedPartition with(Downstream readers) {
     downstream = readers;
+    return this;
+  }
+
+  StatedPartition withLogBytes(long bytes) {
+    logBytes = bytes;
+    return this;
+  }
+
+  StatedPartition withEndOffset(long offset) {
+    endOffset = offset;
     return this;
   }
 
@@ -140,7 +152,7 @@ public final class StatedPartition {
             List.of(),
             0,
             false,
-            Disputes.of(keys, 20, Set.of()).withLeadership(mayHaveLed).with(downstream));
+            Disputes.of(keys, endOffset, Set.of()).withLeadership(mayHaveLed).with(downstream));
     return Assessment.of(
         new PartitionFacts(
             name,
@@ -181,7 +193,7 @@ public final class StatedPartition {
               offsets[1],
               end,
               1,
-              100,
+              logBytes,
               0,
               offsets[1] < end ? new BeyondStable(1, 1, 1) : null));
     }

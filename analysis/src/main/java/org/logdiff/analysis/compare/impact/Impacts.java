@@ -72,7 +72,7 @@ public final class Impacts {
     draft.setDisputes(
         keys.isPresent()
             ? decoded(disputes, keys.get())
-            : disputes.with(downstream(draft, partition, disputes)));
+            : disputes.with(downstream(draft, partition, disputes, events)));
     keys.ifPresent(
         decoder ->
             draft.setFindings(
@@ -95,7 +95,11 @@ public final class Impacts {
   }
 
   private static Downstream downstream(
-      PartitionDraft draft, ExaminedPartition partition, Disputes disputes) throws IOException {
+      PartitionDraft draft,
+      ExaminedPartition partition,
+      Disputes disputes,
+      List<PartitionEvent> events)
+      throws IOException {
     if (disputes.keys().isEmpty() && disputes.stuck().isEmpty()) {
       return Downstream.UNKNOWN;
     }
@@ -106,7 +110,7 @@ public final class Impacts {
     return mayBuildOnValues
             && disputes.mayHaveLed()
             && (has(draft, FindingKind.LOST_TOMBSTONE) || has(draft, FindingKind.DISPUTED_VALUE))
-        ? known.withRewrittenKeys(RewrittenKeys.in(partition.replicas(), disputes.keys()))
+        ? known.with(RewrittenKeys.in(partition.replicas(), disputes.keys(), events))
         : known;
   }
 

@@ -1,6 +1,8 @@
 package org.logdiff.analysis.compare.impact;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import org.logdiff.analysis.assess.Detail;
 import org.logdiff.analysis.assess.KindMeaning;
@@ -26,6 +28,28 @@ final class PastLeadership {
       gravest = own.compareTo(gravest) < 0 ? own : gravest;
     }
     return gravest;
+  }
+
+  /**
+   * Whether a broker was elected after one leader epoch, and up to another.
+   *
+   * @param leaders node ids by leader epoch, as far as they are known
+   */
+  static Leadership between(
+      Optional<Integer> nodeId,
+      int afterEpoch,
+      int lastEpoch,
+      NavigableMap<Integer, Integer> leaders) {
+    if (afterEpoch < 0 || lastEpoch < afterEpoch) {
+      return Leadership.MAY_HAVE_LED;
+    }
+    Collection<Integer> known = leaders.subMap(afterEpoch, false, lastEpoch, true).values();
+    if (nodeId.filter(known::contains).isPresent()) {
+      return Leadership.HAS_LED;
+    }
+    return afterEpoch == lastEpoch || (nodeId.isPresent() && known.size() == lastEpoch - afterEpoch)
+        ? Leadership.HAS_NOT_LED
+        : Leadership.MAY_HAVE_LED;
   }
 
   /** For a replica that differs since an unknown time, only the whole history rules that out. */

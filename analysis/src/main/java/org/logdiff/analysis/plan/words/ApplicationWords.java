@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.assess.Application;
 import org.logdiff.analysis.assess.AssessedReplica;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Downstream;
 import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.Precondition;
 import org.logdiff.analysis.plan.Target;
@@ -123,10 +124,15 @@ record ApplicationWords(Subject subject) {
             "Ask the team whether the application has processed wrong records of "
                 + Words.and(inputs)
                 + ", as after a first start or a reset of its offsets. Its results then include those records, and only writing the keys corrects them. Write after this step if the table has its own changelog. If the table is restored from the input topic (topology.optimization), write before this step, while the store still has the wrong records.")
+        .sayIf(
+            !inputs.isEmpty(),
+            "If keys were written instead of a rebuild, first check who leads the input. "
+                + KeyWriteWords.RESTORE_FROM_INPUT)
         .say(
             "Stop every instance, move the application's whole directory out of each state.dir, and start them again. If you restart one instance at a time, a standby with the wrong state can become active meanwhile. Keep the moved directories: a store without a changelog cannot be restored.")
         .say(
             "Do not use kafka-streams-application-reset.sh, which deletes the changelogs. Results that were computed from the wrong state stay in the changelogs and in the output topics. The replicas agree on those, so a comparison cannot list them all.")
+        .say(unsearched())
         .risk("The application processes nothing until its stores are restored.");
   }
 
@@ -147,10 +153,26 @@ record ApplicationWords(Subject subject) {
         .say(
             "In "
                 + subject.partitions()
-                + ", one replica still had an old value of each such key when the key was written again, and another had removed that value. If the producer had loaded its state from the first replica, the new value includes the deleted one, as in a sum. All replicas have the new value, so no step corrects it: the application's team must compute it again.")
+                + ", one replica still had an old value of each such key when the key was written again, and another had removed that value. If the producer had loaded its state from the first replica, the new value includes the deleted one, as in a sum. All replicas have the new value, so no step corrects it: the application's team must compute it again. A value that does not depend on the earlier one is right.")
         .say(
             "There may be more such keys. The files show one only until its new record is compacted.")
         .build();
+  }
+
+  /** Empty if the step about such keys has all that the files show. */
+  String unsearched() {
+    List<String> partitions =
+        subject.action().assessments().stream()
+            .filter(each -> !each.disputes().downstream().rewritten().isSearchComplete())
+            .map(Assessment::partition)
+            .toList();
+    return partitions.isEmpty()
+        ? ""
+        : "A producer that had loaded a deleted value may have computed the key's next value from it, as in a sum. logdiff could not look for all such keys in %s. That search needs a cleaner's checkpoint from the log dirs, skips logs above %s MiB, and ends at %s keys."
+            .formatted(
+                Words.some(partitions, 3),
+                Downstream.Rewritten.LARGEST_LOG_MIB,
+                Downstream.Rewritten.MOST_NAMED);
   }
 
   private Advice stuckConsumers() {

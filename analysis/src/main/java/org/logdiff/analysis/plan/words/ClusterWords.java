@@ -29,6 +29,7 @@ import org.logdiff.analysis.assess.UtcTime;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ClusterAction;
 import org.logdiff.analysis.plan.Nodes;
+import org.logdiff.analysis.plan.Phase;
 import org.logdiff.analysis.plan.Provision;
 import org.logdiff.analysis.plan.Target;
 import org.logdiff.analysis.report.Finding;
@@ -107,6 +108,9 @@ record ClusterWords(Subject subject) {
                       + subject.partitions()
                       + " again"
                       + subject.reservation())
+              .sayIf(
+                  subject.action().phase() == Phase.REBUILD,
+                  new KeyWriteWords(subject).insteadOfRebuild())
               .say(new KeyWriteWords(subject).stopStreams())
               .say(
                   "Kafka has no conditional write. "
@@ -306,7 +310,7 @@ record ClusterWords(Subject subject) {
             "Export the records that are only on "
                 + subject.broker()
                 + (subject.has(PRODUCE_AGAIN)
-                    ? " (logdiff export), for their owner to produce again"
+                    ? " (logdiff export), for the application to produce again"
                     : " (logdiff export), to see what Kafka's coordinators lose"))
         .say(
             "Read them from its log dir, or from the copy.",

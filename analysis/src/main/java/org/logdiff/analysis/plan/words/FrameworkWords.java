@@ -28,9 +28,7 @@ record FrameworkWords(Subject subject) {
         new AdviceBuilder(
                 "Ask the "
                     + asked
-                    + (subject.isBrief()
-                        ? " to accept the rebuild"
-                        : " whether to keep what " + kept))
+                    + (subject.isBrief() ? " whether to rebuild" : " whether to keep what " + kept))
             .say(
                 "The replicas of "
                     + Words.and(subject.topicNames())

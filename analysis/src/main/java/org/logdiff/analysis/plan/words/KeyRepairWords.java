@@ -22,7 +22,13 @@ record KeyRepairWords(Subject subject) {
 
   Advice save() {
     long keys = keys();
-    return new AdviceBuilder(keys == 1 ? "Save the key" : "Save the " + keys + " keys")
+    // Other partitions may wait for the unseen replica, and the summary counts their keys too.
+    boolean mayLeaveSomeOut =
+        subject.targets().size() > 1
+            && subject.action().assessments().stream().anyMatch(each -> each.unseen().exist());
+    return new AdviceBuilder(
+            (keys == 1 ? "Save the key" : "Save the " + keys + " keys")
+                + (mayLeaveSomeOut ? " of " + subject.partitions() : ""))
         .say(
             "This writes each key on which the logs of "
                 + subject.partitions()

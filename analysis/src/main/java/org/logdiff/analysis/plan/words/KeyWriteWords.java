@@ -13,6 +13,12 @@ import org.logdiff.analysis.report.Words;
 record KeyWriteWords(Subject subject) {
   private static final int NAMED_GROUPS = 20;
 
+  /**
+   * Streams restores such a table up to its committed offset, and then processes the tombstones.
+   */
+  static final String RESTORE_FROM_INPUT =
+      "A table without a changelog (topology.optimization) must be restored while a replica leads that did not have the deleted keys, because the others keep the old values until compaction.";
+
   /** Where no rebuild makes the replicas right, or as the alternative to a rebuild. */
   Advice needed() {
     boolean isAlternative = subject.action().phase() == Phase.REBUILD;
@@ -31,14 +37,16 @@ record KeyWriteWords(Subject subject) {
                 "The answer decides whether any replica of "
                     + subject.partitions()
                     + " is right. If one is, let the script of --plan-script rebuild the others from it, which sends no event to consumers. Otherwise go on here.")
-            .sayIf(
-                isAlternative,
-                "A rebuild sends no event to consumers. So write only where the cluster allows no rebuild, where no replica has all keys as decided, or where a few keys differ in a very large partition"
-                    + (subject.has(Provision.WRITING_IS_QUICKER)
-                        ? ", as in " + subject.partitions(Provision.WRITING_IS_QUICKER) + "."
-                        : "."))
+            .sayIf(isAlternative, insteadOfRebuild())
             .say(readers())
             .say(stopStreams()));
+  }
+
+  String insteadOfRebuild() {
+    return "A rebuild sends no event to consumers. So write only where the cluster allows no rebuild, where no replica has all keys right, or where a few keys differ in a very large partition"
+        + (subject.has(Provision.WRITING_IS_QUICKER)
+            ? ", as in " + subject.partitions(Provision.WRITING_IS_QUICKER) + "."
+            : ".");
   }
 
   Advice forConsumers() {
@@ -62,7 +70,8 @@ record KeyWriteWords(Subject subject) {
                     : "Wait until "
                         + ApplicationWords.streamsApplications(streams)
                         + (streams.size() == 1 ? " has" : " have")
-                        + " restored all stores, or aggregates count each deletion twice."));
+                        + " restored all stores, or aggregates count each deletion twice.")
+            .say(new ApplicationWords(subject).unsearched()));
   }
 
   /** A restore forwards nothing, so a tombstone for a restored key is subtracted a second time. */
@@ -72,7 +81,8 @@ record KeyWriteWords(Subject subject) {
         + (streams.isEmpty()
             ? "any Kafka Streams application that reads " + subject.topics()
             : ApplicationWords.streamsApplications(streams))
-        + ", or its aggregates can count a deletion twice. The application may run again when its changelogs are repaired too, and its directory is moved out of each state.dir.";
+        + ", or its aggregates can count a deletion twice. The application may run again when its changelogs are repaired too, and its directory is moved out of each state.dir. "
+        + RESTORE_FROM_INPUT;
   }
 
   private Advice writing(AdviceBuilder advice) {

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.assess.Assessment;
+import org.logdiff.analysis.assess.Downstream;
 import org.logdiff.analysis.plan.Action;
 import org.logdiff.analysis.plan.ApplicationAction;
 import org.logdiff.analysis.plan.AskedEntries;
@@ -86,17 +88,33 @@ public final class AskedKeyLines {
   }
 
   private String rewritten(Action action) {
+    String sure = rewritten(action, Downstream.Rewritten::afterLeading);
+    String unsure = rewritten(action, Downstream.Rewritten::unsure);
+    boolean isHidden =
+        action.assessments().stream()
+            .flatMap(each -> each.disputes().downstream().rewrittenKeys().stream())
+            .anyMatch(key -> keys.hides(key.bytes()));
+    return sure
+        + (unsure.isEmpty()
+            ? ""
+            : (sure.isEmpty() ? "" : ". ")
+                + "Only if the replica with the old value had been the leader, which the files leave open: "
+                + unsure)
+        + (isHidden ? " (-k shows the keys)" : "");
+  }
+
+  private String rewritten(Action action, Function<Downstream.Rewritten, List<KeyEvidence>> which) {
     List<String> parts = new ArrayList<>();
-    boolean isHidden = false;
     for (Assessment each : action.assessments()) {
-      List<KeyEvidence> own = each.disputes().downstream().rewrittenKeys();
-      parts.add(
-          Words.and(own.stream().map(key -> keys.whole(each.partition(), key, List.of())).toList())
-              + " in "
-              + each.partition());
-      isHidden |= own.stream().anyMatch(key -> keys.hides(key.bytes()));
+      List<String> own =
+          which.apply(each.disputes().downstream().rewritten()).stream()
+              .map(key -> keys.whole(each.partition(), key, List.of()))
+              .toList();
+      if (!own.isEmpty()) {
+        parts.add(Words.and(own) + " in " + each.partition());
+      }
     }
-    return String.join("; ", parts) + (isHidden ? " (-k shows the keys)" : "");
+    return String.join("; ", parts);
   }
 
   private String entries(Action action, long mostNames) {
