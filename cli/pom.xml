@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.logdiff</groupId>
     <artifactId>logdiff-parent</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>logdiff-cli</artifactId>
   <name>logdiff cli</name>
@@ -179,9 +179,18 @@
                   <arg line="describe --always --dirty --abbrev=12"/>
                 </exec>
                 <property name="commit" value=""/>
+                <exec executable="git" dir="${project.basedir}" outputproperty="tag" errorproperty="ignored" failonerror="false" failifexecutionfails="false" logError="false">
+                  <arg line="describe --tags --dirty --match v${project.version}"/>
+                </exec>
+                <property name="tag" value=""/>
                 <echo file="${project.build.outputDirectory}/org/logdiff/cli/build.properties">version=${project.version}
 build=${commit}
+tag=${tag}
 </echo>
+                <!-- Else the jars of an earlier version would be packed, and loaded by lib/*. -->
+                <delete>
+                  <fileset dir="${logdiff.lib}" includes="logdiff-*-*.jar" excludes="*-${project.version}.jar" erroronmissingdir="false"/>
+                </delete>
               </target>
             </configuration>
           </execution>

@@ -42,6 +42,8 @@ jobs:
           cd "$DIST"
           # This fails if the tag is not the version of pom.xml and of the chart.
           ls "logdiff-$VERSION.tar.gz" "logdiff-$VERSION.tgz"
+          tar -C "$RUNNER_TEMP" -xzf "logdiff-$VERSION.tar.gz"
+          "$RUNNER_TEMP/logdiff-$VERSION/bin/logdiff" --version | grep -F "logdiff $VERSION ("
           sha256sum "logdiff-$VERSION.tgz" alerts.yaml dashboard.json >>SHA256SUMS
       - name: Build the image, and compare a sample in it
         run: |

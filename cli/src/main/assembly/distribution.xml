@@ -26,6 +26,7 @@
         <include>samples/captured/lost-commit-marker-tv2-killed/**</include>
         <include>samples/captured/lost-group-offsets/**</include>
         <include>samples/captured/lost-tombstone/**</include>
+        <include>samples/captured/skipped-markers/**</include>
         <include>samples/captured/stuck-lso-aborted-tv2-killed/**</include>
         <include>samples/captured/stuck-lso-tv2-killed/**</include>
         <include>samples/captured/unclean-election/**</include>

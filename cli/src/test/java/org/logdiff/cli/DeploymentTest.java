@@ -37,7 +37,7 @@ class DeploymentTest {
 
   @Test
   void theChartAndTheImageHaveTheVersionOfTheProgram() throws IOException {
-    String version = Build.current().version();
+    String version = Build.current().version().replace("+unreleased", "");
     assertEquals(version, manifest("Chart").get("version").asText());
     assertEquals(version, manifest("Chart").get("appVersion").asText());
     assertEquals(version, manifest("kustomization").at("/images/0/newTag").asText());

@@ -10,7 +10,7 @@ import org.logdiff.cli.output.json.ToolJson;
 /**
  * What this program is.
  *
- * @param version of the release
+ * @param version ends in {@code +unreleased} unless the sources were exactly those of a release's tag
  * @param commit it was built from, with {@code -dirty} if files differed; null if unknown
  */
 public record Build(String version, String commit) {
@@ -22,8 +22,15 @@ public record Build(String version, String commit) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    String commit = properties.getProperty("build");
-    return new Build(properties.getProperty("version"), commit.isEmpty() ? null : commit);
+    return of(properties);
+}
+
+/** The tag decides, and not an edit of the version after each release, which can be forgotten. */
+static Build of(Properties properties) {
+String version = properties.getProperty("version");
+boolean isRelease = ("v" + version).equals(properties.getProperty("tag"));
+String commit = properties.getProperty("build");
+return new Build(isRelease ? version : version + "+unreleased", commit.isEmpty() ? null : commit);
   }
 
   /**
