@@ -10,6 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,6 +117,63 @@ class OneScreenTest {
     assertTrue(test.out().contains("was not compared"), test::out);
     assertTrue(test.out().contains("a fault may hide there"), test::out);
     assertTrue(test.out().contains("all are required"), test::out);
+  }
+
+  @Test
+  @Tag(Effort.SLOW)
+  void manyKindsOfFaultFitATallScreenAndKeepTheNumbersOfTheirSteps() throws IOException {
+    Path cluster = Samples.named("skipped-markers").copyTo(folder.resolve("cluster")).directory();
+    List<String> others =
+        List.of(
+            "two-late-replicas",
+            "unclean-election",
+            "vanished-abort-tv2-killed-cleaned",
+            "tombstone-gone-before-catch-up");
+    for (String name : others) {
+      for (Path broker : Samples.named(name).copyTo(folder.resolve(name)).brokers()) {
+        Files.move(
+            broker.resolve("foo-0"), cluster.resolve(broker.getFileName()).resolve(name + "-0"));
+      }
+    }
+    String logDirs = cluster.resolve("kafka").toString();
+    TestConsole screen = TestConsole.screen();
+    TestConsole plan = TestConsole.pipe();
+
+    Program.run(
+        screen.console, logDirs + 1, logDirs + 2, logDirs + 3, "--ignore-ids", "--cannot-answer");
+    Program.run(
+        plan.console,
+        logDirs + 1,
+        logDirs + 2,
+        logDirs + 3,
+        "--ignore-ids",
+        "--cannot-answer",
+        "--plan");
+
+    assertTrue(screen.out().lines().count() <= 40, screen::out);
+    for (String kept :
+        List.of(
+            "marker-lost-on-all-replicas",
+            "possibly-committed-tail",
+            "Do not start",
+            "Do not abort",
+            "Finish the repair")) {
+      assertTrue(screen.out().contains(kept), screen::out);
+    }
+    assertEquals(stepNumbers(plan.out()), stepNumbers(screen.out()), screen::out);
+  }
+
+  private static List<Integer> stepNumbers(String text) {
+    return Pattern.compile("(?m)^  (?:(\\d+)-)?(\\d+)\\. ")
+        .matcher(text)
+        .results()
+        .flatMap(
+            step ->
+                IntStream.rangeClosed(
+                        Integer.parseInt(Objects.requireNonNullElse(step.group(1), step.group(2))),
+                        Integer.parseInt(step.group(2)))
+                    .boxed())
+        .toList();
   }
 
   @Test

@@ -10,7 +10,8 @@ import org.logdiff.cli.output.json.ToolJson;
 /**
  * What this program is.
  *
- * @param version ends in {@code +unreleased} unless the sources were exactly those of a release's tag
+ * @param version ends in {@code +unreleased} unless the sources were exactly those of a release's
+ *     tag
  * @param commit it was built from, with {@code -dirty} if files differed; null if unknown
  */
 public record Build(String version, String commit) {
@@ -23,14 +24,15 @@ public record Build(String version, String commit) {
       throw new UncheckedIOException(e);
     }
     return of(properties);
-}
+  }
 
-/** The tag decides, and not an edit of the version after each release, which can be forgotten. */
-static Build of(Properties properties) {
-String version = properties.getProperty("version");
-boolean isRelease = ("v" + version).equals(properties.getProperty("tag"));
-String commit = properties.getProperty("build");
-return new Build(isRelease ? version : version + "+unreleased", commit.isEmpty() ? null : commit);
+  /** The tag decides, and not an edit of the version after each release, which can be forgotten. */
+  static Build of(Properties properties) {
+    String version = properties.getProperty("version");
+    boolean isRelease = ("v" + version).equals(properties.getProperty("tag"));
+    String commit = properties.getProperty("build");
+    return new Build(
+        isRelease ? version : version + "+unreleased", commit.isEmpty() ? null : commit);
   }
 
   /**

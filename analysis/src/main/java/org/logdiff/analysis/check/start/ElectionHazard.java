@@ -39,7 +39,7 @@ public final class ElectionHazard {
         loss.stake() == ElectionForecast.Stake.COMMITTED
             ? "committed records"
             : isDoubtful
-                ? "records that were committed only if a power failure has shortened that log"
+                ? "those records. They may have been committed, if a power failure has shortened that log"
                 : "records that may have been committed";
     return Optional.of(
         new Hazard(

@@ -18,9 +18,13 @@ record LostOnAllWords(Subject subject) {
 
   Advice holdProducer() {
     return new AdviceBuilder(
-            "Keep the transaction's producer from writing to "
-                + subject.partitions()
-                + " until the lost marker is written")
+            subject.isBrief()
+                ? "Keep the producer from writing to "
+                    + subject.partitions()
+                    + " until the repair ends"
+                : "Keep the transaction's producer from writing to "
+                    + subject.partitions()
+                    + " until the lost marker is written")
         .say(
             "The producer's next marker there would give the old records its own outcome, and that cannot be undone. Stop the application between two transactions, or do not start it yet. No rebuild helps, because no replica has the marker.")
         .say(
@@ -33,7 +37,9 @@ record LostOnAllWords(Subject subject) {
         new AdviceBuilder(
                 "Save the affected records of "
                     + subject.partitions()
-                    + " now, before compaction or retention removes them")
+                    + (subject.isBrief()
+                        ? " now, before Kafka removes them"
+                        : " now, before compaction or retention removes them"))
             .say(
                 "Each command writes the records of one transaction into a new folder. The cleaner removes hidden records at its next pass. If a file lacks records, run the command on the other replicas, and on any earlier copy.",
                 exports(subject.targets(), any -> true, LostOnAllWords::ownRecords));
@@ -105,7 +111,7 @@ record LostOnAllWords(Subject subject) {
                     ? "correct the saved records of "
                     : "send the lost records again to ")
                 + subject.partitions()
-                + "; no rebuild or marker helps")
+                + (subject.isBrief() ? "" : "; no rebuild or marker helps"))
         .sayIf(
             subject.findings().stream()
                 .anyMatch(each -> !KindTable.of(each).lack().isKnownMarker()),

@@ -72,6 +72,30 @@ public final class PlanOutline {
     return lines;
   }
 
+  /** One line stands for the rebuilds and what follows them. Precautions and questions stay. */
+  public static List<Line> withLaterStepsFolded(List<Line> lines) {
+    List<Line> later =
+        lines.stream().dropWhile(line -> !isLater(line)).takeWhile(PlanOutline::isLater).toList();
+    if (later.size() < 2) {
+      return lines;
+    }
+    Line first = later.get(0);
+    String numbers =
+        first.number().split("-", -1)[0]
+            + "-"
+            + later.get(later.size() - 1).number().replaceFirst(".*-", "");
+    int from = lines.indexOf(first);
+    List<Line> folded = new ArrayList<>(lines.subList(0, from));
+    folded.add(new Line("Finish the repair by the steps that --plan lists", first.step(), numbers));
+    folded.addAll(lines.subList(from + later.size(), lines.size()));
+    return folded;
+  }
+
+  private static boolean isLater(Line line) {
+    Phase phase = line.step().phase();
+    return phase.compareTo(Phase.MOVE_AFTER_ANSWER) >= 0 && !phase.needsAnotherRun();
+  }
+
   /** Any other rebuild keeps its title, which has a condition. */
   private static boolean isPlainRebuild(Plan.Step step) {
     return is(step, ClusterAction.REBUILD_BY_REASSIGNMENT)

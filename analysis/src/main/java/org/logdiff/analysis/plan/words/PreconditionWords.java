@@ -64,7 +64,7 @@ final class PreconditionWords {
       case QUORUM_RUNS_WITHOUT_NODE ->
           broker + " is an observer, or that a majority of the voters runs without it";
       case RECORDS_NOT_NEEDED ->
-          "the owners of "
+          "the teams that use "
               + subject.topics()
               + " no longer need the records that go, and that all consumers have read them";
       case DISPUTED_VALUES_SAVED -> "the file of the disputed values is complete";

@@ -78,7 +78,9 @@ record TransactionWords(Subject subject) {
     return new AdviceBuilder(
             "Write the lost COMMIT marker in "
                 + subject.partitions()
-                + " again; that releases the consumers, and keeps the records")
+                + (subject.isBrief()
+                    ? " to release the consumers"
+                    : " again; that releases the consumers, and keeps the records"))
         .say(
             "Have the application's owner confirm that the saved records of this producer were committed. "
                 + subject.checks(SAME_TOPIC_ID))

@@ -165,7 +165,7 @@ public final class ComparisonSummary {
             .toList();
     boolean stopsCoordinator =
         all.stream().anyMatch(each -> each.kind() == Impact.Kind.COORDINATOR_CANNOT_LOAD);
-    if (causes.room() == Room.TIGHT) {
+    if (causes.room().isTight()) {
       return stopsCoordinator && failingCoordinator().isEmpty() ? 1 : 0;
     }
     if (detail == Detail.SUMMARY && causes.sumsUpPartitions()) {
@@ -186,12 +186,12 @@ public final class ComparisonSummary {
     impacts.ifPresent(paragraphs::add);
     Stream.of(
             elections.offlinePartitions(causes.room()),
-            quorum().filter(any -> causes.room() != Room.TIGHT),
+            quorum().filter(any -> !causes.room().isTight()),
             brokerLogs(),
             premises(),
             causes.account().filter(any -> hasPast).flatMap(IncidentAccount::times),
             MoreEvidence.about(
-                hasPast || (causes.account().isEmpty() && causes.room() != Room.TIGHT)
+                hasPast || (causes.account().isEmpty() && !causes.room().isTight())
                     ? causes.losses()
                     : List.of(),
                 hasPast),

@@ -40,7 +40,7 @@ record ElectionLines(ComparisonReport report) {
 
   /** The offline partitions, the brokers that they need, and the price of doing without those. */
   Optional<String> offlinePartitions(Room room) {
-    int most = room == Room.TIGHT ? 1 : MOST_POINTS;
+    int most = room.isTight() ? 1 : MOST_POINTS;
     Map<String, List<String>> byReason =
         offline()
             .sorted(Comparator.comparing(note -> !note.leavesVerdictOpen()))
@@ -58,7 +58,7 @@ record ElectionLines(ComparisonReport report) {
                     "In "
                         + Words.some(
                             each.getValue(),
-                            room == Room.TIGHT
+                            room.isTight()
                                 ? 1
                                 : PARTITIONS_NAMED / Math.min(MOST_POINTS, byReason.size()))
                         + ", "

@@ -75,20 +75,25 @@ public record LossRows(List<OfReplica> lists, long others, boolean hidesKeys) {
   public Optional<String> rest() {
     return Optional.of(
             "--verbose has "
-                + Phrases.count(others, "more missing record.", "more missing records."))
+                + Phrases.count(
+                    others,
+                    "more missing tombstone or marker.",
+                    "more missing tombstones or markers."))
         .filter(any -> others > 0);
   }
 
-  /** As many as there is room for. The losses of a single partition are never left out. */
+  /** As many as there is room for. The losses of a single partition are left out last. */
   public LossRows beside(Causes causes) {
     if (causes.sumsUpPartitions()) {
       return new LossRows(List.of(), 0, false);
     }
     if (causes.room() == Room.AMPLE
-        || PlacedFinding.partitions(
-                    Stream.concat(causes.lostOnAll().stream(), causes.losses().stream()).toList())
-                .size()
-            <= 1) {
+        || (causes.room() != Room.LEAST
+            && PlacedFinding.partitions(
+                        Stream.concat(causes.lostOnAll().stream(), causes.losses().stream())
+                            .toList())
+                    .size()
+                <= 1)) {
       return this;
     }
     int left = causes.room() == Room.SHORT ? 2 : 1;

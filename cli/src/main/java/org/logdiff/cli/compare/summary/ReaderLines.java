@@ -69,7 +69,7 @@ public final class ReaderLines {
           : Optional.empty();
     }
     return groups.entrySet().stream()
-        .limit(room == Room.TIGHT ? 1 : groups.size())
+        .limit(room.isTight() ? 1 : groups.size())
         .map(each -> sentence(each.getKey(), each.getValue(), partitions))
         .reduce((one, other) -> one + " " + other);
   }

@@ -19,6 +19,7 @@ import org.logdiff.cli.output.text.SummaryText;
 /** Prints a comparison's first screen with as much as a terminal holds. A pipe gets the same. */
 final class FittedScreen {
   private static final int TERMINAL_LINES = 24;
+  private static final int TALL_TERMINAL_LINES = 40;
 
   private final ComparisonSummary summary;
   private final Plan plan;
@@ -43,8 +44,9 @@ final class FittedScreen {
     for (Room room : Room.values()) {
       Summary words = summary.in(room).screen(keys, detail);
       if (detail != Detail.SUMMARY
-          || room == Room.TIGHT
-          || render(words, page.draft()) <= TERMINAL_LINES) {
+          || room == Room.LEAST
+          || render(words, page.draft())
+              <= (room == Room.TIGHT ? TALL_TERMINAL_LINES : TERMINAL_LINES)) {
         render(words, page);
         return;
       }
@@ -59,7 +61,11 @@ final class FittedScreen {
     if (detail != Detail.QUIET) {
       losses(shown, page);
     }
-    screen.belowRows(words, plan, steps, shown.hidesKeys() ? "Keys: -k. " : "");
+    screen.belowRows(
+        words,
+        plan,
+        words.causes().room() == Room.LEAST ? PlanOutline.withLaterStepsFolded(steps) : steps,
+        shown.hidesKeys() ? "Keys: -k. " : "");
     return page.heightOnTerminal();
   }
 

@@ -33,6 +33,15 @@ public final class Causes {
 
   private static final int MOST_WARNINGS = 3;
 
+  private static final List<Map.Entry<Fact, String>> ASSUMPTIONS_OF_CORRECT =
+      List.of(
+          Map.entry(
+              Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, "a broker had no outage if its files show none"),
+          Map.entry(Fact.ASSUMES_CLOCKS_AGREE, ClockSkew.ASSUMED),
+          Map.entry(Fact.ASSUMES_CRASH_LOSES_LITTLE, LeaderlessTimes.CRASH_LOSES_LITTLE),
+          Map.entry(
+              Fact.RETENTION_WAS_STATED, "delete.retention.ms was never lower than --config says"));
+
   private final List<PlacedFinding> findings;
   private final List<Cause> causes = new ArrayList<>();
 
@@ -192,7 +201,7 @@ public final class Causes {
   }
 
   private Paragraph paragraphOf(Cause cause, boolean namesPartitions, boolean isFirst) {
-    return room == Room.TIGHT
+    return room.isTight()
         ? cause.shortParagraph(namesPartitions, isFirst)
         : cause.paragraph(namesPartitions, isFirst);
   }
@@ -231,15 +240,19 @@ public final class Causes {
         continue;
       }
       if (isGrave(cause)
-          ? told.size() < MOST_GRAVE
+          ? told.size() < mostGrave()
           : cause.urgency() == Cause.Urgency.WARNING
               && account.isEmpty()
               && told.size() < MOST_WARNINGS
-              && !(isGrave(causes.get(0)) && (isEffectOfError(cause) || room == Room.TIGHT))) {
+              && !(isGrave(causes.get(0)) && (isEffectOfError(cause) || room.isTight()))) {
         told.add(cause);
       }
     }
     return told;
+  }
+
+  private int mostGrave() {
+    return room != Room.LEAST ? MOST_GRAVE : account.isPresent() ? 1 : 2;
   }
 
   /** Names the findings that have no paragraph; empty if all have one. */
@@ -248,7 +261,7 @@ public final class Causes {
     List<PlacedFinding> rest =
         causes.stream()
             .filter(cause -> !told.contains(cause) && !isInAccount(cause))
-            .filter(cause -> room != Room.TIGHT || cause.urgency() != Cause.Urgency.INFO)
+            .filter(cause -> !room.isTight() || cause.urgency() != Cause.Urgency.INFO)
             .flatMap(cause -> cause.findings().stream())
             .toList();
     // The id alone would not tell that records can be lost.
@@ -376,43 +389,41 @@ public final class Causes {
         .reduce((first, second) -> first + "; " + second);
   }
 
+  /** Assumptions about the same partitions share a clause. */
   private Optional<String> assumptionsOfCorrect() {
-    return Stream.of(
-            assumption(
-                Fact.ASSUMES_NO_OUTAGE_OF_OTHERS, "a broker had no outage if its files show none"),
-            assumption(Fact.ASSUMES_CLOCKS_AGREE, ClockSkew.ASSUMED),
-            assumption(Fact.ASSUMES_CRASH_LOSES_LITTLE, LeaderlessTimes.CRASH_LOSES_LITTLE),
-            assumption(
-                Fact.RETENTION_WAS_STATED,
-                "delete.retention.ms was never lower than --config says"))
-        .flatMap(Optional::stream)
+    Map<List<String>, String> byPartitions = new LinkedHashMap<>();
+    for (Map.Entry<Fact, String> assumption : ASSUMPTIONS_OF_CORRECT) {
+      byPartitions.merge(
+          partitionsAssuming(assumption.getKey()),
+          assumption.getValue(),
+          (first, second) -> first + ", and that " + second);
+    }
+    return byPartitions.entrySet().stream()
+        .filter(each -> !each.getKey().isEmpty())
+        .map(each -> answerFor(each.getKey()) + " assumes that " + each.getValue())
         .reduce((first, second) -> first + "; " + second);
   }
 
-  /** Empty unless replicas are called correct under the assumption. */
-  private Optional<String> assumption(Fact fact, String words) {
-    List<String> where =
-        PlacedFinding.partitions(
-            causes.stream()
-                .filter(Causes::isGrave)
-                .flatMap(cause -> cause.findings().stream())
-                .filter(placed -> placed.finding().detail().has(fact))
-                .filter(
-                    placed ->
-                        placed.assessment() != null && !placed.assessment().correct().isEmpty())
-                .toList());
-    return where.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "the answer"
-                + (isInOnePartition()
-                    ? ""
-                    : " for "
-                        + (room == Room.AMPLE || where.size() == 1
-                            ? Phrases.partitions(where)
-                            : where.size() + " partitions"))
-                + " assumes that "
-                + words);
+  /** Those in which replicas are called correct under the assumption. */
+  private List<String> partitionsAssuming(Fact fact) {
+    return PlacedFinding.partitions(
+        causes.stream()
+            .filter(Causes::isGrave)
+            .flatMap(cause -> cause.findings().stream())
+            .filter(placed -> placed.finding().detail().has(fact))
+            .filter(
+                placed -> placed.assessment() != null && !placed.assessment().correct().isEmpty())
+            .toList());
+  }
+
+  private String answerFor(List<String> partitions) {
+    if (isInOnePartition()) {
+      return "the answer";
+    }
+    return "the answer for "
+        + (room == Room.AMPLE || partitions.size() == 1
+            ? Phrases.partitions(partitions)
+            : partitions.size() + " partitions");
   }
 
   private Optional<String> openCause() {

@@ -60,9 +60,7 @@ public final class IncidentAccount {
     boolean isLarge =
         taken.size() >= SEVERAL_PARTITIONS
             && taken.values().stream().mapToLong(PlacedFinding::count).sum() > SEVERAL_PARTITIONS;
-    return isInDoubt
-            || isLarge
-            || (taken.size() > (room == Room.TIGHT ? 1 : 2) && room != Room.AMPLE)
+    return isInDoubt || isLarge || (taken.size() > (room.isTight() ? 1 : 2) && room != Room.AMPLE)
         ? Optional.of(new IncidentAccount(taken))
         : Optional.empty();
   }
@@ -119,7 +117,9 @@ public final class IncidentAccount {
   private static String named(Present present, List<String> names) {
     return names.size() <= PARTITIONS_NAMED && present != Present.PERHAPS_AFFECTED
         ? Words.and(names)
-        : present == Present.STUCK ? Words.some(names, 1) : Integer.toString(names.size());
+        : present == Present.STUCK
+            ? Words.some(names, 1)
+            : Phrases.count(names.size(), "partition", "partitions");
   }
 
   /** That a replica differs, and whether it is read, is known even if its fault is not proven. */
@@ -162,12 +162,11 @@ public final class IncidentAccount {
   Paragraph paragraph(boolean namesPartitions, Room room, boolean isBelowRows) {
     List<String> keys =
         new DifferingKeyLines(partitions, this::subject)
-            .sentences(
-                room == Room.TIGHT ? 1 : MOST_KEY_LINES, sumsUpPartitions() || namesPartitions);
+            .sentences(room.isTight() ? 1 : MOST_KEY_LINES, sumsUpPartitions() || namesPartitions);
     List<String> points = new ArrayList<>(isBelowRows ? List.of() : cause.provenMarkers());
     if (!isBelowRows
         || (!doRowsCountAllKeys()
-            && (room != Room.TIGHT
+            && (!room.isTight()
                 || !partitions.get(0).findings().stream().allMatch(PlacedFinding::isLoss)))) {
       points.addAll(keys);
     }

@@ -93,7 +93,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
         isProven()
             ? new MissedRecords(losses()).whoIsCorrect()
             : doubt(!proven.isEmpty(), room, isBelowRows));
-    if (room != Room.TIGHT && byBroker().size() <= MOST_BROKERS) {
+    if (!room.isTight() && byBroker().size() <= MOST_BROKERS) {
       byBroker().stream()
           .filter(each -> each.outages().isPresent())
           .map(MissedRecords::outageInShort)

@@ -74,7 +74,7 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements Cause {
 
   /** Below rows that identify the markers. */
   Paragraph paragraphBelowRows(Room room) {
-    if (room == Room.TIGHT) {
+    if (room.isTight()) {
       return new Paragraph(causeInShort());
     }
     return new Paragraph(

@@ -279,7 +279,7 @@ final class MissedRecords implements Cause {
             broker + (isOnlyProbable ? " is probably wrong" : " is wrong") + where + ".",
             whoIsCorrect(),
             past(room),
-            leadership(isFirst).filter(any -> room != Room.TIGHT).orElse("")),
+            leadership(isFirst).filter(any -> !room.isTight()).orElse("")),
         points);
   }
 
@@ -312,7 +312,7 @@ final class MissedRecords implements Cause {
             joined(alike.stream().map(each -> each.past(room)).distinct().toArray(String[]::new)),
             joined(
                 alike.stream()
-                    .filter(any -> room != Room.TIGHT)
+                    .filter(any -> !room.isTight())
                     .flatMap(each -> each.leadership(isFirst).stream())
                     .flatMap(sentences -> Stream.of(sentences.split("(?<=\\.) ")))
                     .distinct()

@@ -25,6 +25,7 @@ public final class NotExaminedLines {
     final Set<String> partitions = new LinkedHashSet<>();
     final Set<String> replicas = new TreeSet<>();
     final Set<String> items = new LinkedHashSet<>();
+    boolean isDoubtAboutKey;
 
     /** With its colon; empty if the reason says everything. */
     String subject() {
@@ -69,6 +70,9 @@ public final class NotExaminedLines {
     for (NotExamined gap : gaps) {
       Alike alike = kindOf(gap).computeIfAbsent(gap.why(), why -> new Alike());
       alike.items.add(gap.what());
+      alike.isDoubtAboutKey =
+          gap.has(NotExamined.Cause.TRUNCATED_RECORD)
+              || gap.has(NotExamined.Cause.KEY_MAY_BE_DELETED);
       if (partition != null && !partition.equals(gap.what())) {
         alike.partitions.add(partition);
       }
@@ -128,6 +132,11 @@ public final class NotExaminedLines {
   /** What a fault could hide behind. */
   public List<String> open() {
     return lines("", open);
+  }
+
+  /** Such a reason is worth its lines on a full screen, because the reader may close that gap. */
+  boolean hasOneGapInTheInput() {
+    return open.size() == 1 && !open.values().iterator().next().isDoubtAboutKey;
   }
 
   /** Where a fault could hide, as a sentence without the reasons; empty if nowhere. */

@@ -11,20 +11,33 @@ public final class NotExaminedSection {
   /** Reasons that leave the verdict open; any more are counted. */
   private static final int MOST_OPEN = 8;
 
+  private static final int MOST_OPEN_IF_TIGHT = 3;
+  private static final String MAY_HIDE = "a fault may hide there";
+
   private static final int USUAL_LINES = 5;
 
   private final Page page;
   private final String consequence;
+  private final int mostOpen;
 
   public NotExaminedSection(Page page) {
-    this(page, "a fault may hide there");
+    this(page, MAY_HIDE);
+  }
+
+  NotExaminedSection(Page page, Room room) {
+    this(page, MAY_HIDE, room.isTight() ? MOST_OPEN_IF_TIGHT : MOST_OPEN);
   }
 
   /**
    * @param consequence of what a fault could hide behind
    */
   public NotExaminedSection(Page page, String consequence) {
+    this(page, consequence, MOST_OPEN);
+  }
+
+  private NotExaminedSection(Page page, String consequence, int mostOpen) {
     this.page = page;
+    this.mostOpen = mostOpen;
     this.consequence = consequence;
   }
 
@@ -55,11 +68,11 @@ public final class NotExaminedSection {
     if (!open.isEmpty()) {
       page.heading(2, Style.WARNING, "Not examined, so " + consequence + ":");
     }
-    for (String line : open.subList(0, Math.min(open.size(), MOST_OPEN))) {
+    for (String line : open.subList(0, Math.min(open.size(), mostOpen))) {
       page.item(2, "- ", line);
     }
-    if (open.size() > MOST_OPEN) {
-      page.item(2, "- ", "and " + (open.size() - MOST_OPEN) + " more: see --verbose");
+    if (open.size() > mostOpen) {
+      page.item(2, "- ", "and " + (open.size() - mostOpen) + " more: see --verbose");
     }
     for (String line : detail == Detail.QUIET ? List.<String>of() : gaps.leftOut()) {
       page.paragraph(2, line);

@@ -171,7 +171,7 @@ record PartitionDifference(
   /** The end of the sentence that calls consumers perhaps affected. */
   String whyPerhaps() {
     if (!partition.placement().isKnown()) {
-      return ", whose leaders the files do not show";
+      return ", whose leaders are unknown";
     }
     if (!isLeaderCompared()) {
       return ", whose leaders were not compared";

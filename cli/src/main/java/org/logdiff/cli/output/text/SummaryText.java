@@ -120,14 +120,14 @@ public final class SummaryText {
     page.blank();
     failures(summary.failures());
     Optional<String> open = summary.notExamined().openInShort();
-    if (causes.room() == Room.TIGHT
+    if (causes.room().isTight()
         && causes.errors() > 0
         && open.isPresent()
-        && summary.notExamined().open().size() > 1
+        && (causes.room() == Room.LEAST || !summary.notExamined().hasOneGapInTheInput())
         && summary.notExamined().leftOut().isEmpty()) {
       page.heading(2, Style.WARNING, open.get());
     } else {
-      new NotExaminedSection(page)
+      new NotExaminedSection(page, causes.room())
           .renderWhatFits(
               summary.notExamined(), detail, detail == Detail.PLAN ? Integer.MAX_VALUE : 0);
     }
@@ -232,7 +232,7 @@ public final class SummaryText {
       page.paragraph(2, rest.get());
     }
     failures(summary.failures());
-    NotExaminedSection gaps = new NotExaminedSection(page);
+    NotExaminedSection gaps = new NotExaminedSection(page, summary.causes().room());
     if (isTerse) {
       gaps.renderWhatFits(summary.notExamined(), detail, room);
     } else {
