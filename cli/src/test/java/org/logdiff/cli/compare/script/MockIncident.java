@@ -43,11 +43,7 @@ final class MockIncident implements AutoCloseable {
   private final Map<Long, Map.Entry<String, Boolean>> records = new TreeMap<>();
 
   MockIncident(Path directory, Random random) throws Exception {
-    log = brokers.createTopic("foo", 1, TOPIC_ID).partitions().get(0);
-    ModelCluster.Topic foo = cluster.topic("foo");
-    foo.id = TOPIC_ID;
-    foo.leader = 1;
-    foo.replicas = List.of(1, 2, 3);
+    this(directory);
     List<String> keys =
         new ArrayList<>(IntStream.range(100, 300).mapToObj(Integer::toString).toList());
     Collections.shuffle(keys, random);
@@ -59,6 +55,15 @@ final class MockIncident implements AutoCloseable {
     deleted.addAll(disputed.subList(liveDisputed, disputed.size()));
     keys.subList(30, 30 + 6 * random.nextInt(2)).forEach(key -> produce(key, null));
     keys.subList(40, random.nextInt(4) == 0 ? 43 : 90).forEach(key -> produce(key, "value"));
+  }
+
+  /** With an empty log. */
+  MockIncident(Path directory) throws Exception {
+    log = brokers.createTopic("foo", 1, TOPIC_ID).partitions().get(0);
+    ModelCluster.Topic foo = cluster.topic("foo");
+    foo.id = TOPIC_ID;
+    foo.leader = 1;
+    foo.replicas = List.of(1, 2, 3);
     cluster.logdiff = this::logdiff;
     cluster.leaders.topicId = TOPIC_ID;
     cluster.leaders.afterAppend =
@@ -75,7 +80,7 @@ final class MockIncident implements AutoCloseable {
     tools = new StandIns(directory, cluster);
   }
 
-  private void append(String key, String value, Integer... holders) {
+  void append(String key, String value, Integer... holders) {
     records.put(log.endOffset(), Map.entry(key, value != null));
     log.append(key, value, holders);
   }
